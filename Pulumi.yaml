@@ -8,7 +8,7 @@ runtime:
 # Read from 3.219 on; older ones are told by stacks/engineVersion.ts.
 requiredPulumiVersion: ">=3.217.0"
 # Every key of a stack file, as `kafka-platform:<key>`. An empty default says nothing: the value comes from the preset, its
-# environment and stacks/settings/defaults.ts, and a stack's mapping is merged over them key by key.
+# environment and components/defaults.ts, and a stack's mapping is merged over them key by key.
 # `npm run config -- explain <stack>` prints every value that comes out, and where it is from.
 config:
   preset:

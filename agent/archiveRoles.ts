@@ -1,13 +1,13 @@
 /** Command line of the roles around records in the bucket: `archive`, `drill`, `restore-records`. */
 import { type Command, InvalidArgumentError } from "commander";
-import { quantityBytes } from "../kafka/units.ts";
+import type { Common } from "../components/shared/runtime/options.ts";
+import type { Output } from "../components/shared/runtime/output.ts";
+import type { RetryOptions } from "../kafka/client/retry.ts";
+import { quantityBytes } from "../kafka/values/units.ts";
 import type { RestoreRecordsOptions } from "./archive/restore.ts";
 import type { Store } from "./backup/store.ts";
 import { each, type RoleContext, time } from "./growthRoles.ts";
-import type { Common } from "./options.ts";
-import type { Output } from "./output.ts";
 import { type BucketSource, openRegistry } from "./places.ts";
-import type { RetryOptions } from "./retry.ts";
 
 interface Help extends Pick<RoleContext, "runAction" | "connected" | "env"> {
   readonly registryOptions: (command: Command) => Command;
@@ -60,7 +60,7 @@ export function addArchiveRoles(
         const [{ drill }, { tellProven }, { ownApi }] = await Promise.all([
           import("./drill/drill.ts"),
           import("./drill/told.ts"),
-          import("./apiServer.ts"),
+          import("../components/shared/runtime/apiServer.ts"),
         ]);
         const retry = () => patienceOf(options, out);
         const { topic: topics, configMap } = options;

@@ -1,12 +1,12 @@
 /** Command line of the roles around backups: `backup`, `backup-list`, `backup-show`, `backup-diff`, `restore`. */
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { Common } from "../components/shared/runtime/options.ts";
+import type { Output } from "../components/shared/runtime/output.ts";
+import type { RetryOptions } from "../kafka/client/retry.ts";
 import { addArchiveRoles } from "./archiveRoles.ts";
 import { isId, KIND_NAMES, KINDS, type Kind, REASONS, type Reason } from "./backup/format.ts";
 import { type RoleContext, time } from "./growthRoles.ts";
-import type { Common } from "./options.ts";
-import type { Output } from "./output.ts";
 import { type BucketSource, openRegistry, openStore, toldBy } from "./places.ts";
-import type { RetryOptions } from "./retry.ts";
 
 interface Chosen extends BucketSource {
   readonly only: ReadonlySet<Kind>;
@@ -50,7 +50,7 @@ export function addBackupRoles(
         const [{ backup }, { beforeChange }, { ownApi }] = await Promise.all([
           import("./backup/make.ts"),
           import("./backup/beforeChange.ts"),
-          import("./apiServer.ts"),
+          import("../components/shared/runtime/apiServer.ts"),
         ]);
         const make = async () => {
           const retry = patienceOf(options, out);

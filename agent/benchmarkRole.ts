@@ -1,11 +1,11 @@
 /** Command line of the role that measures whether the brokers keep up: `benchmark`. */
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { EXIT } from "../components/shared/runtime/exit.ts";
+import type { Common } from "../components/shared/runtime/options.ts";
 import { COMPRESSIONS, type Compression } from "../kafka/compressions.ts";
-import { quantityBytes } from "../kafka/units.ts";
+import { quantityBytes } from "../kafka/values/units.ts";
 import { THREAD } from "./benchmark/names.ts";
-import { EXIT } from "./exit.ts";
 import { type RoleContext, time } from "./growthRoles.ts";
-import type { Common } from "./options.ts";
 
 interface Benchmark extends Common {
   readonly like: string;

@@ -1,21 +1,21 @@
 /** The command line of the in-cluster program: one role a run. Roles load what they need when they run, so that `--help` costs nothing. */
 import { readFileSync } from "node:fs";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
+import { EXIT, type ExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
+import type { Common } from "../components/shared/runtime/options.ts";
+import { type Output, openOutput, type Streams } from "../components/shared/runtime/output.ts";
 import { parseBrokerConfig } from "../kafka/brokerConfigFile.ts";
+import { type ClientSecurity, parseBrokers, parseClientConfig } from "../kafka/client/clientConfig.ts";
+import type { Cluster, ClusterOptions } from "../kafka/client/connection.ts";
 import { METADATA_LEVELS, metadataLevel } from "../kafka/features.ts";
-import { durationMs } from "../kafka/units.ts";
+import { durationMs } from "../kafka/values/units.ts";
 import { parseVerifySpec } from "../kafka/verifySpec.ts";
 import { addBackupRoles } from "./backupRoles.ts";
 import { addBenchmarkRole } from "./benchmarkRole.ts";
-import { type ClientSecurity, parseBrokers, parseClientConfig } from "./clientConfig.ts";
-import type { Cluster, ClusterOptions } from "./connection.ts";
 import { addConnectorRole } from "./connectorRole.ts";
 import { addDrRoles } from "./drRoles.ts";
-import { EXIT, type ExitCode, writeTerminationMessage } from "./exit.ts";
 import { addExportRole } from "./exportRole.ts";
 import { addGrowthRoles, rate } from "./growthRoles.ts";
-import type { Common } from "./options.ts";
-import { type Output, openOutput, type Streams } from "./output.ts";
 import { addRegistryRoles } from "./registryRoles.ts";
 import { addRenewRole } from "./renewRole.ts";
 import { addRequestsRole } from "./requestsRole.ts";
@@ -240,7 +240,7 @@ async function exitCodeOf(
 }
 
 async function explained(error: unknown): Promise<string> {
-  const { explain } = await import("./retry.ts");
+  const { explain } = await import("../kafka/client/retry.ts");
   return explain(error);
 }
 
@@ -251,7 +251,7 @@ export async function connected<T>(
   options: Common,
   body: (cluster: Cluster, clusterOptions: ClusterOptions) => Promise<T>,
 ): Promise<T> {
-  const { openCluster } = await import("./connection.ts");
+  const { openCluster } = await import("../kafka/client/connection.ts");
   const clusterOptions = { brokers: options.brokers, security: securityOf(options.clientConfig) };
   const cluster = openCluster(clusterOptions);
   try {

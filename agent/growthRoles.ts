@@ -1,14 +1,14 @@
 /** Command line of the roles that run around a change of the brokers: `preflight`, `settle`, `reassign`, `grow`. */
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { ExitCode } from "../components/shared/runtime/exit.ts";
+import type { Common } from "../components/shared/runtime/options.ts";
+import type { Output } from "../components/shared/runtime/output.ts";
+import type { Cluster, ClusterOptions } from "../kafka/client/connection.ts";
+import type { WantedVoters } from "../kafka/client/voters.ts";
 import { PHASES, type Phase } from "../kafka/coordination.ts";
 import { METADATA_LEVELS } from "../kafka/features.ts";
-import { durationMs, quantityBytes } from "../kafka/units.ts";
-import type { Cluster, ClusterOptions } from "./connection.ts";
-import type { ExitCode } from "./exit.ts";
+import { durationMs, quantityBytes } from "../kafka/values/units.ts";
 import { parseWanted, type Wanted } from "./grow/claims.ts";
-import type { Common } from "./options.ts";
-import type { Output } from "./output.ts";
-import type { WantedVoters } from "./voters.ts";
 
 /** What the command line does for each role. */
 export interface RoleContext {
@@ -139,7 +139,7 @@ export function addGrowthRoles(
     .action((options: Common & { claim: Wanted[]; new: boolean }) =>
       runAction(options, async (out) => {
         const [{ grow }, { ownClaims }] = await Promise.all([import("./grow/grow.ts"), import("./grow/kubernetes.ts")]);
-        const { ownApi } = await import("./apiServer.ts");
+        const { ownApi } = await import("../components/shared/runtime/apiServer.ts");
         return grow(ownClaims(ownApi(env)), options.claim, Date.now() + options.timeout, out, options.new);
       }),
     );

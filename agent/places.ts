@@ -1,10 +1,10 @@
 /** What the roles around backups are told by the same variables of their pods: the bucket, and the schema registry. */
 import { type Command, Option } from "commander";
+import type { Common } from "../components/shared/runtime/options.ts";
+import type { RetryOptions } from "../kafka/client/retry.ts";
 import { REGISTRIES, type RegistryKind } from "../kafka/schemaRegistry.ts";
 import type { Store } from "./backup/store.ts";
-import type { Common } from "./options.ts";
 import type { RegistryContents } from "./registry/contents.ts";
-import type { RetryOptions } from "./retry.ts";
 
 /** Where backups are. */
 export interface BucketPlace {
@@ -52,7 +52,7 @@ export async function openStore(place: BucketPlace, retry: () => RetryOptions, e
   const [{ openBucket }, { findKeys }, { retryUntil }] = await Promise.all([
     import("./backup/bucket.ts"),
     import("./backup/login.ts"),
-    import("./retry.ts"),
+    import("../kafka/client/retry.ts"),
   ]);
   const { prefix = "", region = ANY_REGION } = place;
   const keys = () => findKeys(place.keys, region, env);

@@ -1,8 +1,8 @@
 /** Command line of the role that restarts nodes over renewed certificates: `renew`. */
 import type { Command } from "commander";
+import type { Common } from "../components/shared/runtime/options.ts";
 import { renewalTimes } from "../kafka/renewals.ts";
 import { each, type RoleContext, time } from "./growthRoles.ts";
-import type { Common } from "./options.ts";
 import { parseWanted, type Wanted } from "./renew/nodes.ts";
 
 const HOUR = 3_600_000;
@@ -44,7 +44,7 @@ export function addRenewRole(
           import("./renew/renew.ts"),
           import("./renew/kubernetes.ts"),
         ]);
-        const { ownApi } = await import("./apiServer.ts");
+        const { ownApi } = await import("../components/shared/runtime/apiServer.ts");
         return renew(ownNodes(ownApi(env)), options.set, { ...options, deadline: Date.now() + options.timeout }, out);
       }),
     );

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
+import { EXIT } from "../components/shared/runtime/exit.ts";
+import type { Common } from "../components/shared/runtime/options.ts";
 import { KEY_FILE, RULES_FILE, SERVING_PATHS, type ServedPlatform } from "../kafka/teams/serving.ts";
-import { EXIT } from "./exit.ts";
 import { type RoleContext, time } from "./growthRoles.ts";
-import type { Common } from "./options.ts";
 
 interface Requests extends Common {
   readonly rules: string;
@@ -31,7 +31,7 @@ export function addRequestsRole(
         const [{ serveTeams }, { teamObjects }, { ownApi }] = await Promise.all([
           import("./requests/serve.ts"),
           import("./requests/objects.ts"),
-          import("./apiServer.ts"),
+          import("../components/shared/runtime/apiServer.ts"),
         ]);
         const { clientConfig: file, clusterId, interval } = options;
         const platform = () => JSON.parse(readFileSync(join(options.rules, RULES_FILE), "utf8")) as ServedPlatform;

@@ -2,11 +2,11 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bundlePrograms } from "../agent/bundle.ts";
+import type { Settings } from "../components/settings.ts";
 import { record } from "../deploy/render/record.ts";
 import type { RecordedResource } from "../deploy/render/registration.ts";
 import { platform } from "../stacks/platform.ts";
 import { providers } from "../stacks/provider.ts";
-import type { Settings } from "../stacks/settings/settings.ts";
 
 /** Longer texts are files beside a program. */
 const INLINE = 2_000;

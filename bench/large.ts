@@ -1,5 +1,5 @@
 /** A stack of thousands of topics and users, as a platform has it that many teams share. */
-import type { SettingsInput } from "../stacks/settings/schema.ts";
+import type { SettingsInput } from "../components/schema.ts";
 
 const range = (count: number) => Array.from({ length: count }, (_, index) => index);
 

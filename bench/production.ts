@@ -1,5 +1,5 @@
 /** Production with all parts on: the stack that the rows about the program itself are measured with. */
-import type { SettingsInput } from "../stacks/settings/schema.ts";
+import type { SettingsInput } from "../components/schema.ts";
 
 export const WHOLE: SettingsInput = {
   preset: "selfmonitor",

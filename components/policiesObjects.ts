@@ -2,9 +2,10 @@
  * Who gets in: the NetworkPolicies of the platform's namespace, from the table of flows. A cluster whose network plugin knows
  * no policies takes the objects and lets everybody in.
  */
-import type { Labels } from "../kafka/labels.ts";
+
 import { type PoliciesInput, policyRounds } from "../kafka/networkPolicies.ts";
-import { idsOf, type PlatformObject } from "./objects.ts";
+import type { Labels } from "./shared/labels.ts";
+import { idsOf, type PlatformObject } from "./shared/objects.ts";
 
 export function policiesObjects(stack: PoliciesInput, labels: Labels): PlatformObject[] {
   const objects: PlatformObject[] = [];

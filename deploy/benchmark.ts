@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /** `npm run benchmark`: a pod in the cluster measures whether the brokers keep up with what the stack's settings promise. */
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
-import { durationMs } from "../kafka/units.ts";
+import { durationMs } from "../kafka/values/units.ts";
 import { SettingsError } from "../stacks/settings/load.ts";
 import { settingsFromOptions } from "../stacks/settings/options.ts";
 import { count } from "./arguments.ts";

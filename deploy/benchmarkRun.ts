@@ -1,8 +1,8 @@
 /** What a benchmark of a stack runs: its settings, and the flags that say otherwise. */
 
-import { containerResources } from "../components/pod.ts";
-import { humanBytes, quantityBytes } from "../kafka/units.ts";
-import type { Settings } from "../stacks/settings/settings.ts";
+import type { Settings } from "../components/settings.ts";
+import { containerResources } from "../components/shared/pod.ts";
+import { humanBytes, quantityBytes } from "../kafka/values/units.ts";
 import { agentPodOf, type PodRun, runOnce } from "./cluster.ts";
 import type { ClusterAccess } from "./kubeconfig.ts";
 import { commandOf } from "./roleCommand.ts";

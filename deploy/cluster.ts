@@ -2,8 +2,8 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BatchV1Api, CoreV1Api, type V1Job, type V1Pod, type V1PodSpec } from "@kubernetes/client-node";
-import { ownPods, selector, WITHOUT_MESH } from "../kafka/labels.ts";
-import { humanDuration } from "../kafka/units.ts";
+import { ownPods, selector, WITHOUT_MESH } from "../components/shared/labels.ts";
+import { humanDuration } from "../kafka/values/units.ts";
 import { ask, isStatus, problemOf } from "./ask.ts";
 import type { ClusterAccess } from "./kubeconfig.ts";
 import { loadKubeconfig } from "./kubeconfig.ts";

@@ -1,7 +1,8 @@
 /** What `npm start` says at its end: where Kafka is, how to talk to it, how to take it down. */
+
+import { SERVICES } from "../components/shared/services.ts";
 import { adminFile } from "../kafka/adminProperties.ts";
 import { isDynamic } from "../kafka/quorum.ts";
-import { SERVICES } from "../kafka/services.ts";
 import { imagePaths, requireVersion } from "../kafka/versions.ts";
 import { hasVoters, isDedicated } from "../stacks/lastUp/rules/rule.ts";
 import type { ClusterAccess } from "./kubeconfig.ts";

@@ -1,5 +1,5 @@
 /** Which planned steps would lose data. The engine deletes and replaces what it is told to; this asks first. */
-import { formatPath } from "../stacks/settings/path.ts";
+import { formatPath } from "../components/shared/settings/path.ts";
 import type { Step } from "./results.ts";
 
 export const NAMESPACE = "kubernetes:core/v1:Namespace";

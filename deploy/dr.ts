@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { Command, CommanderError, InvalidArgumentError } from "commander";
-import { durationMs } from "../kafka/units.ts";
+import { durationMs } from "../kafka/values/units.ts";
 import { count } from "./arguments.ts";
 import { activeRuns, runOnce, scheduledPodsOf, watchRun } from "./cluster.ts";
 import { accessOf, type ClusterFlags, withClusterFlags } from "./clusterFlags.ts";

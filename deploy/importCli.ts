@@ -1,7 +1,7 @@
 /** `kafka-platform import`: a stack file for what another Kafka has. */
 import { existsSync, writeFileSync } from "node:fs";
 import { Command } from "commander";
-import { parseBrokers } from "../agent/clientConfig.ts";
+import { parseBrokers } from "../kafka/client/clientConfig.ts";
 import { readBrokers } from "./import/brokers.ts";
 import { stackFileOf } from "./import/stackFile.ts";
 import { readStrimzi } from "./import/strimzi.ts";

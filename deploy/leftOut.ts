@@ -3,10 +3,10 @@
  * that take gigabytes. A part that the stack file itself switches on stays.
  */
 import { totalmem } from "node:os";
+import { type Tree, valueAt } from "../components/shared/settings/path.ts";
 import { parseYaml } from "../stacks/settings/engineYaml.ts";
 import { layersOf } from "../stacks/settings/layers.ts";
 import { mergeLayers } from "../stacks/settings/merge.ts";
-import { type Tree, valueAt } from "../stacks/settings/path.ts";
 
 const WITHOUT_IMAGE = ["ksqldb", "ui"];
 const LARGE = ["schemaRegistry", "connect"];

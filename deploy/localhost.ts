@@ -3,11 +3,11 @@
  * cluster is a name that only pods resolve: here it is localhost, from where `kubectl port-forward` leads to the broker.
  */
 import { isSeq } from "yaml";
+import { isTree, type Tree, valueAt } from "../components/shared/settings/path.ts";
 import { type ExternalAccess, externalPort } from "../kafka/externalAccess.ts";
 import { parseYaml } from "../stacks/settings/engineYaml.ts";
 import { layersOf } from "../stacks/settings/layers.ts";
 import { mergeLayers } from "../stacks/settings/merge.ts";
-import { isTree, type Tree, valueAt } from "../stacks/settings/path.ts";
 
 const HOST = "localhost";
 const ACCESS = "kafka-platform:externalAccess";

@@ -5,7 +5,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { parse } from "yaml";
-import type { SecurityMode } from "../kafka/security.ts";
+import type { Settings } from "../components/settings.ts";
+import type { SecurityMode } from "../kafka/security/modes.ts";
 import { settingsBefore } from "../stacks/lastUp/appliedSettings.ts";
 import { keepKind } from "../stacks/lastUp/kept.ts";
 import { readApplied } from "../stacks/lastUp/read.ts";
@@ -14,7 +15,6 @@ import { type Change, type Procedure, procedures, type Step } from "../stacks/ne
 import { PROJECT_ROOT } from "../stacks/projectFolder.ts";
 import { decodeYaml } from "../stacks/settings/engineYaml.ts";
 import { loadSettings } from "../stacks/settings/load.ts";
-import type { Settings } from "../stacks/settings/settings.ts";
 import { stackFileInput } from "../stacks/settings/stackFile.ts";
 import { teamFilesOf } from "../stacks/settings/teamFiles.ts";
 import { settingsFile } from "./engine.ts";

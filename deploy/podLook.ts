@@ -3,7 +3,7 @@
  * StatefulSet without a word of it: it passes on warnings and errors of pods, and counts this as neither.
  */
 import { CoreV1Api } from "@kubernetes/client-node";
-import { ownPods } from "../kafka/labels.ts";
+import { ownPods } from "../components/shared/labels.ts";
 import { ask } from "./ask.ts";
 import { type ClusterAccess, loadKubeconfig } from "./kubeconfig.ts";
 import { remediesFor } from "./remedies.ts";

@@ -2,8 +2,9 @@
  * What brings a lost platform back, in order. Schemas come before records, which name them by their ids, and whatever reads or writes
  * topics by itself comes last: groups with members take no offsets, and topics with other records take none from the archive.
  */
+
+import type { Settings } from "../components/settings.ts";
 import { archivedTopics } from "../kafka/backup.ts";
-import type { Settings } from "../stacks/settings/settings.ts";
 
 export type RecoveryStep =
   | { readonly kind: "up"; readonly without: readonly string[] }

@@ -1,5 +1,5 @@
 /** Takes secrets out of text that other programs wrote, before it reaches a terminal, a log or a caller. */
-import { withoutSecretsIn } from "../kafka/plainSecrets.ts";
+import { withoutSecretsIn } from "../kafka/values/plainSecrets.ts";
 
 // eslint's no-control-regex does not apply to a RegExp made from text.
 const ANSI = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*m`, "g");

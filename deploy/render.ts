@@ -2,10 +2,10 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
+import type { Settings } from "../components/settings.ts";
 import { requireVersion } from "../kafka/versions.ts";
 import { formatProblem, SettingsError } from "../stacks/settings/load.ts";
 import { type StackOptions, settingsFromOptions, stackOptions } from "../stacks/settings/options.ts";
-import type { Settings } from "../stacks/settings/settings.ts";
 import { CLUSTER_ID, lacksClusterId } from "./render/clusterId.ts";
 import { afterFirstStart, writeManifests } from "./render/folder.ts";
 

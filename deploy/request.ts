@@ -2,14 +2,14 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { parse } from "yaml";
+import { formatPath } from "../components/shared/settings/path.ts";
+import { formatProblem, type Problem } from "../components/shared/settings/problem.ts";
 import { type RequestProblem, refusal } from "../kafka/teams/problem.ts";
 import { parseRequest } from "../kafka/teams/request.ts";
 import { judgeByRules, type TeamRules } from "../kafka/teams/rulesFile.ts";
 import { valueProblems } from "../kafka/teams/valueRules.ts";
 import { decodeYaml } from "../stacks/settings/engineYaml.ts";
 import { settingsFromOptions } from "../stacks/settings/options.ts";
-import { formatPath } from "../stacks/settings/path.ts";
-import { formatProblem, type Problem } from "../stacks/settings/problem.ts";
 import { teamRules } from "../stacks/settings/teamRules.ts";
 import { type RequestText, requestTexts } from "./requestTexts.ts";
 

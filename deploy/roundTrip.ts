@@ -1,9 +1,9 @@
 /** Proof that Kafka works, each time anew: the cluster checked, records written to a topic and read back by a pod in it. */
 import type { V1PodSpec } from "@kubernetes/client-node";
+import type { Settings } from "../components/settings.ts";
 import { platformSecrets } from "../kafka/access/secrets.ts";
 import { type AppliedSettings, settingsOf } from "../stacks/lastUp/appliedSettings.ts";
 import { readApplied } from "../stacks/lastUp/read.ts";
-import type { Settings } from "../stacks/settings/settings.ts";
 import { agentPodOf, runOnce } from "./cluster.ts";
 import type { ClusterAccess } from "./kubeconfig.ts";
 import type { Outputs } from "./results.ts";

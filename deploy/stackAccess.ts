@@ -1,9 +1,9 @@
 /** How the cluster of a stack is reached without its engine: as its stack file says, else as kubectl does. */
 import { basename } from "node:path";
+import type { Settings } from "../components/settings.ts";
+import type { Problem } from "../components/shared/settings/problem.ts";
 import { PROJECT_ROOT } from "../stacks/projectFolder.ts";
 import { loadSettings } from "../stacks/settings/load.ts";
-import type { Problem } from "../stacks/settings/problem.ts";
-import type { Settings } from "../stacks/settings/settings.ts";
 import { stackFileInput } from "../stacks/settings/stackFile.ts";
 import { teamFilesOf } from "../stacks/settings/teamFiles.ts";
 import { type EngineOptions, settingsFile } from "./engine.ts";

@@ -1,5 +1,5 @@
 /** Whether a running platform is healthy: its verification, run again as the last `up` left it. No engine takes part. */
-import { formatProblem } from "../stacks/settings/problem.ts";
+import { formatProblem } from "../components/shared/settings/problem.ts";
 import { agentPodOf, runOnce } from "./cluster.ts";
 import type { EngineOptions } from "./engine.ts";
 import { lookAtPods } from "./podLook.ts";

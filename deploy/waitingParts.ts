@@ -4,8 +4,8 @@
  */
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { receiverSecrets } from "../components/monitoring/alerts/alert.ts";
+import type { Settings } from "../components/settings.ts";
 import { missingKey } from "../kafka/backup.ts";
-import type { Settings } from "../stacks/settings/settings.ts";
 import { hasSecretKey, type PodRun, runOnce, scheduledPodsOf } from "./cluster.ts";
 import type { EngineOptions } from "./engine.ts";
 import type { ClusterAccess } from "./kubeconfig.ts";

@@ -9,13 +9,13 @@ import type { Alert } from "../components/monitoring/alerts/alert.ts";
 import { ALERTS } from "../components/monitoring/alerts/catalogue.ts";
 import { DASHBOARDS, type Dashboard } from "../components/monitoring/dashboards/dashboards.ts";
 import { partPods } from "../components/parts.ts";
+import { SettingsSchema } from "../components/schema.ts";
 import { accessTo, FLOWS } from "../kafka/flows.ts";
-import { humanDuration } from "../kafka/units.ts";
+import { humanDuration } from "../kafka/values/units.ts";
 import { CHANGE_RULES } from "../stacks/lastUp/rules/table.ts";
 import { loadSettings } from "../stacks/settings/load.ts";
 import { IN_CLUSTER_RULES } from "../stacks/settings/rules/inCluster.ts";
 import { READING_PROBLEMS, RULES, type Rule } from "../stacks/settings/rules/index.ts";
-import { SettingsSchema } from "../stacks/settings/schema.ts";
 import { alertTimesSection } from "./alertTimes.ts";
 
 /** The part of JSON Schema that the settings use. */

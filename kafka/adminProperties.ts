@@ -7,9 +7,9 @@ import { loginInUse, type PlatformPassword } from "./access/platformLogins.ts";
 import { type NodeRole, nodeListeners } from "./listeners.ts";
 import { NODE_PATHS } from "./paths.ts";
 import type { Properties, Property } from "./properties.ts";
-import { secretProvider, secretReference } from "./secretFiles.ts";
-import { listenerProtocols, listenerSets, passwordsOf, type SecurityInput } from "./security.ts";
-import { TLS_FILES } from "./tls.ts";
+import { listenerProtocols, listenerSets, passwordsOf, type SecurityInput } from "./security/modes.ts";
+import { secretProvider, secretReference } from "./security/secretFiles.ts";
+import { TLS_FILES } from "./security/tls.ts";
 
 /** Listeners that tools dial. */
 type BrokerEndpoint = "CLIENT" | "CONTROLLER";

@@ -7,7 +7,7 @@ import {
   protocolsOf,
   type Security,
   type SecurityInput,
-} from "./security.ts";
+} from "./security/modes.ts";
 
 /** Where clients connect. */
 export interface ClientEndpoint {

@@ -1,11 +1,12 @@
 /** What is known of ksqlDB: its properties, the topic that it keeps its statements in, and what it may do on the brokers. */
+
+import { SERVICES, type servicesOn } from "../components/shared/services.ts";
+import { shellText, type Values } from "../components/shared/shellText.ts";
 import { type Acl, CLUSTER_NAME } from "./access/acl.ts";
 import { may } from "./connect/workers.ts";
 import type { SecurityProtocol } from "./listeners.ts";
 import type { Properties, Property } from "./properties.ts";
-import { SERVICES, type servicesOn } from "./services.ts";
-import { shellText, type Values } from "./shellText.ts";
-import { TRUST_STORE } from "./tls.ts";
+import { TRUST_STORE } from "./security/tls.ts";
 import type { TopicSpec } from "./topicFile.ts";
 
 /** `ksql.service.id`: servers that share it are one ksqlDB. Its queries are lost under another one. */

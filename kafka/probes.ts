@@ -2,7 +2,7 @@
  * Probes of a Kafka node, and the hook before its stop, as plain data. They ask the node itself or the sidecar in its pod and
  * never its peers, so one ill broker stays one.
  */
-import { seconds } from "./availability.ts";
+import { seconds } from "../components/shared/availability.ts";
 import { hookBudget, SIDECAR } from "./sidecar.ts";
 
 interface Timing {

@@ -2,7 +2,7 @@
  * The reading half of Java-style properties as this program writes them: one `key=value` a line, `#` comments, blank lines.
  * No escapes and no continued lines: names and values of Kafka configs need neither, and a reviewer reads what is there.
  */
-import { show } from "./plainSecrets.ts";
+import { show } from "./values/plainSecrets.ts";
 
 export interface Property {
   readonly value: string;

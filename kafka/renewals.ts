@@ -6,7 +6,7 @@
  * beside them.
  */
 import type { NodeCoordination } from "./coordination.ts";
-import { listenerProtocols, type SecurityInput } from "./security.ts";
+import { listenerProtocols, type SecurityInput } from "./security/modes.ts";
 import { certifiesEnsemble } from "./zookeeper/ensembleTls.ts";
 
 /** Name of the CronJob, and of its account and rights. */

@@ -5,7 +5,7 @@
 import type { Acl } from "./access/acl.ts";
 import { may, stateTopic } from "./connect/workers.ts";
 import type { SecurityProtocol } from "./listeners.ts";
-import { TLS_FILES } from "./tls.ts";
+import { TLS_FILES } from "./security/tls.ts";
 import type { TopicSpec } from "./topicFile.ts";
 import { requireVersion } from "./versions.ts";
 

@@ -6,7 +6,7 @@ import { listenerProperties, type NodeRole, PLACEHOLDERS, podHost } from "./list
 import { metricsGroup, needsReporter } from "./metrics.ts";
 import { flatten, override, type Properties, type Property, type PropertyGroup } from "./properties.ts";
 import * as groups from "./propertyGroups.ts";
-import { listenerSets } from "./security.ts";
+import { listenerSets } from "./security/modes.ts";
 import { securityGroups } from "./serverSecurity.ts";
 import { tieredStorage } from "./tieredStorage.ts";
 import { requireVersion } from "./versions.ts";

@@ -9,7 +9,6 @@ import { type NodeCoordination, usesZooKeeper } from "./coordination.ts";
 import type { ListenerSet, NodeRole, SecurityProtocol } from "./listeners.ts";
 import { NODE_PATHS } from "./paths.ts";
 import type { Property, PropertyGroup } from "./properties.ts";
-import { secretProvider, secretReference } from "./secretFiles.ts";
 import {
   encrypts,
   firstUsers,
@@ -19,9 +18,10 @@ import {
   passwordsOf,
   type Security,
   type SecurityInput,
-} from "./security.ts";
-import { mutualTls, NODE_COMMON_NAME, tlsProperties } from "./tls.ts";
-import { OAUTHBEARER, type TokenListener, type Tokens, tokenProperties } from "./tokens.ts";
+} from "./security/modes.ts";
+import { secretProvider, secretReference } from "./security/secretFiles.ts";
+import { mutualTls, NODE_COMMON_NAME, tlsProperties } from "./security/tls.ts";
+import { OAUTHBEARER, type TokenListener, type Tokens, tokenProperties } from "./security/tokens.ts";
 
 const SCRAM = "SCRAM-SHA-512";
 const PLAIN = "PLAIN";

@@ -3,12 +3,13 @@
  * that carry GNU tools and in those that carry BusyBox. It reads three variables: HOSTNAME, the pod's name, CLUSTER_ID, and
  * REVISION, which says what configuration the pod was made for.
  */
+
+import { shellText, type Values } from "../components/shared/shellText.ts";
 import { type NodeCoordination, usesZooKeeper } from "./coordination.ts";
 import { PLACEHOLDERS } from "./listeners.ts";
 import { dataDirectories, FILES, MAY_BE_EMPTY, NODE_PATHS, type NodePaths } from "./paths.ts";
 import type { Voter } from "./quorum.ts";
-import { shellText, type Values } from "./shellText.ts";
-import { type KeySources, keysFile, TOKEN_FILES } from "./tokens.ts";
+import { type KeySources, keysFile, TOKEN_FILES } from "./security/tokens.ts";
 import { type Distribution, imagePaths } from "./versions.ts";
 import type { ZoneSource } from "./zone.ts";
 import { type ZooKeeperAccess, zookeeperValues } from "./zookeeper/zookeeperStorage.ts";

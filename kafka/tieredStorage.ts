@@ -7,9 +7,9 @@ import { loginInUse } from "./access/platformLogins.ts";
 import { type Listener, type NodeRole, nodeListeners } from "./listeners.ts";
 import { NODE_PATHS } from "./paths.ts";
 import type { Property, PropertyGroup } from "./properties.ts";
-import { secretReference } from "./secretFiles.ts";
-import { listenerSets, passwordsOf, type SecurityInput } from "./security.ts";
-import { tlsProperties } from "./tls.ts";
+import { listenerSets, passwordsOf, type SecurityInput } from "./security/modes.ts";
+import { secretReference } from "./security/secretFiles.ts";
+import { tlsProperties } from "./security/tls.ts";
 
 type Config = Readonly<Record<string, string>>;
 

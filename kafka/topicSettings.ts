@@ -1,6 +1,6 @@
 /** A topic as it is stated, with everything that it inherits filled in. Of the stack file and of teams alike. */
 import { topicSegment } from "./segments.ts";
-import { quantityBytes } from "./units.ts";
+import { quantityBytes } from "./values/units.ts";
 
 /** A topic with every inherited value filled in. */
 export interface TopicSettings {

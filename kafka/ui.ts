@@ -2,9 +2,10 @@
  * What is known of web UIs for Kafka: how each is told of brokers and of what stands around them. Sources: their own documentation
  * and code, ui.docs.kafbat.io and akhq.io.
  */
+
+import type { servicesOn } from "../components/shared/services.ts";
 import type { SecurityProtocol } from "./listeners.ts";
-import type { servicesOn } from "./services.ts";
-import { TRUST_STORE, TRUST_STORE_PASSWORD } from "./tls.ts";
+import { TRUST_STORE, TRUST_STORE_PASSWORD } from "./security/tls.ts";
 import { CLIENT_SECRET, type UiOidc, uiAccess } from "./uiAccess.ts";
 
 export const UI_PRODUCTS = ["kafbat", "akhq"] as const;

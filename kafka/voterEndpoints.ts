@@ -1,7 +1,7 @@
 /** Where each voter of a dynamic quorum listens for the others, as the Job that makes it one is told. */
 import { nodeListeners } from "./listeners.ts";
 import { type QuorumInput, voters } from "./quorum.ts";
-import { listenerSets, type SecurityInput } from "./security.ts";
+import { listenerSets, type SecurityInput } from "./security/modes.ts";
 
 /** `<node id>=<listener>://<host>:<port>`, separated by commas; a voter has one entry for each listener. */
 export function voterEndpoints(input: QuorumInput & SecurityInput): string {

@@ -1,6 +1,7 @@
 /** Catalogues of a stack's teams. */
+
+import type { Settings } from "../components/settings.ts";
 import type { Catalogue } from "../kafka/teams/catalogue.ts";
-import type { Settings } from "./settings/settings.ts";
 
 export function catalogues({ teams, schemaRegistry, users }: Settings): Catalogue[] {
   const subjects = schemaRegistry.enabled ? Object.keys(schemaRegistry.schemas) : [];

@@ -1,7 +1,7 @@
 /** The providers of a stack, made explicitly. `kubernetes.context` holds a stack to its cluster, whichever is the current one. */
 import * as k8s from "@pulumi/kubernetes";
-import { type DrawnValues, RememberingRandom } from "../components/drawn.ts";
-import type { Settings } from "./settings/settings.ts";
+import type { Settings } from "../components/settings.ts";
+import { type DrawnValues, RememberingRandom } from "../components/shared/drawn.ts";
 
 export interface Providers {
   readonly kubernetes: k8s.Provider;

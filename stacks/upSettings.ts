@@ -1,14 +1,14 @@
 /** The settings of an `up`: what the stack file says, and where that names nothing what the stack runs with or its volumes are of. */
 import * as pulumi from "@pulumi/pulumi";
+import type { SettingsInput } from "../components/schema.ts";
+import type { Settings } from "../components/settings.ts";
+import type { Tree } from "../components/shared/settings/path.ts";
 import { settingsBefore } from "./lastUp/appliedSettings.ts";
 import { type Identity, identityBefore } from "./lastUp/identity.ts";
 import { keepKind, keepLine, newKind } from "./lastUp/kept.ts";
 import type { LastUp } from "./lastUp/read.ts";
 import type { Look } from "./lastUp/volumesLook.ts";
 import { type LoadedSettings, loadSettings } from "./settings/load.ts";
-import type { Tree } from "./settings/path.ts";
-import type { SettingsInput } from "./settings/schema.ts";
-import type { Settings } from "./settings/settings.ts";
 import { teamFilesOf } from "./settings/teamFiles.ts";
 
 export interface UpSettings extends Pick<LoadedSettings, "settings" | "warnings"> {

@@ -2,19 +2,20 @@
  * The role `archive`: writes to the bucket what it lacks, which mostly came since the last run. What it has follows from the names of its
  * objects, so that a run may end anywhere, and two at a time do no harm.
  */
-import { humanBytes } from "../../kafka/units.ts";
+
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import { committed } from "../../kafka/client/committed.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { inParallel } from "../../kafka/client/parallel.ts";
+import { recordsOf } from "../../kafka/client/recordBatch.ts";
+import { explain, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
+import { humanBytes } from "../../kafka/values/units.ts";
 import type { Store } from "../backup/store.ts";
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
 import { count } from "../reconcile/format.ts";
-import { explain, type RetryOptions, retryUntil } from "../retry.ts";
-import { recordsOf } from "./batch.ts";
 import { type Partition, topicOf } from "./bounds.ts";
-import { committed } from "./committed.ts";
 import { type Log, openLog } from "./log.ts";
 import { type BucketLocation, type Gap, keyOf, type Range, unarchived } from "./objects.ts";
-import { inParallel } from "./parallel.ts";
 
 export interface ArchiveOptions {
   readonly topics: readonly string[];

@@ -1,6 +1,6 @@
 /** Records as new batches, with the sequence numbers by which a broker knows what it has taken already. */
 import { compressionsAlgorithmsByBitmask, crc32c } from "@platformatic/kafka";
-import { AT, FORMAT, HEAD, type LogRecord } from "./batch.ts";
+import { AT, FORMAT, HEAD, type LogRecord } from "../../kafka/client/recordBatch.ts";
 
 /** Who writes: a number of their own, by which brokers keep writers apart. */
 export interface Writer {

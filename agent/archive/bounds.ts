@@ -1,8 +1,8 @@
 /** Partitions of a topic, who leads each, and which of their offsets can be read. */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
+import type { Cluster, Target } from "../../kafka/client/connection.ts";
+import { TransientError } from "../../kafka/client/retry.ts";
 import { check } from "../backup/groups.ts";
-import type { Cluster, Target } from "../connection.ts";
-import { TransientError } from "../retry.ts";
 
 export interface Partition {
   readonly index: number;

@@ -1,8 +1,8 @@
 /** A topic that archived records come back into. */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
+import { CHANGE_TIMEOUT, type Cluster } from "../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { check } from "../backup/groups.ts";
-import { CHANGE_TIMEOUT, type Cluster } from "../connection.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../retry.ts";
 import { type Topic, topicOf } from "./bounds.ts";
 import { ANY_TIME, LARGEST_BATCH } from "./limits.ts";
 

@@ -1,15 +1,15 @@
 /** Archived records into a topic, partition by partition, in their order. */
 import { createHash } from "node:crypto";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { inParallel } from "../../kafka/client/parallel.ts";
+import { batchesOf, isAppended, type LogRecord, recordsOf } from "../../kafka/client/recordBatch.ts";
+import type { RetryOptions } from "../../kafka/client/retry.ts";
 import type { Store } from "../backup/store.ts";
-import type { Cluster } from "../connection.ts";
-import type { RetryOptions } from "../retry.ts";
-import { batchesOf, isAppended, type LogRecord, recordsOf } from "./batch.ts";
 import { BatchWriter, type Writer } from "./batchWriter.ts";
 import type { Topic } from "./bounds.ts";
 import { EVER, type Span } from "./day.ts";
 import { largestBatch, takingAnyTime } from "./limits.ts";
 import { type Log, openLog } from "./log.ts";
-import { inParallel } from "./parallel.ts";
 import { type Generation, type Kept, recordsOfSpan } from "./select.ts";
 
 /** Partitions at a time: an object each is in memory, beside what is being written. */

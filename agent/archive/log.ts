@@ -1,8 +1,9 @@
 /** Requests to the leader of a partition, wherever it is. */
+
+import type { Cluster, Target } from "../../kafka/client/connection.ts";
+import type { LogAnswer } from "../../kafka/client/fetch.ts";
+import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { check } from "../backup/groups.ts";
-import type { Cluster, Target } from "../connection.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../retry.ts";
-import type { LogAnswer } from "./fetch.ts";
 
 /** Codes of Kafka's protocol. */
 const [OFFSET_OUT_OF_RANGE, OUT_OF_ORDER_SEQUENCE_NUMBER] = [1, 45];

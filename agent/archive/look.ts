@@ -1,8 +1,9 @@
 /** Which records are in a bucket, as people ask for it. */
-import { humanBytes } from "../../kafka/units.ts";
+
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import { humanBytes } from "../../kafka/values/units.ts";
 import type { Store } from "../backup/store.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
 import { count } from "../reconcile/format.ts";
 import { archived, folderOf } from "./objects.ts";
 

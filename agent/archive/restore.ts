@@ -1,22 +1,23 @@
 /** The role `restore-records`: one day of an archived topic into a new topic, in the partitions and the order that its records had. */
-import { humanBytes } from "../../kafka/units.ts";
+
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { inParallel } from "../../kafka/client/parallel.ts";
+import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
+import { humanBytes } from "../../kafka/values/units.ts";
 import type { GroupEntry } from "../backup/format.ts";
 import { commitOffsets, readGroups } from "../backup/groups.ts";
 import type { Store } from "../backup/store.ts";
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
 import { count } from "../reconcile/format.ts";
 import { describeTopics } from "../reconcile/observe.ts";
 import type { RegistryContents } from "../registry/contents.ts";
 import { unreadable } from "../registry/records.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../retry.ts";
 import { type Topic, topicOf } from "./bounds.ts";
 import { createTopic, TIMES } from "./createTopic.ts";
 import { EVER, type Span, spanOf } from "./day.ts";
 import { type Filling, fill, isBegun } from "./fill.ts";
 import { knownTo, lastInUse, newerInNoBackup, positionsIn } from "./groupOffsets.ts";
-import { inParallel } from "./parallel.ts";
 import { countIn, type Generation, selected } from "./select.ts";
 
 export interface RestoreRecordsOptions {

@@ -1,7 +1,8 @@
 /** What an archive holds of a span of time. */
+
+import { batchesOf, CODEC, type LogRecord, recordsOf } from "../../kafka/client/recordBatch.ts";
+import { explain } from "../../kafka/client/retry.ts";
 import type { Store } from "../backup/store.ts";
-import { explain } from "../retry.ts";
-import { batchesOf, CODEC, type LogRecord, recordsOf } from "./batch.ts";
 import type { Span } from "./day.ts";
 import { type ArchiveObject, archived } from "./objects.ts";
 

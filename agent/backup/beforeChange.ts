@@ -2,13 +2,14 @@
  * A backup before an `up` changes anything. Whatever goes wrong with it, the change goes on: the Job succeeds, and has the problem as an
  * annotation, which the `up` shows as a warning.
  */
+
+import { type ApiServer, acceptedOrNone } from "../../components/shared/runtime/apiServer.ts";
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import { ownJob, tellProblem } from "../../components/shared/runtime/jobProblem.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import { explain, retryUntil } from "../../kafka/client/retry.ts";
 import { isAuthenticationFailure } from "../access/changes.ts";
-import { type ApiServer, acceptedOrNone } from "../apiServer.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import { ownJob, tellProblem } from "../jobProblem.ts";
-import type { Output } from "../output.ts";
 import { exists } from "../preflight/domain.ts";
-import { explain, retryUntil } from "../retry.ts";
 import { NotLent } from "./login.ts";
 
 export interface BeforeChangeOptions {

@@ -1,7 +1,7 @@
 /** A bucket by the S3 API: the four requests that backups and archives need. */
 import { createHash } from "node:crypto";
 import { AwsClient } from "aws4fetch";
-import { type RetryOptions, retryUntil, TransientError } from "../retry.ts";
+import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { codeOf, contentOf, excerpt, failure, reach } from "./http.ts";
 import { awsHost, type Keys } from "./login.ts";
 

@@ -1,5 +1,5 @@
 /** What differs between a backup and the cluster, as people read it: a line a topic, principal, user, limit or group. */
-import { shownText } from "../../kafka/plainSecrets.ts";
+import { shownText } from "../../kafka/values/plainSecrets.ts";
 import { count } from "../reconcile/format.ts";
 import { sameValue } from "../reconcile/plan.ts";
 import type { Kind, QuotaEntry, Snapshot } from "./format.ts";

@@ -1,8 +1,8 @@
 /** Where consumer groups are: their positions in a few requests a broker, however many groups there are, and setting them. */
 import { FindCoordinatorKeyTypes, protocolErrors, protocolErrorsCodesById } from "@platformatic/kafka";
-import type { Cluster } from "../connection.ts";
-import { chunks } from "../reconcile/batches.ts";
-import { explainCode, TransientError } from "../retry.ts";
+import { chunks } from "../../kafka/client/chunks.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { explainCode, TransientError } from "../../kafka/client/retry.ts";
 import type { CommittedOffset, GroupEntry } from "./format.ts";
 
 const GROUPS_PER_REQUEST = 200;

@@ -1,5 +1,5 @@
 /** Requests to services that answer in XML, and which of their errors pass by themselves. */
-import { explain, TransientError } from "../retry.ts";
+import { explain, TransientError } from "../../kafka/client/retry.ts";
 
 const TIMEOUT = 30_000;
 

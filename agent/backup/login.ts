@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { getCACertificates, setDefaultCACertificates } from "node:tls";
 import { awsPartition } from "../../kafka/awsRegions.ts";
-import { TransientError } from "../retry.ts";
+import { TransientError } from "../../kafka/client/retry.ts";
 import { codeOf, contentOf, excerpt, failure, reach } from "./http.ts";
 
 export interface Keys {

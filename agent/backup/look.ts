@@ -1,11 +1,12 @@
 /** The roles that only look: which backups there are, what one holds, and how the cluster differs from it. */
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
+
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import { count } from "../reconcile/format.ts";
 import { allSchemas } from "../registry/bringBack.ts";
 import type { RegistryContents } from "../registry/contents.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
 import { contents, differences } from "./diff.ts";
 import { FORMER_CLUSTER, KINDS, type Kind, type Manifest, type Snapshot } from "./format.ts";
 import { readCluster } from "./observe.ts";

@@ -1,11 +1,12 @@
 /** The role `backup`: reads the cluster, writes what it holds, and deletes backups that are old. */
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
+
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { explain, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import { count } from "../reconcile/format.ts";
 import type { RegistryContents } from "../registry/contents.ts";
 import { schemasToBackUp } from "../registry/toBackUp.ts";
-import { explain, type RetryOptions, retryUntil } from "../retry.ts";
 import { contents } from "./diff.ts";
 import { KINDS, newId, type Reason } from "./format.ts";
 import { readCluster } from "./observe.ts";

@@ -1,12 +1,12 @@
 /** What a backup holds, as the cluster has it now. */
 import { ScramMechanisms } from "@platformatic/kafka";
 import { aclText } from "../../kafka/access/acl.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { explainCode } from "../../kafka/client/retry.ts";
 import { OWN_TOPICS } from "../../kafka/ownTopics.ts";
 import { DISABLED_ITERATIONS } from "../access/disabledCredential.ts";
 import { aclsByPrincipal } from "../access/observe.ts";
-import type { Cluster } from "../connection.ts";
 import { observe } from "../reconcile/observe.ts";
-import { explainCode } from "../retry.ts";
 import type { QuotaEntry, RightsEntry, Snapshot, TopicEntry, UserEntry } from "./format.ts";
 import { readGroups } from "./groups.ts";
 

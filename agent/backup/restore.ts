@@ -1,16 +1,16 @@
 /** The role `restore`: shows what it would bring back, and does it once that is confirmed. */
 import type { ClientQuotaEntityTypeValue, ClientQuotaKeyValue } from "@platformatic/kafka";
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { explain, explainCode, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import { applyAccess } from "../access/apply.ts";
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
 import { apply, type Failure, rehearse } from "../reconcile/apply.ts";
 import { count } from "../reconcile/format.ts";
 import { awaitLeaders } from "../reconcile/leaders.ts";
 import { observe } from "../reconcile/observe.ts";
 import { BEGIN_ANEW, bringBack, standing } from "../registry/bringBack.ts";
 import type { RegistryContents } from "../registry/contents.ts";
-import { explain, explainCode, type RetryOptions, retryUntil } from "../retry.ts";
 import type { Kind, QuotaEntry, Snapshot } from "./format.ts";
 import { commitOffsets, readEnds } from "./groups.ts";
 import { readCluster } from "./observe.ts";

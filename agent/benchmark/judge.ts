@@ -1,5 +1,5 @@
 /** What the figures of a run say about the target of the stack: met, missed, or that this run could not tell, with the reason. */
-import { humanBytes } from "../../kafka/units.ts";
+import { humanBytes } from "../../kafka/values/units.ts";
 import { type VolumeLoad, volumeNeed, volumeSum } from "../../kafka/volumeLoad.ts";
 import type { Latencies } from "./latencies.ts";
 

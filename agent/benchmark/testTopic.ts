@@ -2,12 +2,12 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Acl, Operation } from "../../kafka/access/acl.ts";
+import { CHANGE_TIMEOUT, type Cluster, type ClusterOptions } from "../../kafka/client/connection.ts";
+import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { credential } from "../access/apply.ts";
 import { canAuthenticate } from "../access/changes.ts";
 import { encode } from "../access/codes.ts";
 import { USER } from "../access/observe.ts";
-import { CHANGE_TIMEOUT, type Cluster, type ClusterOptions } from "../connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../retry.ts";
 import { type Leaders, leadersOf } from "./leaders.ts";
 
 const PREFIX = "_kafka-platform-benchmark-";

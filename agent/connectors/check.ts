@@ -1,6 +1,7 @@
 /** What is wrong with the settings of a connector, by the word of the workers; nothing is changed by asking. */
-import { nearest } from "../../kafka/nearest.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
+
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
+import { nearest } from "../../kafka/values/nearest.ts";
 import { hideSecrets, reasonsOf } from "./hidden.ts";
 import { type ConnectApi, WorkerException } from "./rest.ts";
 

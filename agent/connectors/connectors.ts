@@ -1,9 +1,9 @@
 /** The role that brings connectors in line: all of them are validated first, so that a wrong one leaves every other as it was. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import type { Connector } from "../../kafka/connect/connector.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
 import { settingProblems } from "./check.ts";
 import { hideSecrets } from "./hidden.ts";
 import { type ConnectorChange, isSwitched, planConnectors } from "./plan.ts";

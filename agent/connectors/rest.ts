@@ -1,5 +1,5 @@
 /** The REST API of Kafka Connect, as far as connectors are declared by it. */
-import { TransientError } from "../retry.ts";
+import { TransientError } from "../../kafka/client/retry.ts";
 
 export interface ConnectorInfo {
   readonly config: Readonly<Record<string, string>>;

@@ -1,8 +1,8 @@
 /** Waiting until what was written at one cluster is at the other, partition by partition. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { inParallel } from "../archive/parallel.ts";
-import type { Cluster } from "../connection.ts";
-import type { RetryOptions } from "../retry.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { inParallel } from "../../kafka/client/parallel.ts";
+import type { RetryOptions } from "../../kafka/client/retry.ts";
 import { openLogs, type PartitionLog, type Seen } from "./partition.ts";
 import { endsAlike, lastOf, placeOf, type Shared } from "./search.ts";
 

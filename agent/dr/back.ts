@@ -3,13 +3,14 @@
  * connector of its own that begins behind the last record which both clusters have. The copy of before stands still meanwhile: with names
  * that stay, each of the two would copy what the other one has brought.
  */
+
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import { inParallel } from "../../kafka/client/parallel.ts";
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import type { Connector } from "../../kafka/connect/connector.ts";
 import { exactly, joined } from "../../kafka/connect/mirrorFilters.ts";
-import { inParallel } from "../archive/parallel.ts";
 import type { SourceOffset } from "../connectors/rest.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
 import { count } from "../reconcile/format.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
 import { AT_A_TIME, arrival, some } from "./arrival.ts";
 import { changeOver, fences, letIn, obstacles } from "./changeOver.ts";
 import {

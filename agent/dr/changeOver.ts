@@ -3,9 +3,9 @@
  * was copied by the records themselves, groups by their positions.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Output } from "../output.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import { explain } from "../../kafka/client/retry.ts";
 import { count } from "../reconcile/format.ts";
-import { explain } from "../retry.ts";
 import { type Ends, some, untilWhole } from "./arrival.ts";
 import {
   addEntries,

@@ -1,10 +1,10 @@
 /** The connectors of a copy: stopped while clients are at the cluster that it led to, and started again where it goes on. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { type Connector, MOVED_GROUPS, SWITCHED } from "../../kafka/connect/connector.ts";
 import { joined, leavingMoved, listed } from "../../kafka/connect/mirrorFilters.ts";
 import { isSwitched } from "../connectors/plan.ts";
 import type { ConnectApi, ConnectorInfo, SourceOffset } from "../connectors/rest.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../retry.ts";
 import { type Flow, isCheckpoint } from "./flow.ts";
 
 export interface Workers {

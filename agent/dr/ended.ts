@@ -2,10 +2,11 @@
  * Where copies ended when clients changed over, kept as committed offsets of a group at the cluster that took over: what follows is its own.
  * The records can't always tell, as each cluster deletes and compacts its own.
  */
+
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import type { GroupEntry } from "../backup/format.ts";
 import { commitOffsets, readGroups } from "../backup/groups.ts";
-import type { Cluster } from "../connection.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
 import { groupOfEnds } from "./knownEnds.ts";
 import type { Shared } from "./search.ts";
 

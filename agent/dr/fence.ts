@@ -4,11 +4,11 @@
  */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
 import { type Acl, aclText, type Operation } from "../../kafka/access/acl.ts";
+import { chunks } from "../../kafka/client/chunks.ts";
+import type { Cluster, Target } from "../../kafka/client/connection.ts";
+import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { decode, encode } from "../access/codes.ts";
 import { EVERYTHING } from "../access/observe.ts";
-import type { Cluster, Target } from "../connection.ts";
-import { chunks } from "../reconcile/batches.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../retry.ts";
 
 export interface Entry {
   /** Such as `User:orders`. */

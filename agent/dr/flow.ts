@@ -1,10 +1,10 @@
 /** A copy between two clusters, as the connectors say it that make it. */
 import { readJaasOptions } from "../../kafka/access/readJava.ts";
+import { type ClientSecurity, parseClientConfig } from "../../kafka/client/clientConfig.ts";
 import type { Connector } from "../../kafka/connect/connector.ts";
 import { INTERNAL_NAMES, leftOut, listed, nameThere, TOPICS_LEFT_OUT } from "../../kafka/connect/mirrorFilters.ts";
 import { propertyLine } from "../../kafka/properties.ts";
-import { referencedFile } from "../../kafka/secretFiles.ts";
-import { type ClientSecurity, parseClientConfig } from "../clientConfig.ts";
+import { referencedFile } from "../../kafka/security/secretFiles.ts";
 
 export interface Flow {
   /** What each cluster is called in it. */

@@ -2,10 +2,11 @@
  * Where the source ended when it was last asked, kept where it survives the loss of it: as committed offsets of a group at the cluster that
  * takes over. Nobody consumes in that group, and Kafka's own tools show it.
  */
+
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import type { GroupEntry } from "../backup/format.ts";
 import { commitOffsets, readGroups } from "../backup/groups.ts";
-import type { Cluster } from "../connection.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
 import type { Logs } from "./arrival.ts";
 
 export const groupOfEnds = (from: string): string => `kafka-platform-dr.${from}`;

@@ -1,7 +1,7 @@
 /** Compares records with their copies, as many of the last ones as are asked for; nothing is written. */
 import { createHash } from "node:crypto";
-import { readVarint } from "../archive/batch.ts";
-import { inParallel } from "../archive/parallel.ts";
+import { inParallel } from "../../kafka/client/parallel.ts";
+import { readVarint } from "../../kafka/client/recordBatch.ts";
 import { count } from "../reconcile/format.ts";
 import type { Ends } from "./arrival.ts";
 import { openLogs, type PartitionLog, type Seen } from "./partition.ts";

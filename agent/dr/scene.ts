@@ -1,11 +1,11 @@
 /** The two clusters that clients change between, and what a copy says of them. */
 import { readFileSync } from "node:fs";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
+import { readVarint } from "../../kafka/client/recordBatch.ts";
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import type { Connector } from "../../kafka/connect/connector.ts";
-import { readVarint } from "../archive/batch.ts";
-import { type Cluster, openCluster } from "../connection.ts";
 import { ConnectApi } from "../connectors/rest.ts";
-import type { Output } from "../output.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
 import type { Ends } from "./arrival.ts";
 import type { ChangeOver } from "./changeOver.ts";
 import { copiedTo, type Workers } from "./copying.ts";

@@ -1,5 +1,5 @@
 /** How far each copy is, topic by topic. */
-import { inParallel } from "../archive/parallel.ts";
+import { inParallel } from "../../kafka/client/parallel.ts";
 import { count } from "../reconcile/format.ts";
 import { AT_A_TIME, arrival, type Ends, notedOf } from "./arrival.ts";
 import type { Flow, Stay } from "./flow.ts";

@@ -1,5 +1,5 @@
 /** The roles that change nothing: `dr-status` and `dr-rehearse`. */
-import { EXIT, type ExitCode } from "../exit.ts";
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import { count } from "../reconcile/format.ts";
 import { connectorsNow, copyProblem, hasSwitched } from "./copying.ts";
 import { renewEnded } from "./ended.ts";

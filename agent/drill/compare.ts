@@ -1,7 +1,8 @@
 /** Archived records beside those that a log has at the same offsets. */
-import type { LogRecord } from "../archive/batch.ts";
-import { recordsOf } from "../archive/batch.ts";
-import { committed } from "../archive/committed.ts";
+
+import { committed } from "../../kafka/client/committed.ts";
+import type { LogRecord } from "../../kafka/client/recordBatch.ts";
+import { recordsOf } from "../../kafka/client/recordBatch.ts";
 import type { Log } from "../archive/log.ts";
 import type { Gap } from "../archive/objects.ts";
 

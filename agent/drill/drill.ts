@@ -2,15 +2,16 @@
  * The role `drill`: restores a part of each topic's archive into a topic of its own, and compares what came back with the archive, and
  * with the topic itself. What is damaged or missing is found here before somebody needs it.
  */
-import { humanBytes } from "../../kafka/units.ts";
+
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { explain, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
+import { humanBytes } from "../../kafka/values/units.ts";
 import { topicOf } from "../archive/bounds.ts";
 import { type Gap, padded, partitionFolder } from "../archive/objects.ts";
 import type { Store } from "../backup/store.ts";
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
 import { count } from "../reconcile/format.ts";
-import { explain, type RetryOptions, retryUntil } from "../retry.ts";
 import { type Inventory, placeOf, takeInventory } from "./inventory.ts";
 import { type Note, readNote, writeNote } from "./note.ts";
 import { openRestore, type Restore } from "./restoreObject.ts";

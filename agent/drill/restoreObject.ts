@@ -1,14 +1,14 @@
 /** One object of an archive, restored into the scratch topic and compared. */
 import { randomBytes } from "node:crypto";
-import type { LogRecord } from "../archive/batch.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import type { LogRecord } from "../../kafka/client/recordBatch.ts";
+import type { RetryOptions } from "../../kafka/client/retry.ts";
 import { EVER } from "../archive/day.ts";
 import { appendRecords } from "../archive/fill.ts";
 import { openLog } from "../archive/log.ts";
 import type { Gap } from "../archive/objects.ts";
 import { type Kept, recordsOfPiece } from "../archive/select.ts";
 import type { Store } from "../backup/store.ts";
-import type { Cluster } from "../connection.ts";
-import type { RetryOptions } from "../retry.ts";
 import { compare, recordsBetween } from "./compare.ts";
 import type { Sampled } from "./inventory.ts";
 import type { Scratch } from "./scratch.ts";

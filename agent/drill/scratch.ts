@@ -1,11 +1,11 @@
 /** The topic that a drill restores into, and takes away again. */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
 import { SCRATCH_TOPIC } from "../../kafka/backup.ts";
+import { CHANGE_TIMEOUT, type Cluster } from "../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import { createTopic } from "../archive/createTopic.ts";
 import { largestBatch } from "../archive/limits.ts";
 import { check } from "../backup/groups.ts";
-import { CHANGE_TIMEOUT, type Cluster } from "../connection.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
 
 /** A drill that was killed leaves its topic behind; a later one deletes it. None takes this long. */
 const LEFT_BEHIND_MS = 2 * 3_600_000;

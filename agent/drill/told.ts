@@ -1,6 +1,6 @@
 /** When a restore of each topic was last proven, in a ConfigMap: the exporter reads it, and so can people. */
-import { type ApiServer, accepted } from "../apiServer.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
+import { type ApiServer, accepted } from "../../components/shared/runtime/apiServer.ts";
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 
 /** @param configMap gets a key a topic */
 export async function tellProven(

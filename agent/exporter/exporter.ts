@@ -1,7 +1,8 @@
 /** What the exporter knows: the last look at the cluster, and where partitions ended before. */
+
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { explain } from "../../kafka/client/retry.ts";
 import type { Catalogue } from "../../kafka/teams/catalogue.ts";
-import type { Cluster } from "../connection.ts";
-import { explain } from "../retry.ts";
 import { families } from "./families.ts";
 import { EndHistory } from "./history.ts";
 import { type Observation, observe } from "./observe.ts";

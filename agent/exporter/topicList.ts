@@ -2,7 +2,7 @@
 import { OWN_TOPICS } from "../../kafka/ownTopics.ts";
 import { type Catalogue, type CatalogueTopic } from "../../kafka/teams/catalogue.ts";
 import { ownersOf } from "../../kafka/teams/owner.ts";
-import { quantityBytes } from "../../kafka/units.ts";
+import { quantityBytes } from "../../kafka/values/units.ts";
 import { ROUND_TRIP_TOPIC } from "../../kafka/verifySpec.ts";
 import type { Observation } from "./observe.ts";
 import type { Family, Sample } from "./text.ts";

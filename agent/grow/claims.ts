@@ -1,5 +1,5 @@
 /** Volume claims as the API server tells of them, and what to do about each: pure. */
-import { humanBytes, quantityBytes } from "../../kafka/units.ts";
+import { humanBytes, quantityBytes } from "../../kafka/values/units.ts";
 
 /** The part of a PersistentVolumeClaim that growth is about. */
 export interface Claim {

@@ -2,10 +2,10 @@
  * The role `grow`: brings volume claims up to the size that a stack states. A StatefulSet cannot: its claim templates are
  * fixed, so that replicas which join later are born at the old size too. No claim ever shrinks.
  */
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { count } from "../reconcile/format.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../retry.ts";
 import { nextStep, type Wanted } from "./claims.ts";
 import type { Claims } from "./kubernetes.ts";
 

@@ -1,5 +1,5 @@
 /** Claims of this pod's namespace, read and patched by the API server. */
-import { type ApiServer, accepted, acceptedOrNone } from "../apiServer.ts";
+import { type ApiServer, accepted, acceptedOrNone } from "../../components/shared/runtime/apiServer.ts";
 import type { Claim } from "./claims.ts";
 
 export interface Claims {

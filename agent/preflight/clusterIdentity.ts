@@ -3,8 +3,8 @@
  * was applied last: that says nothing of a kubeconfig that leads elsewhere today, nor of a first `up` that did not finish.
  */
 import { UnsupportedApiError } from "@platformatic/kafka";
-import type { Cluster } from "../connection.ts";
-import { describeQuorum } from "../quorum.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { describeQuorum } from "../../kafka/client/quorum.ts";
 import { knowsVoters } from "../settle/prepareQuorum.ts";
 
 export interface ClusterIdentity {

@@ -2,9 +2,10 @@
  * Whether brokers are where a phase on the way from ZooKeeper to KRaft may begin. The program compares with the phase that was
  * applied last; an `up` that failed half-way has gone further than that, and only the brokers tell how far.
  */
+
+import { askVersions, type Cluster } from "../../kafka/client/connection.ts";
+import { explainCode, TransientError } from "../../kafka/client/retry.ts";
 import type { Phase } from "../../kafka/coordination.ts";
-import { askVersions, type Cluster } from "../connection.ts";
-import { explainCode, TransientError } from "../retry.ts";
 
 /** Where a running broker has its metadata from; `migrating`: from ZooKeeper, ready to be led by a quorum. */
 type MetadataSource = "zookeeper" | "migrating" | "kraft";

@@ -1,7 +1,7 @@
 /** Names: whether the stack's end as those of this Kubernetes cluster do, as with others every broker would seem to be missing. */
 import { lookup } from "node:dns/promises";
 import { readFile } from "node:fs/promises";
-import { explain, retryUntil, TransientError } from "../retry.ts";
+import { explain, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 
 /**
  * Why the name of a Service cannot be one of this Kubernetes cluster, or nothing.

@@ -4,13 +4,13 @@
  * what mends it, as after a change with which no node starts.
  */
 import { UnsupportedApiError } from "@platformatic/kafka";
+import { type Cluster } from "../../kafka/client/connection.ts";
+import { describeQuorum, lateVoters } from "../../kafka/client/quorum.ts";
+import { explainCode } from "../../kafka/client/retry.ts";
 import { majority } from "../../kafka/quorum.ts";
-import { type Cluster } from "../connection.ts";
-import { describeQuorum, lateVoters } from "../quorum.ts";
 import { type ClusterState, observeCluster, type PartitionState, partitionName, some } from "../reassign/state.ts";
 import { count } from "../reconcile/format.ts";
 import { describeTopics } from "../reconcile/observe.ts";
-import { explainCode } from "../retry.ts";
 import { QUORUM_LAG } from "../sidecar/rules.ts";
 
 export interface HealthOptions {

@@ -3,17 +3,17 @@
  * roll; moves everything away from brokers that are about to go, and proves that nothing is left there.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { backOff, explain, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
+import { removeVoters } from "../../kafka/client/voters.ts";
 import type { Phase } from "../../kafka/coordination.ts";
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
 import { cordon, uncordon } from "../reassign/cordon.ts";
 import { drain, ImpossibleError } from "../reassign/reassign.ts";
 import { observeCluster, some } from "../reassign/state.ts";
 import { throttleRunning, unthrottle } from "../reassign/throttle.ts";
 import { count } from "../reconcile/format.ts";
-import { backOff, explain, type RetryOptions, retryUntil, TransientError } from "../retry.ts";
-import { removeVoters } from "../voters.ts";
 import { absentBrokers } from "./absent.ts";
 import { type ClusterIdentity, clusterMismatch } from "./clusterIdentity.ts";
 import { needsAnswer, wrongStart } from "./coordination.ts";

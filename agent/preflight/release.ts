@@ -3,8 +3,8 @@
  * `up` that failed may have raised the metadata version already, and nodes of an older release would not start any more.
  */
 import { ConfigSources } from "@platformatic/kafka";
+import { askVersions, type Cluster } from "../../kafka/client/connection.ts";
 import { featureLevelText, finalisedFeatures, METADATA_VERSION, metadataLevel } from "../../kafka/features.ts";
-import { askVersions, type Cluster } from "../connection.ts";
 import { observeCluster, some } from "../reassign/state.ts";
 import { count } from "../reconcile/format.ts";
 import { describeTopics } from "../reconcile/observe.ts";

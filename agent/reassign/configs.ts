@@ -1,8 +1,8 @@
 /** Configs that a reassignment sets for a while, on topics and on single brokers. */
 import { ConfigResourceTypes, ConfigSources, type IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
-import type { Cluster, Target } from "../connection.ts";
-import { chunks } from "../reconcile/batches.ts";
-import { explainCode, TransientError } from "../retry.ts";
+import { chunks } from "../../kafka/client/chunks.ts";
+import type { Cluster, Target } from "../../kafka/client/connection.ts";
+import { explainCode, TransientError } from "../../kafka/client/retry.ts";
 import type { BrokerNode } from "./state.ts";
 
 type Operations = typeof IncrementalAlterConfigOperationTypes;

@@ -3,8 +3,8 @@
  * end of their pods topics may be made.
  */
 import { IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
+import { askVersions, type Cluster } from "../../kafka/client/connection.ts";
 import { METADATA_VERSION, metadataLevel } from "../../kafka/features.ts";
-import { askVersions, type Cluster } from "../connection.ts";
 import { onBrokers } from "./configs.ts";
 import type { BrokerNode } from "./state.ts";
 

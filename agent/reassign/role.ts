@@ -1,9 +1,10 @@
 /** The role `reassign`: what preflight and settle do with replicas, by hand. */
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
+
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import { count } from "../reconcile/format.ts";
-import { type RetryOptions, retryUntil } from "../retry.ts";
 import type { Move } from "./layout.ts";
 import { planDrain, planSpread } from "./plan.ts";
 import { drain, ImpossibleError, spread } from "./reassign.ts";

@@ -1,6 +1,7 @@
 /** Whether brokers have room for the replicas that a plan brings them; they tell how large their volumes are (KIP-827). */
-import { humanBytes } from "../../kafka/units.ts";
-import type { Cluster } from "../connection.ts";
+
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { humanBytes } from "../../kafka/values/units.ts";
 import type { Move } from "./layout.ts";
 import { type BrokerNode, partitionName } from "./state.ts";
 

@@ -1,6 +1,6 @@
 /** Where replicas are, and where running reassignments take them. */
-import { CHANGE_TIMEOUT, type Cluster } from "../connection.ts";
-import { explainCode, TransientError } from "../retry.ts";
+import { CHANGE_TIMEOUT, type Cluster } from "../../kafka/client/connection.ts";
+import { explainCode, TransientError } from "../../kafka/client/retry.ts";
 import type { BrokerPlace, Placement } from "./layout.ts";
 
 export interface BrokerNode extends BrokerPlace {

@@ -1,17 +1,17 @@
 /** The role `reconcile`: looks, plans, rehearses, applies, and looks again where somebody else changed things meanwhile. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
 import { namesOf } from "../../kafka/access/logins.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { backOff, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { applyAccess } from "../access/apply.ts";
 import { changesOfAccess, type DesiredAccess } from "../access/changes.ts";
 import { awaitCredentials } from "../access/credentialPropagation.ts";
 import type { AccessPlan } from "../access/plan.ts";
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
 import { clusterMismatch } from "../preflight/clusterIdentity.ts";
 import { bring, obstacle } from "../reassign/replicationFactor.ts";
-import { backOff, type RetryOptions, retryUntil } from "../retry.ts";
 import { apply, type Failure, rehearse, total } from "./apply.ts";
 import { alterBrokerConfig, changesOfBrokerConfig } from "./applyBrokerConfig.ts";
 import type { ConfigChange } from "./configChange.ts";

@@ -1,10 +1,11 @@
 /** A backup once schemas were registered: until the next one by schedule nobody else would know their ids. */
+
+import type { ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { explain } from "../../kafka/client/retry.ts";
 import { backup } from "../backup/make.ts";
 import type { Store } from "../backup/store.ts";
-import type { Cluster } from "../connection.ts";
-import type { ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
-import { explain } from "../retry.ts";
 import type { RegistryContents } from "./contents.ts";
 
 const LONGEST_MS = 60_000;

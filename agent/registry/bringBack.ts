@@ -2,8 +2,9 @@
  * Schemas of a backup come into a registry that has none yet, so that they keep the ids by which records name them. The registry's
  * mode says meanwhile that it is not done, whatever cuts it short.
  */
+
+import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import type { SchemaEntry } from "../backup/format.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../retry.ts";
 import { changedIds, changedText } from "./compare.ts";
 import type { RegistryContents } from "./contents.ts";
 

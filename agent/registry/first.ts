@@ -2,10 +2,11 @@
  * Before a new registry registers anything: the schemas of the newest backup that has some come back. Records name their schema by its
  * id alone, and a registry that counts anew gives these ids to others.
  */
+
+import type { Output } from "../../components/shared/runtime/output.ts";
+import { explain, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { newestSchemas, type Store } from "../backup/store.ts";
-import type { Output } from "../output.ts";
 import { count } from "../reconcile/format.ts";
-import { explain, type RetryOptions, retryUntil, TransientError } from "../retry.ts";
 import { BEGIN_ANEW, bringBack, standing } from "./bringBack.ts";
 import type { RegistryContents } from "./contents.ts";
 

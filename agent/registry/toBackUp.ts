@@ -1,7 +1,8 @@
 /** The schemas that belong into a backup: none that contradict those of the backups before, which the registry may yet begin with. */
+
+import type { RetryOptions } from "../../kafka/client/retry.ts";
 import type { SchemaEntry } from "../backup/format.ts";
 import { newestSchemas, type Store } from "../backup/store.ts";
-import type { RetryOptions } from "../retry.ts";
 import { allSchemas, BEGIN_ANEW } from "./bringBack.ts";
 import { changedIds, changedText } from "./compare.ts";
 import type { RegistryContents } from "./contents.ts";

@@ -1,6 +1,6 @@
 /** Certificates and pods of this pod's namespace, and the eviction of a pod, by the API server. */
-import { type ApiServer, accepted, acceptedOrNone } from "../apiServer.ts";
-import { TransientError } from "../retry.ts";
+import { type ApiServer, accepted, acceptedOrNone } from "../../components/shared/runtime/apiServer.ts";
+import { TransientError } from "../../kafka/client/retry.ts";
 import type { Certificate, FoundSet, Pod, Wanted } from "./nodes.ts";
 
 export interface Nodes {

@@ -4,10 +4,10 @@
  * releases up to 4.3.1 (KAFKA-20025), and connects no more once that one has ended; so does a member of a ZooKeeper ensemble.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import { retryUntil } from "../../kafka/client/retry.ts";
 import { count } from "../reconcile/format.ts";
-import { retryUntil } from "../retry.ts";
 import type { Nodes } from "./kubernetes.ts";
 import { type Findings, findings, type Holder, nextStep, type Timing, type Wanted } from "./nodes.ts";
 

@@ -3,14 +3,14 @@
  * topic, who is heard here.
  */
 import { type Acl, aclText } from "../../kafka/access/acl.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import type { RetryOptions } from "../../kafka/client/retry.ts";
 import type { TeamRequest } from "../../kafka/teams/request.ts";
 import { allows, type SharedTopic } from "../../kafka/teams/rule.ts";
 import type { Loan } from "../../kafka/teams/serving.ts";
 import { applyAccess } from "../access/apply.ts";
 import { aclsByPrincipal, USER } from "../access/observe.ts";
-import type { Cluster } from "../connection.ts";
 import type { Failure } from "../reconcile/apply.ts";
-import type { RetryOptions } from "../retry.ts";
 
 /** An entry on a topic of the team, and whether its owner wants it to be there. */
 export interface Lent {

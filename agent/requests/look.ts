@@ -1,13 +1,13 @@
 /** Reads what teams ask for: names each time, and texts where they have changed. */
 import { createHash } from "node:crypto";
+import { inParallel } from "../../kafka/client/parallel.ts";
+import { explain } from "../../kafka/client/retry.ts";
 import { REQUEST_KEY } from "../../kafka/teams/kubernetesObject.ts";
 import type { Team } from "../../kafka/teams/owner.ts";
 import { refusal } from "../../kafka/teams/problem.ts";
 import { NO_REQUEST, type ParsedRequest, parseRequest } from "../../kafka/teams/request.ts";
 import { answerName, type ServedPlatform } from "../../kafka/teams/serving.ts";
 import { valueProblems } from "../../kafka/teams/valueRules.ts";
-import { inParallel } from "../archive/parallel.ts";
-import { explain } from "../retry.ts";
 import type { Asked, Heard } from "./draft.ts";
 import type { Metadata, TeamObjects } from "./objects.ts";
 

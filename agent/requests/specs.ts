@@ -2,12 +2,12 @@
 import { generations, loginOf } from "../../kafka/access/logins.ts";
 import type { UserSpec } from "../../kafka/access/userFile.ts";
 import { resolveUser } from "../../kafka/access/userSettings.ts";
+import { tokenNames } from "../../kafka/security/tokens.ts";
 import { statedTopic, userItem, userName } from "../../kafka/teams/items.ts";
 import type { Team } from "../../kafka/teams/owner.ts";
 import { type RequestProblem, refusal } from "../../kafka/teams/problem.ts";
 import type { RequestTopic, RequestUser } from "../../kafka/teams/request.ts";
 import type { ServedPlatform } from "../../kafka/teams/serving.ts";
-import { tokenNames } from "../../kafka/tokens.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { resolveTopic } from "../../kafka/topicSettings.ts";
 

@@ -1,8 +1,9 @@
 /** Leaders back to the first replica of each partition, where that one is in sync. */
-import { CHANGE_TIMEOUT, type Cluster } from "../connection.ts";
+
+import { chunks } from "../../kafka/client/chunks.ts";
+import { CHANGE_TIMEOUT, type Cluster } from "../../kafka/client/connection.ts";
+import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { observeCluster, type PartitionState, partitionName } from "../reassign/state.ts";
-import { chunks } from "../reconcile/batches.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../retry.ts";
 
 const PARTITIONS_PER_REQUEST = 1_000;
 const NOT_NEEDED = 84;

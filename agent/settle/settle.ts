@@ -2,15 +2,16 @@
  * The role `settle`, after brokers have changed: waits until every replica is in sync, spreads partitions onto brokers that
  * have joined, brings leaders back to where they belong, and forgets brokers that are gone.
  */
-import type { Cluster } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit.ts";
-import type { Output } from "../output.ts";
+
+import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import type { Output } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
+import { addVoters, removeVoters, type WantedVoters } from "../../kafka/client/voters.ts";
 import { uncordon } from "../reassign/cordon.ts";
 import { awaitRunning, drain, spread } from "../reassign/reassign.ts";
 import { type ClusterState, observeCluster, partitionName, some, targets } from "../reassign/state.ts";
 import { count } from "../reconcile/format.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../retry.ts";
-import { addVoters, removeVoters, type WantedVoters } from "../voters.ts";
 import { electPreferred } from "./leaders.ts";
 import { prepareQuorum } from "./prepareQuorum.ts";
 import { unregister } from "./unregister.ts";

@@ -1,7 +1,7 @@
 /** Brokers that are gone for good, taken out of the quorum's books: else they count as down for ever. */
 import { UnsupportedApiError } from "@platformatic/kafka";
-import type { Cluster } from "../connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../retry.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 
 const NOT_REGISTERED = 102;
 /** Ids follow pod ordinals, so that a few free ones in a row are the end. */

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { NODE_PATHS } from "../../kafka/paths.ts";
+import type { KeySources } from "../../kafka/security/tokens.ts";
 import { SIDECAR } from "../../kafka/sidecar.ts";
-import type { KeySources } from "../../kafka/tokens.ts";
 import { ask } from "./ask.ts";
 import { openClusterView } from "./clusterView.ts";
 import { features } from "./featureRequests.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { readJaasOptions } from "../../kafka/access/readJava.ts";
 import { parseProperties } from "../../kafka/propertiesFile.ts";
 import { CONTROLLER_ID_BASE, nodeIdBase } from "../../kafka/quorum.ts";
-import { referencedFile } from "../../kafka/secretFiles.ts";
+import { referencedFile } from "../../kafka/security/secretFiles.ts";
 import type { Address, BrokerEndpoint, Login } from "./requests.ts";
 
 export interface KafkaNode {

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type KeySource, type KeySources, TOKEN_FILES } from "../../kafka/tokens.ts";
+import { type KeySource, type KeySources, TOKEN_FILES } from "../../kafka/security/tokens.ts";
 import { getKeys, NoIssuer, openIssuer } from "./tokenIssuer.ts";
 
 type Log = (line: string) => void;

@@ -1,17 +1,17 @@
 /** The checks as data: what each asks, when it does not apply, and how it is answered. */
 import { once } from "node:events";
 import { connect } from "node:net";
-import { SERVICES } from "../../kafka/services.ts";
+import { SERVICES } from "../../components/shared/services.ts";
+import type { Cluster, ClusterOptions } from "../../kafka/client/connection.ts";
+import { describeQuorum, lateVoters } from "../../kafka/client/quorum.ts";
+import { explainCode, type RetryOptions, TransientError } from "../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import type { VerifySpec } from "../../kafka/verifySpec.ts";
-import type { Cluster, ClusterOptions } from "../connection.ts";
 import { ConnectApi } from "../connectors/rest.ts";
-import { describeQuorum, lateVoters } from "../quorum.ts";
 import { count, formatAction } from "../reconcile/format.ts";
 import { describeTopics, observe } from "../reconcile/observe.ts";
 import { planTopics } from "../reconcile/plan.ts";
 import { RegistryApi } from "../registry/api.ts";
-import { explainCode, type RetryOptions, TransientError } from "../retry.ts";
 import { roundTrip } from "./roundTrip.ts";
 import { ensureTopic, groupCoordinator } from "./setup.ts";
 

@@ -1,6 +1,6 @@
 /** What one edit of a running stack takes, against `pulumi preview` of the same stack: the loop that people run all day. */
 import { readdirSync, readFileSync } from "node:fs";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { settingsOfBroker, untilInSync, withAdmin } from "../../test/support/kafkaFacts.ts";
 import { until } from "../../test/support/kube.ts";
 import { PlatformUnderTest } from "../../test/support/platformUnderTest.ts";

@@ -1,12 +1,12 @@
 /** What the program costs at each `pulumi preview`, against a program that only loads the same packages, and one written by hand. */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import type { SettingsInput } from "../../components/schema.ts";
 import { engineOptions } from "../../deploy/local.ts";
 import { ensureCluster, ensureEngine } from "../../local/index.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { parseYaml } from "../../stacks/settings/engineYaml.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { writeByHand } from "../handWritten.ts";
 import { WHOLE } from "../production.ts";
 import { inTurns, type Measurement, median, type Row, ratio, seconds } from "../row.ts";

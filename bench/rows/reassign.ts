@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { openCluster } from "../../agent/connection.ts";
 import type { ReassignReport } from "../../agent/reassign/role.ts";
 import { observeCluster } from "../../agent/reassign/state.ts";
+import { openCluster } from "../../kafka/client/connection.ts";
 import { withAdmin } from "../../test/support/kafkaFacts.ts";
 import { startBrokers } from "../brokers.ts";
 import { inTurns, type Measurement, median, type Row, ratio, seconds } from "../row.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { Admin } from "@platformatic/kafka";
 import { jaasLine } from "../../kafka/access/jaas.ts";
 import { type Property, propertyLine } from "../../kafka/properties.ts";
-import { TLS_FILES, tlsProperties } from "../../kafka/tls.ts";
+import { TLS_FILES, tlsProperties } from "../../kafka/security/tls.ts";
 import { startBrokers } from "../brokers.ts";
 import { type Measurement, median, type Row } from "../row.ts";
 import { inTemporaryFolder, java, kafkaHome } from "../tools.ts";

@@ -1,6 +1,6 @@
 /** KafkaBackup and KafkaBackupAhead for programs that use them alone. */
-import { component } from "../component.ts";
-import { warnOfProblem } from "../jobs/jobProblem.ts";
+import { component } from "../shared/component.ts";
+import { warnOfProblem } from "../shared/jobs/jobProblem.ts";
 import { type Ahead, aheadObjects, backupPods } from "./objects.ts";
 import { backupNames } from "./part.ts";
 import type { BackupArgs } from "./run.ts";

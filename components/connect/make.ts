@@ -1,6 +1,6 @@
 /** KafkaConnect for programs that use it alone. */
-import { component } from "../component.ts";
-import type { PartContext } from "../part.ts";
+import { component } from "../shared/component.ts";
+import type { PartContext } from "../shared/part.ts";
 import { connectObjects } from "./objects.ts";
 import { CONNECT } from "./part.ts";
 import type { ConnectStack } from "./stack.ts";

@@ -11,7 +11,7 @@ import {
   TEXT_CONVERTER,
 } from "../../kafka/connect/converters.ts";
 import { historyTopic, isDebezium } from "../../kafka/connect/debezium.ts";
-import type { PartFinding, PartRule } from "../part.ts";
+import type { PartFinding, PartRule } from "../shared/part.ts";
 import { at, ofConnectors } from "./connectorRule.ts";
 import type { ConnectStack } from "./stack.ts";
 

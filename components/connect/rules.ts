@@ -2,8 +2,8 @@
 import { foreignReferences, OWNED_CONNECTOR_KEYS, secretsIn, topicsOf } from "../../kafka/connect/declared.ts";
 import { hasSource } from "../../kafka/connect/plugins.ts";
 import { ownedWorkerKey } from "../../kafka/connect/workerSettings.ts";
-import { mayBeSecret, NOT_SHOWN, tellsSecret } from "../../kafka/plainSecrets.ts";
-import type { PartRule } from "../part.ts";
+import { mayBeSecret, NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
+import type { PartRule } from "../shared/part.ts";
 import { at, ofConnectors, unknown } from "./connectorRule.ts";
 import type { ConnectStack } from "./stack.ts";
 

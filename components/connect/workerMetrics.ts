@@ -3,7 +3,7 @@ import type { types } from "@pulumi/kubernetes";
 import { WORKER_METRICS } from "../../kafka/connect/workerMetrics.ts";
 import { METRICS_PORT, NODE_METRICS, reporterMap } from "../../kafka/metrics.ts";
 import type { Properties } from "../../kafka/properties.ts";
-import type { PartStack } from "../part.ts";
+import type { PartStack } from "../shared/part.ts";
 
 interface WorkerMetrics {
   readonly properties: Properties;

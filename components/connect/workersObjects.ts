@@ -4,17 +4,24 @@
  */
 import type { Plugin } from "../../kafka/connect/plugins.ts";
 import { type ClusterAccess, REST_PORT, WORKER_PATHS, workerProperties } from "../../kafka/connect/workers.ts";
-import { heapOptions, KEEP_ADDRESSES } from "../../kafka/jvm.ts";
-import { ownPods, selector } from "../../kafka/labels.ts";
-import { loggingConfig } from "../../kafka/logging.ts";
 import { NODE_PATHS } from "../../kafka/paths.ts";
 import { type Properties, renderProperties } from "../../kafka/properties.ts";
 import { type Distribution, imagePaths } from "../../kafka/versions.ts";
-import { shortDigest } from "../digest.ts";
-import type { PlatformObject } from "../objects.ts";
-import type { PartContext, PartInput, PartStack } from "../part.ts";
-import { accountObject } from "../partObjects.ts";
-import { besideNodes, type ContainerResources, hardenedContainer, hardenedPod, placement, scratch } from "../pod.ts";
+import { shortDigest } from "../shared/digest.ts";
+import { heapOptions, KEEP_ADDRESSES } from "../shared/jvm.ts";
+import { ownPods, selector } from "../shared/labels.ts";
+import { loggingConfig } from "../shared/logging.ts";
+import type { PlatformObject } from "../shared/objects.ts";
+import type { PartContext, PartInput, PartStack } from "../shared/part.ts";
+import { accountObject } from "../shared/partObjects.ts";
+import {
+  besideNodes,
+  type ContainerResources,
+  hardenedContainer,
+  hardenedPod,
+  placement,
+  scratch,
+} from "../shared/pod.ts";
 import { pluginPods } from "./pluginPods.ts";
 import { workerMetrics } from "./workerMetrics.ts";
 

@@ -1,7 +1,8 @@
 /** KafkaKsqldb for programs that use it alone. */
-import { serviceUrl } from "../../kafka/services.ts";
-import { component } from "../component.ts";
-import type { PartContext } from "../part.ts";
+
+import { component } from "../shared/component.ts";
+import type { PartContext } from "../shared/part.ts";
+import { serviceUrl } from "../shared/services.ts";
 import { ksqldbObjects } from "./objects.ts";
 import type { KsqldbStack } from "./part.ts";
 

@@ -1,7 +1,7 @@
 /** Copies that would lose records, or copy them for ever. */
 import { fits, listed } from "../../kafka/connect/mirrorFilters.ts";
-import { durationMs, humanDuration } from "../../kafka/units.ts";
-import type { PartRule } from "../part.ts";
+import { durationMs, humanDuration } from "../../kafka/values/units.ts";
+import type { PartRule } from "../shared/part.ts";
 import { clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
 import { at, copied, meant, once, topicsPath } from "./topicChoice.ts";
 

@@ -1,8 +1,8 @@
 /** KafkaMirrorMaker for programs that use it alone. */
 import { MIRROR_MAKER } from "../../kafka/connect/mirror.ts";
-import { component } from "../component.ts";
 import { workersUrl } from "../connect/workersObjects.ts";
-import type { PartContext } from "../part.ts";
+import { component } from "../shared/component.ts";
+import type { PartContext } from "../shared/part.ts";
 import type { MirrorMakerStack } from "./copies.ts";
 import { mirrorMakerObjects } from "./objects.ts";
 

@@ -1,7 +1,7 @@
 /** Which topics a stack means to have copied, for rules to judge. */
 import { fits } from "../../kafka/connect/mirrorFilters.ts";
 import { REGISTRY_TOPICS } from "../../kafka/schemaRegistry.ts";
-import type { PartFinding } from "../part.ts";
+import type { PartFinding } from "../shared/part.ts";
 import { clustersOf, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
 
 export const at = (alias: string, key: string): string => `mirrorMaker.clusters.${alias}.${key}`;

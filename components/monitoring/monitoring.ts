@@ -1,6 +1,6 @@
 /** KafkaMonitoring for programs that use it alone. */
-import { component } from "../component.ts";
-import type { PartContext } from "../part.ts";
+import { component } from "../shared/component.ts";
+import type { PartContext } from "../shared/part.ts";
 import { exporterUrl, monitoringObjects } from "./objects.ts";
 import type { MonitoredStack } from "./part.ts";
 

@@ -6,7 +6,6 @@ import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { stringify } from "yaml";
 import { jmxExporterConfig } from "../../kafka/jmxExporter.ts";
-import type { Labels } from "../../kafka/labels.ts";
 import {
   jmxMap,
   METRICS_PORT,
@@ -15,8 +14,9 @@ import {
   REPORTER_DIGEST,
   reporterMap,
 } from "../../kafka/metrics.ts";
-import type { PlatformObject } from "../objects.ts";
-import { type ContainerResources, hardenedContainer, scratch } from "../pod.ts";
+import type { Labels } from "../shared/labels.ts";
+import type { PlatformObject } from "../shared/objects.ts";
+import { type ContainerResources, hardenedContainer, scratch } from "../shared/pod.ts";
 
 /** What pods mount. */
 export interface NodeMetrics {

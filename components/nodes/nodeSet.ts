@@ -4,10 +4,7 @@
  */
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { awaitTimes, type NodeTimes, seconds } from "../../kafka/availability.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
-import type { Labels } from "../../kafka/labels.ts";
-import { loggingConfig } from "../../kafka/logging.ts";
 import { NODE_METRICS } from "../../kafka/metrics.ts";
 import { FILES } from "../../kafka/paths.ts";
 import { renderProperties } from "../../kafka/properties.ts";
@@ -15,8 +12,11 @@ import { splitDynamic } from "../../kafka/serverProperties.ts";
 import { SIDECAR } from "../../kafka/sidecar.ts";
 import { initScript } from "../../kafka/startScripts.ts";
 import { zoneScript } from "../../kafka/zone.ts";
-import { shortDigest } from "../digest.ts";
-import { ROLLING_UPDATE } from "../pod.ts";
+import { awaitTimes, type NodeTimes, seconds } from "../shared/availability.ts";
+import { shortDigest } from "../shared/digest.ts";
+import type { Labels } from "../shared/labels.ts";
+import { loggingConfig } from "../shared/logging.ts";
+import { ROLLING_UPDATE } from "../shared/pod.ts";
 import { logsOf, nodePod, REVISION } from "./nodePod.ts";
 import type { NodeSetArgs, NodeStorage } from "./nodeSetArgs.ts";
 

@@ -5,9 +5,9 @@
 import { readFileSync } from "node:fs";
 import type { types } from "@pulumi/kubernetes";
 import { NODE_PATHS } from "../../kafka/paths.ts";
+import { type KeySources, keysFile, type TokenListener, VALIDATOR_JARS } from "../../kafka/security/tokens.ts";
 import { SIDECAR } from "../../kafka/sidecar.ts";
-import { type KeySources, keysFile, type TokenListener, VALIDATOR_JARS } from "../../kafka/tokens.ts";
-import { scratch } from "../pod.ts";
+import { scratch } from "../shared/pod.ts";
 
 interface TokenParts {
   /** Of the server. */

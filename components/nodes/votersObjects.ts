@@ -4,9 +4,9 @@
  * of those that it names, so that this one passes.
  */
 import type * as pulumi from "@pulumi/pulumi";
-import type { Labels } from "../../kafka/labels.ts";
 import { FILES, MAY_BE_EMPTY } from "../../kafka/paths.ts";
-import type { PlatformObject } from "../objects.ts";
+import type { Labels } from "../shared/labels.ts";
+import type { PlatformObject } from "../shared/objects.ts";
 
 export interface KafkaVotersArgs {
   readonly namespace: pulumi.Input<string>;

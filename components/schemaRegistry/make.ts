@@ -1,7 +1,8 @@
 /** KafkaSchemaRegistry for programs that use it alone. */
-import { serviceUrl } from "../../kafka/services.ts";
-import { component } from "../component.ts";
-import type { PartContext } from "../part.ts";
+
+import { component } from "../shared/component.ts";
+import type { PartContext } from "../shared/part.ts";
+import { serviceUrl } from "../shared/services.ts";
 import { registryObjects } from "./objects.ts";
 import { hasSchemasJob, type RegistryStack } from "./part.ts";
 

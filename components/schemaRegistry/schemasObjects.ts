@@ -1,13 +1,14 @@
 /** The schemas: a Job registers the declared ones whenever one changes, and a CronJob says what somebody else has changed. */
-import { serviceUrl } from "../../kafka/services.ts";
+
 import { BACKUP_USER, backupNames } from "../backup/part.ts";
 import { bucketAccess, bucketOf } from "../backup/place.ts";
-import { shortDigest } from "../digest.ts";
-import { type AgentRun, agentPod } from "../jobs/agentPod.ts";
-import { agentJobObject, jobSpec } from "../jobs/contentJob.ts";
-import { cronJobSpec } from "../jobs/cronJob.ts";
-import type { PlatformObject } from "../objects.ts";
-import type { PartInput } from "../part.ts";
+import { shortDigest } from "../shared/digest.ts";
+import { type AgentRun, agentPod } from "../shared/jobs/agentPod.ts";
+import { agentJobObject, jobSpec } from "../shared/jobs/contentJob.ts";
+import { cronJobSpec } from "../shared/jobs/cronJob.ts";
+import type { PlatformObject } from "../shared/objects.ts";
+import type { PartInput } from "../shared/part.ts";
+import { serviceUrl } from "../shared/services.ts";
 import { hasBackups, REGISTRY_KEY, type RegistryStack, SCHEMAS } from "./part.ts";
 
 const FILE = "schemas.json";

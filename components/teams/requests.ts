@@ -1,6 +1,6 @@
 /** KafkaTeamRequests for programs that use it alone. */
-import { component } from "../component.ts";
-import type { PartContext } from "../part.ts";
+import { component } from "../shared/component.ts";
+import type { PartContext } from "../shared/part.ts";
 import { teamsObjects } from "./objects.ts";
 import type { TeamsStack } from "./part.ts";
 

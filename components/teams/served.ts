@@ -1,9 +1,9 @@
 /** What the program that answers teams is told of the stack: pure. */
 import { generations, loginOf } from "../../kafka/access/logins.ts";
+import { tokenNames } from "../../kafka/security/tokens.ts";
 import { declared } from "../../kafka/teams/owner.ts";
 import type { SharedTopic } from "../../kafka/teams/rule.ts";
 import type { ServedPlatform } from "../../kafka/teams/serving.ts";
-import { tokenNames } from "../../kafka/tokens.ts";
 import { askingTeams, type TeamsStack } from "./part.ts";
 
 /** Of the brokers' configuration, what decides about defaults of topics. */

@@ -1,6 +1,6 @@
 /** KafkaUi for programs that use it alone. */
-import { component } from "../component.ts";
-import type { PartContext } from "../part.ts";
+import { component } from "../shared/component.ts";
+import type { PartContext } from "../shared/part.ts";
 import { uiObjects, uiUrl } from "./objects.ts";
 import type { UiStack } from "./part.ts";
 

@@ -1,6 +1,5 @@
 /** The pod of a ZooKeeper member: an init container that writes its id, then the server. */
 import type { types } from "@pulumi/kubernetes";
-import { seconds } from "../../kafka/availability.ts";
 import { ensembleTls } from "../../kafka/zookeeper/ensembleTls.ts";
 import { ensemblePorts, ZOOKEEPER_PATHS, type ZooKeeperPort } from "../../kafka/zookeeper/zookeeper.ts";
 import {
@@ -14,7 +13,8 @@ import {
 import { certificateMount, certificateVolume } from "../access/certificateVolume.ts";
 import { configName } from "../nodes/nodePod.ts";
 import { configVolume } from "../nodes/votersObjects.ts";
-import { hardenedContainer, hardenedPod, placement, scratch } from "../pod.ts";
+import { seconds } from "../shared/availability.ts";
+import { hardenedContainer, hardenedPod, placement, scratch } from "../shared/pod.ts";
 import type { EnsembleSetArgs } from "./args.ts";
 
 /** A mesh reads the protocol from the name's prefix. */

@@ -2,18 +2,26 @@
  * A step between two phases of the way from ZooKeeper to KRaft: a Job that waits for the copy of the metadata, or gives
  * ZooKeeper the cluster back. It fails the `up` with what is missing.
  */
-import { initEnvironment } from "../../kafka/jvm.ts";
-import type { Labels } from "../../kafka/labels.ts";
+
 import { NODE_PATHS } from "../../kafka/paths.ts";
 import { copiedScript, type MigrationScriptInput, returnScript } from "../../kafka/zookeeper/migrationScripts.ts";
 import type { NodeCertificate } from "../access/certificatesObjects.ts";
 import { certificateMount, certificateVolume } from "../access/certificateVolume.ts";
-import { shortDigest } from "../digest.ts";
-import { jobObject, jobSpec } from "../jobs/contentJob.ts";
-import type { PlatformObject } from "../objects.ts";
-import { accountObject } from "../partObjects.ts";
-import { anywhere, type ContainerResources, hardenedContainer, hardenedPod, type NodeChoice, scratch } from "../pod.ts";
-import type { PodNamespace } from "../podAccount.ts";
+import { shortDigest } from "../shared/digest.ts";
+import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
+import { initEnvironment } from "../shared/jvm.ts";
+import type { Labels } from "../shared/labels.ts";
+import type { PlatformObject } from "../shared/objects.ts";
+import { accountObject } from "../shared/partObjects.ts";
+import {
+  anywhere,
+  type ContainerResources,
+  hardenedContainer,
+  hardenedPod,
+  type NodeChoice,
+  scratch,
+} from "../shared/pod.ts";
+import type { PodNamespace } from "../shared/podAccount.ts";
 
 export interface KafkaMigrationStepArgs extends PodNamespace {
   readonly labels: Labels;

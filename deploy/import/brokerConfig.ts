@@ -1,9 +1,9 @@
 /** Properties of running brokers: what they have alike, and in what they differ. */
 import { ConfigResourceTypes, ConfigSources } from "@platformatic/kafka";
-import type { Answer, Cluster } from "../../agent/connection.ts";
-import { explainCode } from "../../agent/retry.ts";
+import type { Answer, Cluster } from "../../kafka/client/connection.ts";
+import { explainCode } from "../../kafka/client/retry.ts";
 import { ownedBrokerKey } from "../../kafka/ownedKeys.ts";
-import { shownText } from "../../kafka/plainSecrets.ts";
+import { shownText } from "../../kafka/values/plainSecrets.ts";
 import { BROKER_SETTINGS } from "./brokerSettings.ts";
 
 export interface BrokerConfig {

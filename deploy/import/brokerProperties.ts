@@ -1,8 +1,8 @@
 /** Properties of brokers as a stack file has them. Each becomes a setting, stays a property, or is named as left out. */
 import { brokerKey } from "../../kafka/catalogue/catalogue.ts";
 import { ownedBrokerKey } from "../../kafka/ownedKeys.ts";
-import { mayBeSecret, shownText } from "../../kafka/plainSecrets.ts";
 import { defaultMinInSync } from "../../kafka/topicSettings.ts";
+import { mayBeSecret, shownText } from "../../kafka/values/plainSecrets.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
 import { BROKER_SETTINGS } from "./brokerSettings.ts";
 

@@ -1,6 +1,6 @@
 /** Settings of a stack file that have names of their own, by the property of a broker or a topic that says the same. */
 import { TOPIC_COMPRESSIONS } from "../../kafka/compressions.ts";
-import { humanDuration } from "../../kafka/units.ts";
+import { humanDuration } from "../../kafka/values/units.ts";
 
 /** Gives the value as a stack file has it; undefined where that has none for it. */
 type Read = (value: string) => unknown;

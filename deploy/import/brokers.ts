@@ -2,12 +2,12 @@
 import { readFileSync } from "node:fs";
 import { ClientQuotaEntityTypes } from "@platformatic/kafka";
 import { observeAccess, USER } from "../../agent/access/observe.ts";
-import { parseClientConfig } from "../../agent/clientConfig.ts";
-import { type Cluster, openCluster } from "../../agent/connection.ts";
 import { observe } from "../../agent/reconcile/observe.ts";
-import { explain } from "../../agent/retry.ts";
 import { USER_NAME } from "../../kafka/access/userFile.ts";
-import type { SecurityMode } from "../../kafka/security.ts";
+import { parseClientConfig } from "../../kafka/client/clientConfig.ts";
+import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
+import { explain } from "../../kafka/client/retry.ts";
+import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { configOf } from "./brokerConfig.ts";
 import { loginLines } from "./clientProperties.ts";
 import { isOwnTopic, tellOwnTopics } from "./ownTopics.ts";

@@ -1,7 +1,7 @@
 /** The fields of a resource, of which none is lost: each is asked for, or `left` names it. */
 
-import { show } from "../../kafka/plainSecrets.ts";
-import { quantityBytes } from "../../kafka/units.ts";
+import { show } from "../../kafka/values/plainSecrets.ts";
+import { quantityBytes } from "../../kafka/values/units.ts";
 
 /** What is wrong with fields, a line each, over all resources that are read. */
 export type Problems = string[];

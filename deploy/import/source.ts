@@ -1,8 +1,9 @@
 /** What a stack file can take over of another Kafka, wherever that was read. */
+
+import type { SettingsInput } from "../../components/schema.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
 import type { UserQuotas } from "../../kafka/access/userFile.ts";
-import type { SecurityMode } from "../../kafka/security.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SecurityMode } from "../../kafka/security/modes.ts";
 
 export interface SourceTopic {
   readonly name: string;

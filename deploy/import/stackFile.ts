@@ -6,7 +6,7 @@ import type { Grant } from "../../kafka/access/roles.ts";
 import { ANY_CLIENT, type Quotas, USER_NAME } from "../../kafka/access/userFile.ts";
 import { topicKey } from "../../kafka/catalogue/catalogue.ts";
 import { ownedTopicKey } from "../../kafka/ownedKeys.ts";
-import { shownText } from "../../kafka/plainSecrets.ts";
+import { shownText } from "../../kafka/values/plainSecrets.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
 import { formatProblem, loadSettings, type Problem, SettingsError } from "../../stacks/settings/load.ts";
 import { type BrokerPart, brokerPart } from "./brokerProperties.ts";

@@ -1,5 +1,5 @@
 /** How clients connect to a Kafka of Strimzi, and what of it a stack has. */
-import type { SecurityMode } from "../../kafka/security.ts";
+import type { SecurityMode } from "../../kafka/security/modes.ts";
 import type { Fields } from "./fields.ts";
 
 export interface Listeners {

@@ -1,5 +1,5 @@
 /** Sizes of Strimzi's brokers and controllers, in the words of a stack file. */
-import { quantityBytes } from "../../kafka/units.ts";
+import { quantityBytes } from "../../kafka/values/units.ts";
 import type { Fields } from "./fields.ts";
 import type { SourceNodes } from "./source.ts";
 

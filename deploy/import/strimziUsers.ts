@@ -9,7 +9,7 @@ import {
   RESOURCES,
 } from "../../kafka/access/acl.ts";
 import { ANY_CLIENT, type QuotaKey } from "../../kafka/access/userFile.ts";
-import type { SecurityMode } from "../../kafka/security.ts";
+import type { SecurityMode } from "../../kafka/security/modes.ts";
 import type { Fields } from "./fields.ts";
 import type { SourceUser } from "./source.ts";
 

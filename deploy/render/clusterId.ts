@@ -2,8 +2,9 @@
  * The cluster id of a rendering without one: a placeholder, and start scripts that begin nothing under it. Kafka itself takes any
  * text for an id; then all clusters made so would have the same, and would take each other's volumes for their own.
  */
+
+import { shellText, type Values } from "../../components/shared/shellText.ts";
 import { dataDirectories, FILES, NODE_PATHS } from "../../kafka/paths.ts";
-import { shellText, type Values } from "../../kafka/shellText.ts";
 import { ID_IS_SET } from "../../kafka/startScripts.ts";
 import type { Manifest } from "./manifests.ts";
 

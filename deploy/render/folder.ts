@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { AFTER_FIRST_START } from "../../components/nodes/votersObjects.ts";
-import { TLS_FILES } from "../../kafka/tls.ts";
+import { TLS_FILES } from "../../kafka/security/tls.ts";
 import { CLUSTER_ID, lacksClusterId } from "./clusterId.ts";
 import { type Manifest, manifestText } from "./manifests.ts";
 

@@ -2,7 +2,7 @@
  * Jobs of a rendering. An `up` makes each when its turn has come; `kubectl apply` makes all at once, and again with what has changed
  * since. So they try until the others have done their work, and are named by all that is in them.
  */
-import { shortDigest } from "../../components/digest.ts";
+import { shortDigest } from "../../components/shared/digest.ts";
 import type { Manifest } from "./manifests.ts";
 
 /** With the pauses of Kubernetes between them, half an hour. */

@@ -5,7 +5,7 @@
  *     allow Write on prefixed topic "llm-" from "*"
  */
 
-import { ipVersion } from "../ipVersion.ts";
+import { ipVersion } from "../values/ipVersion.ts";
 
 export const RESOURCES = ["topic", "group", "transactionalId", "cluster", "delegationToken", "user"] as const;
 export type Resource = (typeof RESOURCES)[number];

@@ -3,7 +3,13 @@
  * (logins.ts), but nodes both show a password and ask for it, so it takes a roll more: whoever shows the new one first must meet
  * nobody who does not know it.
  */
-import { acceptedGenerations, activeGeneration, generationSuffix, nextStates, type Rollover } from "../rotation.ts";
+import {
+  acceptedGenerations,
+  activeGeneration,
+  generationSuffix,
+  nextStates,
+  type Rollover,
+} from "../security/rotation.ts";
 import { loginOf } from "./logins.ts";
 import { PLATFORM_USERS } from "./platformUsers.ts";
 

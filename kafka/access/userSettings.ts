@@ -1,5 +1,5 @@
 /** A user as it is stated, with everything that follows filled in. Of the stack file and of teams alike. */
-import { quantityBytes } from "../units.ts";
+import { quantityBytes } from "../values/units.ts";
 import {
   type Acl,
   CLUSTER_NAME,

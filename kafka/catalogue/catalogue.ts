@@ -1,6 +1,6 @@
 /** Which configuration keys a Kafka release knows, and how a broker takes a change of one (KIP-226). */
 import { ALLOW_LIST } from "../metrics.ts";
-import { nearestDotted } from "../nearest.ts";
+import { nearestDotted } from "../values/nearest.ts";
 import { type Distribution, requireVersion, VERSION_LINES, type VersionLine } from "../versions.ts";
 import { BROKER_KEYS } from "./brokerKeys.ts";
 import { CONSUMER_KEYS } from "./consumerKeys.ts";

@@ -1,6 +1,6 @@
 /** What to write in place of a property's value that Kafka refuses: its numbers have no unit. */
-import { scalarReadings } from "../scalarReadings.ts";
-import { durationMs, quantityBytes } from "../units.ts";
+import { scalarReadings } from "../values/scalarReadings.ts";
+import { durationMs, quantityBytes } from "../values/units.ts";
 
 /** Milliseconds of what such keys count. */
 const TIMES: readonly (readonly [ending: RegExp, unit: number])[] = [

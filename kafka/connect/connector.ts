@@ -1,5 +1,5 @@
 /** A connector as a stack declares it: written by the program into a ConfigMap, read by the agent. */
-import { show } from "../plainSecrets.ts";
+import { show } from "../values/plainSecrets.ts";
 
 export const CONNECTOR_STATES = ["running", "paused", "absent"] as const;
 

@@ -1,7 +1,8 @@
 /** How records are written and read: what workers do unless a connector says otherwise, and what that comes to for one. */
+
+import { serviceUrl } from "../../components/shared/services.ts";
 import type { NamespaceAddress } from "../listeners.ts";
 import type { Property } from "../properties.ts";
-import { serviceUrl } from "../services.ts";
 import type { DeclaredConnector } from "./connector.ts";
 import { hasSource, type Plugin } from "./plugins.ts";
 

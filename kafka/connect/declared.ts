@@ -2,7 +2,7 @@
 
 import type { Acl } from "../access/acl.ts";
 import { NODE_PATHS } from "../paths.ts";
-import { referencedFile, secretReference } from "../secretFiles.ts";
+import { referencedFile, secretReference } from "../security/secretFiles.ts";
 import type { TopicSpec } from "../topicFile.ts";
 import type { Connector, DeclaredConnector } from "./connector.ts";
 import { debeziumRights, debeziumSettings, debeziumTopics, type Home, type Making } from "./debezium.ts";

@@ -1,6 +1,6 @@
 /** Settings of a copy that a stack may give by itself, in the words of MirrorMaker's own properties file. */
 import { clientKeys } from "../catalogue/catalogue.ts";
-import { nearestDotted } from "../nearest.ts";
+import { nearestDotted } from "../values/nearest.ts";
 
 /** Those of its connectors that contradict nothing that the program says. */
 const KNOWN = [

@@ -1,7 +1,7 @@
 /** Properties of workers that run whatever a stack declares, on top of those that all workers have. */
 import { type NamespaceAddress } from "../listeners.ts";
 import { override, type Properties } from "../properties.ts";
-import { referencedFile } from "../secretFiles.ts";
+import { referencedFile } from "../security/secretFiles.ts";
 import { workerConverters } from "./converters.ts";
 import { hasSource, PLUGIN_FOLDER, type Plugin } from "./plugins.ts";
 import { WORKER_PATHS } from "./workers.ts";

@@ -3,8 +3,8 @@ import type { Acl, Operation, Resource } from "../access/acl.ts";
 import type { SecurityProtocol } from "../listeners.ts";
 import { NODE_PATHS } from "../paths.ts";
 import type { Properties, Property } from "../properties.ts";
-import { secretProvider, secretReference } from "../secretFiles.ts";
-import { TLS_FILES } from "../tls.ts";
+import { secretProvider, secretReference } from "../security/secretFiles.ts";
+import { TLS_FILES } from "../security/tls.ts";
 import type { TopicSpec } from "../topicFile.ts";
 
 /** Port of their REST API. */

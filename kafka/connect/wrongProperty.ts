@@ -1,6 +1,6 @@
 /** Values of properties that Connect's workers and MirrorMaker's connectors don't start with. */
 import { wrongClientValue } from "../catalogue/wrongValue.ts";
-import { isReference } from "../plainSecrets.ts";
+import { isReference } from "../values/plainSecrets.ts";
 
 /** By the ends of their names: plugins bring keys of their own, which keep to them as well. */
 const ENDINGS: readonly (readonly [ending: RegExp, form: RegExp, expected: string])[] = [

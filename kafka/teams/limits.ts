@@ -3,7 +3,7 @@
  * lower one stops nobody's next change.
  */
 import type { TopicSpec } from "../topicFile.ts";
-import { humanBytes, humanDuration, quantityBytes } from "../units.ts";
+import { humanBytes, humanDuration, quantityBytes } from "../values/units.ts";
 import type { Team } from "./owner.ts";
 import { type RequestProblem, refusal } from "./problem.ts";
 

@@ -9,10 +9,10 @@
  */
 import { USER_STATES } from "../access/userFile.ts";
 import { TOPIC_COMPRESSIONS } from "../compressions.ts";
-import { nearest } from "../nearest.ts";
-import { show } from "../plainSecrets.ts";
-import { formatPath } from "../settingPath.ts";
 import { isTopicName } from "../topicFile.ts";
+import { nearest } from "../values/nearest.ts";
+import { show } from "../values/plainSecrets.ts";
+import { formatPath } from "../values/settingPath.ts";
 import { kubernetesObject } from "./kubernetesObject.ts";
 import { readYaml } from "./plainYaml.ts";
 import { type RequestProblem, refusal } from "./problem.ts";

@@ -3,8 +3,8 @@
  * documentation, "ZooKeeper to KRaft Migration", "Reverting to ZooKeeper mode".
  */
 import { join } from "node:path";
+import { shellText, type Values } from "../../components/shared/shellText.ts";
 import { propertyLine } from "../properties.ts";
-import { shellText, type Values } from "../shellText.ts";
 import type { Distribution } from "../versions.ts";
 import { type ZooKeeperAccess, zookeeperValues } from "./zookeeperStorage.ts";
 

@@ -1,7 +1,8 @@
 /** How a node reaches ZooKeeper while its storage is prepared. */
+
+import type { Values } from "../../components/shared/shellText.ts";
 import { NODE_PATHS } from "../paths.ts";
 import type { Property } from "../properties.ts";
-import type { Values } from "../shellText.ts";
 import { type Distribution, imagePaths } from "../versions.ts";
 import { usesEnsembleTls } from "./ensembleTls.ts";
 import { type EnsembleInput, ensembleServers } from "./zookeeper.ts";

@@ -6,7 +6,7 @@
 
 import type { NodePaths } from "../paths.ts";
 import type { Property } from "../properties.ts";
-import { CIPHER_SUITES, PROTOCOLS, TLS_FILES } from "../tls.ts";
+import { CIPHER_SUITES, PROTOCOLS, TLS_FILES } from "../security/tls.ts";
 import { ENSEMBLE_TLS, type EnsembleTls } from "./ensembleTls.ts";
 
 type Certificates = Pick<NodePaths, "certificates">;

@@ -2,13 +2,14 @@
  * The settings that a stack was last brought up with, as its state keeps them: the next run compares with them. Plain, free of secrets.
  * The output `appliedShape` shows the same, a line a setting, so that Pulumi's preview shows exactly the settings that a change edits.
  */
-import { shortDigest } from "../../components/digest.ts";
-import { withoutSecretsIn } from "../../kafka/plainSecrets.ts";
+
+import { DEFAULTS } from "../../components/defaults.ts";
+import { resolvedTree, type Settings, type TopicSettings } from "../../components/settings.ts";
+import { shortDigest } from "../../components/shared/digest.ts";
+import { formatPath, isTree, leaves, parsePath, type Tree, valueAt } from "../../components/shared/settings/path.ts";
+import { withoutSecretsIn } from "../../kafka/values/plainSecrets.ts";
 import { onceEach } from "../onceEach.ts";
-import { DEFAULTS } from "../settings/defaults.ts";
-import { formatPath, isTree, leaves, parsePath, type Tree, valueAt } from "../settings/path.ts";
 import { canBeTakenBack } from "../settings/schemaKeys.ts";
-import { resolvedTree, type Settings, type TopicSettings } from "../settings/settings.ts";
 import { shownSetting } from "../settings/shownSetting.ts";
 
 /** Where the cluster is says nothing about the platform, and differs from one machine to the next. */

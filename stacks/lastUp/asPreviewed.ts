@@ -3,7 +3,7 @@
  * serves both remembers what the preview had before it, and refuses another state, or other settings, before anything is registered.
  */
 import * as pulumi from "@pulumi/pulumi";
-import { shortDigest } from "../../components/digest.ts";
+import { shortDigest } from "../../components/shared/digest.ts";
 import type { AppliedValues } from "./appliedSettings.ts";
 import type { LastUp } from "./read.ts";
 

@@ -3,13 +3,13 @@
  * Secret beside the volumes, which goes with the namespace alone. A stack whose state lacks any of it reads that Secret first.
  */
 import * as pulumi from "@pulumi/pulumi";
-import type { DrawnValues } from "../../components/drawn.ts";
 import { CLUSTER, drawnId } from "../../components/nodes/clusterIdObjects.ts";
-import { secretPatch } from "../../components/register.ts";
+import type { Settings } from "../../components/settings.ts";
+import type { DrawnValues } from "../../components/shared/drawn.ts";
+import { secretPatch } from "../../components/shared/register.ts";
+import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
 import { isDynamic, majority, type QuorumKind, voters, votingPods } from "../../kafka/quorum.ts";
 import type { Providers } from "../provider.ts";
-import { type Problem, SettingsError } from "../settings/problem.ts";
-import type { Settings } from "../settings/settings.ts";
 import { isKnown } from "./engineCalls.ts";
 import { IDENTITY, type LastUp, type RolloutRecord } from "./read.ts";
 import { type Look, lookInCluster, type Remains } from "./volumesLook.ts";

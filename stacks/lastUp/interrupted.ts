@@ -8,8 +8,8 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
+import type { Settings } from "../../components/settings.ts";
 import { isSharedByNodes } from "../settings/schemaKeys.ts";
-import type { Settings } from "../settings/settings.ts";
 import { type AppliedValues, appliedValue, appliedValues } from "./appliedSettings.ts";
 import type { LastUp, RolloutRecord } from "./read.ts";
 import { podLines } from "./restartPlan.ts";

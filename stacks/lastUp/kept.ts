@@ -2,12 +2,13 @@
  * What a stack keeps though its file names none: the line of Kafka releases and the kind of quorum that it runs with. A new default is no
  * reason to change them; a new stack gets the newest.
  */
+
+import type { Settings } from "../../components/settings.ts";
+import type { Tree } from "../../components/shared/settings/path.ts";
 import type { QuorumKind } from "../../kafka/quorum.ts";
 import { defaultVersion, versionFacts } from "../../kafka/versions.ts";
 import { layersOf } from "../settings/layers.ts";
 import { parseLayers } from "../settings/parse.ts";
-import type { Tree } from "../settings/path.ts";
-import type { Settings } from "../settings/settings.ts";
 import { type AppliedValues, appliedValue } from "./appliedSettings.ts";
 import type { RolloutRecord } from "./read.ts";
 

@@ -4,11 +4,11 @@
  * deletes it when the stack lets go of it, or fails in the middle of the `up`. So the API server is asked before, and the stack refused.
  */
 import type { KubernetesObject } from "@kubernetes/client-node";
-import { ownPods } from "../../kafka/labels.ts";
-import { formatPath } from "../settings/path.ts";
-import { type Problem, SettingsError } from "../settings/problem.ts";
+import type { Settings } from "../../components/settings.ts";
+import { ownPods } from "../../components/shared/labels.ts";
+import { formatPath } from "../../components/shared/settings/path.ts";
+import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
 import { type Named, namedObjects } from "../settings/rules/names.ts";
-import type { Settings } from "../settings/settings.ts";
 import { appliedValues, settingsBefore } from "./appliedSettings.ts";
 import type { LastUp } from "./read.ts";
 import { answer, limited, load, requireNode } from "./volumesLook.ts";

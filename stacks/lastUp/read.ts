@@ -11,8 +11,8 @@
  * | outputs `restartPlan`, `topicPlan`, `userPlan`, `volumePlan` | what the last change did |
  */
 import * as pulumi from "@pulumi/pulumi";
-import type { DrawnValues } from "../../components/drawn.ts";
 import { CLUSTER, drawnId } from "../../components/nodes/clusterIdObjects.ts";
+import type { DrawnValues } from "../../components/shared/drawn.ts";
 import { type AppliedValues, parseApplied } from "./appliedSettings.ts";
 import { requireEngine, type StateResources, stackOutputs, stateResources } from "./engineCalls.ts";
 

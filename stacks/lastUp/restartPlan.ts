@@ -1,8 +1,8 @@
 /** What a change does to the pods: which sets restart and because of which settings, what is applied live, what stays. */
 
-import { shownText } from "../../kafka/plainSecrets.ts";
+import { parsePath } from "../../components/shared/settings/path.ts";
+import { shownText } from "../../kafka/values/plainSecrets.ts";
 import { type PodSet, podSets } from "../podSets.ts";
-import { parsePath } from "../settings/path.ts";
 import {
   type AppliedSettings,
   type AppliedValues,

@@ -1,7 +1,8 @@
 /** What a change does to topics, in the words that people have for them: the diff of a ConfigMap says it to nobody. */
-import { shownText } from "../../kafka/plainSecrets.ts";
-import { humanDuration } from "../../kafka/units.ts";
-import type { Settings, TopicSettings } from "../settings/settings.ts";
+
+import type { Settings, TopicSettings } from "../../components/settings.ts";
+import { shownText } from "../../kafka/values/plainSecrets.ts";
+import { humanDuration } from "../../kafka/values/units.ts";
 import type { AppliedSettings } from "./appliedSettings.ts";
 
 /** A plan is read by people: of a change that reaches more, the rest is counted. */

@@ -1,5 +1,5 @@
 /** What a change does to users, for whoever reads a preview: who can connect afterwards, and who can't. */
-import type { Settings } from "../settings/settings.ts";
+import type { Settings } from "../../components/settings.ts";
 import type { AppliedSettings } from "./appliedSettings.ts";
 import { usersOf } from "./rules/rule.ts";
 

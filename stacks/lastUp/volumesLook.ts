@@ -2,8 +2,8 @@
 import { homedir } from "node:os";
 import zlib from "node:zlib";
 import type { ConfigurationOptions, KubeConfig, RequestContext, ResponseContext } from "@kubernetes/client-node";
-import type { DrawnValues } from "../../components/drawn.ts";
-import type { Settings } from "../settings/settings.ts";
+import type { Settings } from "../../components/settings.ts";
+import type { DrawnValues } from "../../components/shared/drawn.ts";
 
 export interface Remains {
   /** What the Secret beside the volumes says; undefined where there is none. */

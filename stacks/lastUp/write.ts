@@ -8,8 +8,8 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
-import type { DrawnValues } from "../../components/drawn.ts";
-import type { Settings } from "../settings/settings.ts";
+import type { Settings } from "../../components/settings.ts";
+import type { DrawnValues } from "../../components/shared/drawn.ts";
 import { appliedValues, formatApplied, formatValues, settingsBefore, settingsDigest } from "./appliedSettings.ts";
 import { isKnown } from "./engineCalls.ts";
 import { forceFullUpdate } from "./interrupted.ts";

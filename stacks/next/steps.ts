@@ -3,15 +3,15 @@
  * written into a stack file.
  */
 
+import type { Settings } from "../../components/settings.ts";
 import { nextPasswords } from "../../kafka/access/platformLogins.ts";
 import { nextStates } from "../../kafka/caRotation.ts";
 import { STEPS, type Stage, stageOf, stageSetting } from "../../kafka/coordination.ts";
 import { metadataLevel } from "../../kafka/features.ts";
-import { generationSuffix, type Rollover, rotationText } from "../../kafka/rotation.ts";
-import { encrypts, logsIn, passwordsOf, type SecurityMode } from "../../kafka/security.ts";
-import { nextStep, type Open, openOf } from "../../kafka/securitySteps.ts";
+import { encrypts, logsIn, passwordsOf, type SecurityMode } from "../../kafka/security/modes.ts";
+import { generationSuffix, type Rollover, rotationText } from "../../kafka/security/rotation.ts";
+import { nextStep, type Open, openOf } from "../../kafka/security/steps.ts";
 import { defaultVersion, requireVersion } from "../../kafka/versions.ts";
-import type { Settings } from "../settings/settings.ts";
 
 /** A setting below `kafka-platform:` and its value; undefined takes it out of the stack file. */
 export type Change = readonly [path: readonly [string, ...string[]], value: unknown];

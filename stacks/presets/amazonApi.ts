@@ -2,7 +2,7 @@
  * amazon-api: a small cluster in the namespace of its applications, one stated size, which is production here; dev and
  * staging are derived. "not stated" marks ours.
  */
-import type { SettingsInput } from "../settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { DEV_CONTROLLER, type Preset } from "./preset.ts";
 
 /** Not stated: controllers as large as the ZooKeeper nodes whose work they do. */

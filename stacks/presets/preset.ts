@@ -1,5 +1,5 @@
 /** What a preset is: plain data in the words of a stack file, with the parts that belong to one coordination mode apart. */
-import type { ParsedSettings, SettingsInput } from "../settings/schema.ts";
+import type { ParsedSettings, SettingsInput } from "../../components/schema.ts";
 
 export type PresetName = ParsedSettings["preset"];
 export type Environment = ParsedSettings["environment"];

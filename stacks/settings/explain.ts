@@ -1,8 +1,9 @@
 /** Every resolved value with the layer that it came from, as data and as aligned text. */
-import { humanDuration } from "../../kafka/units.ts";
+
+import { resolvedTree } from "../../components/settings.ts";
+import { formatPath, leaves } from "../../components/shared/settings/path.ts";
+import { humanDuration } from "../../kafka/values/units.ts";
 import type { LoadedSettings } from "./load.ts";
-import { formatPath, leaves } from "./path.ts";
-import { resolvedTree } from "./settings.ts";
 import { shownSetting } from "./shownSetting.ts";
 
 export interface Explanation {

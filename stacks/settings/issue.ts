@@ -1,11 +1,11 @@
 /** An issue that the schema has with a value, as a problem that says what to write. */
 import type * as z from "zod";
-import { nearest } from "../../kafka/nearest.ts";
-import { mayBeSecret, NOT_SHOWN, withoutSecretsIn } from "../../kafka/plainSecrets.ts";
+import { formatPath, isTree, type Segment, valueAt } from "../../components/shared/settings/path.ts";
+import { inYaml, type Problem, show } from "../../components/shared/settings/problem.ts";
+import { nearest } from "../../kafka/values/nearest.ts";
+import { mayBeSecret, NOT_SHOWN, withoutSecretsIn } from "../../kafka/values/plainSecrets.ts";
 import { meantValue } from "./meantValue.ts";
 import { misplacedKey } from "./misplacedKeys.ts";
-import { formatPath, isTree, type Segment, valueAt } from "./path.ts";
-import { inYaml, type Problem, show } from "./problem.ts";
 import { entryMapsAt, isEntry, keysAt } from "./schemaKeys.ts";
 
 export type Issue = z.core.$ZodIssue;

@@ -6,8 +6,8 @@ import { writeFileSync } from "node:fs";
 import { argv } from "node:process";
 import { fileURLToPath } from "node:url";
 import * as z from "zod";
-import { isTree, type Tree } from "./path.ts";
-import { SettingsSchema } from "./schema.ts";
+import { SettingsSchema } from "../../components/schema.ts";
+import { isTree, type Tree } from "../../components/shared/settings/path.ts";
 
 const PROJECT = "kafka-platform";
 

@@ -1,8 +1,9 @@
 /** Which layers a stack has: defaults ← preset ← the preset's environment ← stack file ← `--set` ← files of teams (teamLayers.ts). */
+
+import { DEFAULTS } from "../../components/defaults.ts";
+import { isTree, type Tree, valueAt, withValue } from "../../components/shared/settings/path.ts";
 import { type Environment, PRESETS, type PresetName, type PresetPart } from "../presets/index.ts";
-import { DEFAULTS } from "./defaults.ts";
 import { type Layer, mergeAll, mergeLayers } from "./merge.ts";
-import { isTree, type Tree, valueAt, withValue } from "./path.ts";
 import { parseSetPath } from "./setPath.ts";
 
 /** What `--set` says: path as written → value. In pairs a path may come again, and each builds on those before it. */

@@ -1,19 +1,20 @@
 /** The way from what a stack file says to settings that the program can use, or to every reason why it cannot. */
+
+import type { SettingsInput } from "../../components/schema.ts";
+import { resolvedTree, type Settings } from "../../components/settings.ts";
+import { formatPath, leaves, type Tree, valueAt } from "../../components/shared/settings/path.ts";
+import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
 import { isOwn, layersOf, type SetValues } from "./layers.ts";
 import { type Layer, mergeLayers, provenanceOf } from "./merge.ts";
 import { type Parsed, parseLayers } from "./parse.ts";
-import { formatPath, leaves, type Tree, valueAt } from "./path.ts";
-import { type Problem, SettingsError } from "./problem.ts";
 import { resolve } from "./resolve.ts";
 import { NOTHING_DECLARED } from "./resolveTeams.ts";
 import { checkRules, type RuleContext } from "./rules/index.ts";
 import { asItRuns } from "./rules/running.ts";
-import type { SettingsInput } from "./schema.ts";
-import { resolvedTree, type Settings } from "./settings.ts";
 import type { TeamFiles } from "./teamFiles.ts";
 import { type TeamLayers, teamLayers } from "./teamLayers.ts";
 
-export { formatProblem, type Problem, SettingsError } from "./problem.ts";
+export { formatProblem, type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
 
 export interface LoadOptions {
   /** The last layers. See setPath.ts for the paths. */

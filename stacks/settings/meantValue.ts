@@ -2,9 +2,10 @@
  * What somebody meant by a value that a setting does not take: its type, its unit or its form is that of another tool. Nothing is
  * guessed that the setting would refuse as well.
  */
-import { plainText, scalarReadings } from "../../kafka/scalarReadings.ts";
+
+import { isTree, type Segment, type Tree } from "../../components/shared/settings/path.ts";
+import { plainText, scalarReadings } from "../../kafka/values/scalarReadings.ts";
 import { parseYaml } from "./engineYaml.ts";
-import { isTree, type Segment, type Tree } from "./path.ts";
 import { keysAt, takes } from "./schemaKeys.ts";
 
 /** The value to write in place of another; `undefined` where nothing is near. */

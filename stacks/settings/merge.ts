@@ -4,7 +4,7 @@
  * broker property, or a value that may be left out, such as a heap. An entry that no earlier layer has stays null, for the
  * schema to refuse: somebody wrote its name and nothing below it.
  */
-import { formatPath, isTree, leaves, type Tree, valueAt, without } from "./path.ts";
+import { formatPath, isTree, leaves, type Tree, valueAt, without } from "../../components/shared/settings/path.ts";
 import { canBeTakenBack, isEntry } from "./schemaKeys.ts";
 
 export interface Layer {

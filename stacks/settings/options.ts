@@ -2,10 +2,10 @@
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type Command, Option } from "commander";
+import { type SettingsInput, SettingsSchema } from "../../components/schema.ts";
 import { fromJson } from "./engineValue.ts";
 import { parseYaml } from "./engineYaml.ts";
 import { type LoadedSettings, loadSettings, type Problem, SettingsError } from "./load.ts";
-import { type SettingsInput, SettingsSchema } from "./schema.ts";
 import { stackFileInput } from "./stackFile.ts";
 import { teamFilesOf } from "./teamFiles.ts";
 

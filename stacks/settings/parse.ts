@@ -2,12 +2,21 @@
  * Layers → parsed settings, with every problem at once. A value that the schema refuses is taken out of its layer, or gives way to
  * the value that was meant by it, and the rest is read again, so that the rules still see what the stack would be.
  */
+
+import { type ParsedSettings, SettingsSchema } from "../../components/schema.ts";
+import {
+  formatPath,
+  leaves,
+  type Segment,
+  type Tree,
+  valueAt,
+  without,
+  withValue,
+} from "../../components/shared/settings/path.ts";
+import type { Problem } from "../../components/shared/settings/problem.ts";
 import { type Issue, issueProblem, meantBy } from "./issue.ts";
 import { isOwn } from "./layers.ts";
 import { has, type Layer, mergeLayers } from "./merge.ts";
-import { formatPath, leaves, type Segment, type Tree, valueAt, without, withValue } from "./path.ts";
-import type { Problem } from "./problem.ts";
-import { type ParsedSettings, SettingsSchema } from "./schema.ts";
 import { canBeTakenBack, isEntry } from "./schemaKeys.ts";
 
 export interface Parsed {
@@ -128,5 +137,5 @@ function holder(layers: readonly Layer[], path: readonly Segment[]): { index: nu
     if (isMissing && layers[index]?.name === "defaults") break;
     if (index >= 0) return { index, keys };
   }
-  throw new Error(`${formatPath(path)} has no default: add one to stacks/settings/defaults.ts`);
+  throw new Error(`${formatPath(path)} has no default: add one to components/defaults.ts`);
 }

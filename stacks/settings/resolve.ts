@@ -1,18 +1,19 @@
 /** Fills in what follows from other settings. Never throws: what makes no sense is left for the rules to name. */
+
+import type { ParsedSettings } from "../../components/schema.ts";
+import type { Settings, TopicSettings } from "../../components/settings.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { defaultHeap } from "../../kafka/sizing.ts";
 import { ownersOf } from "../../kafka/teams/owner.ts";
 import { defaultMinInSync, resolveTopic } from "../../kafka/topicSettings.ts";
 import { uiImage } from "../../kafka/ui.ts";
-import { quantityBytes } from "../../kafka/units.ts";
+import { quantityBytes } from "../../kafka/values/units.ts";
 import { defaultImage, defaultVersion, versionFacts } from "../../kafka/versions.ts";
 import { zookeeperImage } from "../../kafka/zookeeper/zookeeper.ts";
 import { resolveClients } from "./resolveClients.ts";
 import { type Declared, NOTHING_DECLARED, resolveTeams } from "./resolveTeams.ts";
 import { resolveUsers } from "./resolveUsers.ts";
-import type { ParsedSettings } from "./schema.ts";
 import { schemaText } from "./schemaFiles.ts";
-import type { Settings, TopicSettings } from "./settings.ts";
 
 /** On KRaft there is nothing left of the way from ZooKeeper. */
 const FIRST_PHASE = { zookeeper: "zookeeper", kraft: "kraft" } as const;

@@ -4,7 +4,7 @@ import { ALERT_SEVERITIES } from "../../components/monitoring/alerts/alert.ts";
 import { ALERTS } from "../../components/monitoring/alerts/catalogue.ts";
 import { nearestAlert } from "../../components/monitoring/alerts/nearestAlert.ts";
 import { DASHBOARD_KEYS } from "../../components/monitoring/dashboards/dashboards.ts";
-import { duration, existingSecret } from "./values.ts";
+import { duration, existingSecret } from "../../components/shared/settings/values.ts";
 
 const NAMES = Object.keys(ALERTS);
 

@@ -1,7 +1,7 @@
 /** The part of the schema that says where backups go, of what, how often, and how long they stay. */
 import * as z from "zod";
+import { duration, existingSecret, quantity } from "../../components/shared/settings/values.ts";
 import { ARCHIVE_SCHEDULES, type ArchiveInterval, KMS_KEY, OIDC_PROVIDER } from "../../kafka/backup.ts";
-import { duration, existingSecret, quantity } from "./values.ts";
 
 /** Names that S3 takes, and its servers of other makers. */
 const BUCKET = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/;

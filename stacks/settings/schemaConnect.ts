@@ -1,7 +1,15 @@
 /** The part of the schema that describes Kafka Connect: its workers, their plugins, and the connectors that they run. */
 import * as z from "zod";
+import {
+  count,
+  existingSecret,
+  heap,
+  image,
+  propertyMap,
+  resources,
+  SUBDOMAIN,
+} from "../../components/shared/settings/values.ts";
 import { CONNECTOR_STATES } from "../../kafka/connect/connector.ts";
-import { count, existingSecret, heap, image, propertyMap, resources, SUBDOMAIN } from "./values.ts";
 
 const NAME = /^[a-zA-Z0-9](?:[-._a-zA-Z0-9]*[a-zA-Z0-9])?$/;
 const name = (example: string) =>

@@ -1,8 +1,8 @@
 /** Walks the schema beside the data: which keys a mapping of the settings may have, and which values null takes back. */
 import * as z from "zod";
-import { parsePath, type Segment, valueAt } from "./path.ts";
-import { SettingsSchema } from "./schema.ts";
-import { SHARED } from "./sharedByNodes.ts";
+import { SettingsSchema } from "../../components/schema.ts";
+import { parsePath, type Segment, valueAt } from "../../components/shared/settings/path.ts";
+import { SHARED } from "../../components/shared/settings/sharedByNodes.ts";
 
 /** Keys that the schema knows at a path, sorted; none where the keys are free. */
 export function keysAt(path: readonly Segment[]): string[] {

@@ -1,8 +1,8 @@
 /** The part of the schema that describes copies to and from other clusters. */
 import * as z from "zod";
+import { count, existingSecret, heap, propertyMap, resources } from "../../components/shared/settings/values.ts";
 import { CONNECTOR_STATES } from "../../kafka/connect/connector.ts";
 import { SASL_MECHANISMS } from "../../kafka/connect/workers.ts";
-import { count, existingSecret, heap, propertyMap, resources } from "./values.ts";
 
 const alias = z
   .string()

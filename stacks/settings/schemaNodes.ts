@@ -1,9 +1,6 @@
 /** The part of the schema that describes nodes: brokers, controllers, ZooKeeper and the ports that they listen on. */
 import * as z from "zod";
-import { TOPIC_COMPRESSIONS } from "../../kafka/compressions.ts";
-import { kafkaRelease } from "../../kafka/images.ts";
-import { defaultVersion } from "../../kafka/versions.ts";
-import { sharedByNodes } from "./sharedByNodes.ts";
+import { sharedByNodes } from "../../components/shared/settings/sharedByNodes.ts";
 import {
   className,
   count,
@@ -18,7 +15,10 @@ import {
   retention,
   retentionBytes,
   serverTime,
-} from "./values.ts";
+} from "../../components/shared/settings/values.ts";
+import { TOPIC_COMPRESSIONS } from "../../kafka/compressions.ts";
+import { kafkaRelease } from "../../kafka/images.ts";
+import { defaultVersion } from "../../kafka/versions.ts";
 
 const volumes = {
   class: className.nullable().meta({ description: "StorageClass name; null uses the cluster's default class" }),

@@ -1,7 +1,16 @@
 /** The parts of the schema that describe the web UI and ksqlDB. */
 import * as z from "zod";
+import {
+  className,
+  count,
+  existingSecret,
+  image,
+  namespaces,
+  quantity,
+  resources,
+  serviceNames,
+} from "../../components/shared/settings/values.ts";
 import { UI_PRODUCTS } from "../../kafka/ui.ts";
-import { className, count, existingSecret, image, namespaces, quantity, resources, serviceNames } from "./values.ts";
 
 const address = z.string().regex(/^https:\/\/[^\s]+$/, { error: 'expected a URL such as "https://id.example.com"' });
 const topicNames = (description: string) =>

@@ -5,7 +5,7 @@
  * - a topic or namespace that exists is taken by the longest name that fits: `topics.items.user.events.partitions`;
  * - of a new one the last word is the setting and all before it is the name.
  */
-import { isTree, type Tree, valueAt } from "./path.ts";
+import { isTree, type Tree, valueAt } from "../../components/shared/settings/path.ts";
 
 /** Maps whose keys people choose, by path; `*` is any one name. The keys are names of entries or whole property names. */
 const NAMED: readonly { readonly path: readonly string[]; readonly entries: boolean }[] = [

@@ -1,6 +1,7 @@
 /** The value of a setting that was accepted, as people are shown it. */
-import { withoutSecrets } from "../../kafka/plainSecrets.ts";
-import { isTree } from "./path.ts";
+
+import { isTree } from "../../components/shared/settings/path.ts";
+import { withoutSecrets } from "../../kafka/values/plainSecrets.ts";
 import { isEntry } from "./schemaKeys.ts";
 
 /** Keys of the schema name Secrets at most, as `backup.secret` does; entries of free maps, such as a connector's config, may be any. */

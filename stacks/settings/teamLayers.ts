@@ -1,5 +1,8 @@
 /** What teams have typed, as layers of settings: their topics and users become entries of `topics.items` and `users.items`. */
-import { nearest } from "../../kafka/nearest.ts";
+
+import type { ParsedSettings } from "../../components/schema.ts";
+import { formatPath, type Tree } from "../../components/shared/settings/path.ts";
+import type { Problem } from "../../components/shared/settings/problem.ts";
 import { topicDescription, topicItem, userItem, userName } from "../../kafka/teams/items.ts";
 import type { Team } from "../../kafka/teams/owner.ts";
 import type { RequestProblem } from "../../kafka/teams/problem.ts";
@@ -11,11 +14,9 @@ import {
   type TeamRequest,
 } from "../../kafka/teams/request.ts";
 import { judge, sharedTopics } from "../../kafka/teams/rules.ts";
+import { nearest } from "../../kafka/values/nearest.ts";
 import type { Layer } from "./merge.ts";
-import { formatPath, type Tree } from "./path.ts";
-import type { Problem } from "./problem.ts";
 import { type Declared, resolveTeams } from "./resolveTeams.ts";
-import type { ParsedSettings } from "./schema.ts";
 import type { TeamFile } from "./teamFiles.ts";
 import { type Item, inTeamsWords } from "./teamPlace.ts";
 

@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { observeAccess } from "../../agent/access/observe.ts";
 import type { Report } from "../../agent/benchmark/benchmark.ts";
-import { openCluster } from "../../agent/connection.ts";
+import { openCluster } from "../../kafka/client/connection.ts";
 import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
 import { ADMIN, GuardedBroker } from "../support/guardedBroker.ts";
 import { withAdmin } from "../support/kafkaFacts.ts";

@@ -4,7 +4,6 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Cluster, openCluster } from "../../agent/connection.ts";
 import { changesOfFeatures, raiseFeatures } from "../../agent/reconcile/features.ts";
 import { openClusterView } from "../../agent/sidecar/clusterView.ts";
 import { features, registerController } from "../../agent/sidecar/featureRequests.ts";
@@ -12,6 +11,7 @@ import { watchFormerControllers } from "../../agent/sidecar/formerControllers.ts
 import { readNode } from "../../agent/sidecar/node.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
 import { kafkaHome, SMALL_LOGS } from "../../bench/tools.ts";
+import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
 import { finalisedFeatures, METADATA_VERSION } from "../../kafka/features.ts";
 
 describe("a controller that has left the quorum", function () {

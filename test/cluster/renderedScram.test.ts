@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import { credential } from "../../agent/access/apply.ts";
-import { openCluster } from "../../agent/connection.ts";
 import { openClusterView } from "../../agent/sidecar/clusterView.ts";
 import { readNode } from "../../agent/sidecar/node.ts";
+import { openCluster } from "../../kafka/client/connection.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
 import { decisionsIn } from "../support/decisions.ts";
 import { setTopicConfig, untilBrokersKnown, untilInSync, withAdmin } from "../support/kafkaFacts.ts";

@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { observeAccess } from "../../agent/access/observe.ts";
-import type { Cluster } from "../../agent/connection.ts";
-import { openOutput } from "../../agent/output.ts";
 import { verify } from "../../agent/verify/verify.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
 import { type Acl, aclText } from "../../kafka/access/acl.ts";
 import { platformAcls } from "../../kafka/access/platformAcls.ts";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import type { Grant } from "../../kafka/access/roles.ts";
 import { ANY_CLIENT } from "../../kafka/access/userFile.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 import { ROUND_TRIP_TOPIC, VERIFY_GROUP, type VerifySpec } from "../../kafka/verifySpec.ts";
 import { ATTEMPTS, type Call, mayDo, operationsOn } from "../support/attempts.ts";
 import { topic } from "../support/fixtures.ts";

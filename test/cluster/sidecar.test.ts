@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { openCluster } from "../../agent/connection.ts";
 import { ask } from "../../agent/sidecar/ask.ts";
 import { type ClusterView, openClusterView } from "../../agent/sidecar/clusterView.ts";
 import { createGate, type Gate } from "../../agent/sidecar/gate.ts";
@@ -15,6 +14,7 @@ import type { PeerState } from "../../agent/sidecar/rules.ts";
 import { int32, list, TAGS, text } from "../../agent/sidecar/wire.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
 import { kafkaHome } from "../../bench/tools.ts";
+import { openCluster } from "../../kafka/client/connection.ts";
 import { until } from "../support/kube.ts";
 
 /** Asks that partition 0 of a topic get these replicas. */

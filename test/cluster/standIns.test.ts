@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { ksqldb } from "../../components/ksqldb/part.ts";
-import type { Part } from "../../components/part.ts";
+import type { Part } from "../../components/shared/part.ts";
 import { ui } from "../../components/ui/part.ts";
 import { jaasLine } from "../../kafka/access/jaas.ts";
 import { partUser } from "../../kafka/access/platformLogins.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { shortDigest } from "../../components/digest.ts";
-import { KafkaAgent } from "../../components/jobs/agent.ts";
-import { labels } from "../../kafka/labels.ts";
+import { KafkaAgent } from "../../components/agent/component.ts";
+import { shortDigest } from "../../components/shared/digest.ts";
+import { labels } from "../../components/shared/labels.ts";
 import { identity, resources, scheduling } from "../support/fixtures.ts";
 import { at, expectPlain, world } from "../support/world.ts";
 

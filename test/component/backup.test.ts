@@ -1,8 +1,8 @@
 /** What a stack has of backups: pods, rights and a bucket; nothing where they are off or wait for a key. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load, rulesOf } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, type RecordedResource, type World, world } from "../support/world.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { KafkaBrokersArgs } from "../../components/nodes/args.ts";
 import { KafkaBrokers } from "../../components/nodes/brokers.ts";
-import { ownPods } from "../../kafka/labels.ts";
+import { ownPods } from "../../components/shared/labels.ts";
 import { askGate } from "../../kafka/probes.ts";
 import { brokersArgs, cluster, sidecar } from "../support/fixtures.ts";
 import { besides, containers, pod, server } from "../support/nodes.ts";

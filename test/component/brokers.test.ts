@@ -4,7 +4,7 @@ import type { KafkaBrokersArgs } from "../../components/nodes/args.ts";
 import { KafkaBrokers } from "../../components/nodes/brokers.ts";
 import { nodeSetSpec } from "../../components/nodes/nodeSet.ts";
 import { brokerNodes } from "../../components/nodes/nodeSets.ts";
-import { containerResources } from "../../components/pod.ts";
+import { containerResources } from "../../components/shared/pod.ts";
 import { adminFile } from "../../kafka/adminProperties.ts";
 import { brokersArgs, cluster, resources } from "../support/fixtures.ts";
 import { kafkaContainers, pod, properties, server } from "../support/nodes.ts";

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { KafkaCertificates, type KafkaCertificatesArgs } from "../../components/access/certificates.ts";
 import { KafkaCertManager } from "../../components/access/certManager.ts";
+import { labels } from "../../components/shared/labels.ts";
 import type { Rotation } from "../../kafka/caRotation.ts";
-import { labels } from "../../kafka/labels.ts";
-import { NODE_COMMON_NAME } from "../../kafka/tls.ts";
-import { javaTrustStore } from "../../kafka/trustStore.ts";
+import { NODE_COMMON_NAME } from "../../kafka/security/tls.ts";
+import { javaTrustStore } from "../../kafka/security/trustStore.ts";
 import { identity } from "../support/fixtures.ts";
 import { at, expectSecret, expectSecretOutput, type RecordedResource, valueOf, world } from "../support/world.ts";
 

@@ -1,19 +1,19 @@
 /** What the rules let through is safe to apply, and what the restart plan says is what the pod templates do. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import type { Settings } from "../../components/settings.ts";
+import { SettingsError } from "../../components/shared/settings/problem.ts";
 import { record } from "../../deploy/render/record.ts";
 import { generationSuffix, signingCa } from "../../kafka/caRotation.ts";
 import { saslEndpoint } from "../../kafka/clientEndpoints.ts";
 import { phaseFacts } from "../../kafka/coordination.ts";
-import { encrypts } from "../../kafka/security.ts";
+import { encrypts } from "../../kafka/security/modes.ts";
 import { appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
 import { podChanges } from "../../stacks/lastUp/restartPlan.ts";
 import { checkChange } from "../../stacks/lastUp/rules/check.ts";
 import { platform } from "../../stacks/platform.ts";
 import { podSets } from "../../stacks/podSets.ts";
 import { providers } from "../../stacks/provider.ts";
-import { SettingsError } from "../../stacks/settings/problem.ts";
-import type { Settings } from "../../stacks/settings/settings.ts";
 import { IN_CI, runs } from "../support/runs.ts";
 import { load } from "../support/settings.ts";
 import { STARTS, settingsChange } from "../support/settingsChanges.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { clientConfigMap, topicVariables } from "../../components/access/clientFiles.ts";
 import { KafkaClients, type KafkaClientsArgs } from "../../components/access/clients.ts";
-import { labels } from "../../kafka/labels.ts";
+import { labels } from "../../components/shared/labels.ts";
 import { identity } from "../support/fixtures.ts";
 import { at, expectPlain, expectSecret, valueOf, world } from "../support/world.ts";
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, world } from "../support/world.ts";
 

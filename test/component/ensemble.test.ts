@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
-import { containerResources } from "../../components/pod.ts";
+import { labels } from "../../components/shared/labels.ts";
+import { containerResources } from "../../components/shared/pod.ts";
 import type { ZooKeeperEnsembleArgs } from "../../components/zookeeper/args.ts";
 import { ZooKeeperEnsemble } from "../../components/zookeeper/ensemble.ts";
 import type { Rotation } from "../../kafka/caRotation.ts";
-import { labels } from "../../kafka/labels.ts";
 import { identity, resources, scheduling } from "../support/fixtures.ts";
 import { containers, pod } from "../support/nodes.ts";
 import { at, expectPlain, world } from "../support/world.ts";

@@ -1,10 +1,10 @@
 /** A stack with all parts on: each is a component of its own, with its own switch and its own policy. */
 import assert from "node:assert/strict";
-import { kubernetesObjects } from "../../components/objects.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import { kubernetesObjects } from "../../components/shared/objects.ts";
 import { objectsOf } from "../../stacks/objects.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { ALL_PARTS, SWITCHES } from "../support/allParts.ts";
 import { kinds, nameOf } from "../support/invariants.ts";
 import { type Labels, matches, type Selector } from "../support/networkPolicy.ts";

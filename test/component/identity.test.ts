@@ -6,9 +6,9 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { stringify } from "yaml";
+import type { SettingsInput } from "../../components/schema.ts";
 import type { StateResources } from "../../stacks/lastUp/engineCalls.ts";
 import { type Look, lookInCluster, type Remains } from "../../stacks/lastUp/volumesLook.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { at, type RecordedResource, type World, world } from "../support/world.ts";
 
 const ID = "q-EqHVvndwpJODR2YTw5rQ";

@@ -1,6 +1,6 @@
 /** What must hold for every pod of every stack file and every preset in every environment. */
 import assert from "node:assert/strict";
-import { heapBytes, quantityBytes } from "../../kafka/units.ts";
+import { heapBytes, quantityBytes } from "../../kafka/values/units.ts";
 import { containersOf, invariant, kinds, podOf, pods } from "../support/invariants.ts";
 import { at, kindOf } from "../support/world.ts";
 

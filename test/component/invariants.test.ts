@@ -1,7 +1,7 @@
 /** What must hold for every stack file and every preset in every environment. */
 import assert from "node:assert/strict";
+import { type Labels, ownPods } from "../../components/shared/labels.ts";
 import type { Recording } from "../../deploy/render/record.ts";
-import { type Labels, ownPods } from "../../kafka/labels.ts";
 import { invariant, kinds, nameOf } from "../support/invariants.ts";
 import { matches } from "../support/networkPolicy.ts";
 import { ALL_STACKS, GOLDEN_STACKS, recordedStack } from "../support/stacks.ts";

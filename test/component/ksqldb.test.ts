@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, world } from "../support/world.ts";

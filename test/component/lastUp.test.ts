@@ -1,9 +1,9 @@
 /** How a stack goes on from what its last `up` left. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { KEEPS_TO_PREVIEW } from "../../stacks/lastUp/asPreviewed.ts";
 import type { StateResources } from "../../stacks/lastUp/engineCalls.ts";
 import type { FinishedRecord, RolloutRecord } from "../../stacks/lastUp/read.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { type World, world } from "../support/world.ts";
 
 async function run(

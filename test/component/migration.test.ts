@@ -1,9 +1,9 @@
 /** What each phase of the way from ZooKeeper to KRaft registers, and in which order. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { PHASES, type Phase } from "../../kafka/coordination.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, kindOf, type RecordedResource, world } from "../support/world.ts";

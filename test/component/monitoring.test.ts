@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { parse } from "yaml";
+import type { SettingsInput } from "../../components/schema.ts";
 import { appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
 import { podChanges } from "../../stacks/lastUp/restartPlan.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, kindOf, world } from "../support/world.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import type { KafkaControllersArgs } from "../../components/nodes/args.ts";
 import { KafkaClusterId } from "../../components/nodes/clusterId.ts";
 import { KafkaControllers } from "../../components/nodes/controllers.ts";
-import { labels, ownPods } from "../../kafka/labels.ts";
+import { labels, ownPods } from "../../components/shared/labels.ts";
 import { stopGate } from "../../kafka/probes.ts";
 import { cluster, identity, resources, scheduling, sidecar } from "../support/fixtures.ts";
 import { besides, pod, server } from "../support/nodes.ts";

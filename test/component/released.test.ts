@@ -2,16 +2,24 @@
 import assert from "node:assert/strict";
 import { registerHooks } from "node:module";
 import * as pulumi from "@pulumi/pulumi";
+import manifest from "../../package.json" with { type: "json" };
 import { valueOf, world } from "../support/world.ts";
 
 const OWN = "kafka-platform/components/";
+
+/** The source of what the package has at a path. */
+function sourceOf(name: string): string {
+  const path = name.replace("kafka-platform", ".");
+  const moved = (manifest.exports as Record<string, string | { default: string }>)[path];
+  return typeof moved === "object" ? moved.default.replace(/js$/, "ts") : `${path}.ts`;
+}
 
 describe("components of released commits", () => {
   it("are there by their paths, each with objects that begin with the name that it was given", async () => {
     const hooks = registerHooks({
       resolve: (name, context, next) =>
         next(
-          name.startsWith(OWN) ? import.meta.resolve(`../../components/${name.slice(OWN.length)}.ts`) : name,
+          name.startsWith(OWN) ? import.meta.resolve(`../../${sourceOf(name)}`) : name,
           context,
         ),
     });

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { run } from "../../agent/cli.ts";
 import { KafkaRenewals, type KafkaRenewalsArgs } from "../../components/jobs/renewals.ts";
-import { labels } from "../../kafka/labels.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import { labels } from "../../components/shared/labels.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { identity, runtime } from "../support/fixtures.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import type { types } from "@pulumi/kubernetes";
+import type { SettingsInput } from "../../components/schema.ts";
 import { platform } from "../../stacks/platform.ts";
 import { PRESETS } from "../../stacks/presets/index.ts";
 import { providers } from "../../stacks/provider.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, type World, world } from "../support/world.ts";
 

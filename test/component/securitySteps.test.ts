@@ -1,9 +1,9 @@
 /** A running stack goes from plaintext to TLS and logins: what each step registers for nodes, for the agent and for applications. */
 import assert from "node:assert/strict";
 import { PARTS } from "../../components/parts.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, type World, world } from "../support/world.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { KafkaSidecar } from "../../components/nodes/sidecar.ts";
-import { labels } from "../../kafka/labels.ts";
+import { labels } from "../../components/shared/labels.ts";
 import { identity } from "../support/fixtures.ts";
 import { at, expectPlain, world } from "../support/world.ts";
 

@@ -1,8 +1,8 @@
 /** Teams that ask in their own namespaces: what the program that answers them may do there, and what it is told. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, expectSecret, world } from "../support/world.ts";

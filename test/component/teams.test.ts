@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { KafkaClients } from "../../components/access/clients.ts";
 import { KafkaUsers, type UserArgs } from "../../components/access/users.ts";
-import { labels } from "../../kafka/labels.ts";
+import { labels } from "../../components/shared/labels.ts";
 import type { Catalogue } from "../../kafka/teams/catalogue.ts";
 import { teamPassword } from "../../kafka/teams/password.ts";
 import { platform } from "../../stacks/platform.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { parseUserFile } from "../../kafka/access/userFile.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, type RecordedResource, world } from "../support/world.ts";

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { KafkaClients } from "../../components/access/clients.ts";
 import { KafkaPlatformLogins } from "../../components/access/platformLogins.ts";
 import { KafkaUsers, type UserArgs } from "../../components/access/users.ts";
+import { labels } from "../../components/shared/labels.ts";
 import { platformAcls } from "../../kafka/access/platformAcls.ts";
 import type { PlatformPasswords } from "../../kafka/access/platformLogins.ts";
 import { parseUserFile } from "../../kafka/access/userFile.ts";
-import { labels } from "../../kafka/labels.ts";
 import { identity } from "../support/fixtures.ts";
 import { at, expectPlain, expectSecret, world } from "../support/world.ts";
 

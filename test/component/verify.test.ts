@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { KafkaVerify, type KafkaVerifyArgs } from "../../components/jobs/verify.ts";
-import { labels } from "../../kafka/labels.ts";
+import { labels } from "../../components/shared/labels.ts";
 import { parseVerifySpec } from "../../kafka/verifySpec.ts";
 import { identity, runtime } from "../support/fixtures.ts";
 import { at, world } from "../support/world.ts";

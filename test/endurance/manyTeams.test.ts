@@ -18,11 +18,11 @@ import {
   type V1Secret,
   type V1ServiceAccount,
 } from "@kubernetes/client-node";
-import { ownApi } from "../../agent/apiServer.ts";
-import { inParallel } from "../../agent/archive/parallel.ts";
 import { teamObjects } from "../../agent/requests/objects.ts";
 import { serveTeams } from "../../agent/requests/serve.ts";
+import { ownApi } from "../../components/shared/runtime/apiServer.ts";
 import { teamSecret } from "../../kafka/access/secrets.ts";
+import { inParallel } from "../../kafka/client/parallel.ts";
 import { catalogueName } from "../../kafka/teams/catalogue.ts";
 import { REQUEST_KEY } from "../../kafka/teams/kubernetesObject.ts";
 import { answerName, REQUEST_LABEL, type ServedPlatform } from "../../kafka/teams/serving.ts";

@@ -3,10 +3,10 @@
  * there and back again, then all the way. With logins and TLS, certificates, passwords and rights have to come along.
  */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, DataLossError, type UpOptions } from "../../deploy/index.ts";
 import type { Phase } from "../../kafka/coordination.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { topicFacts, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
 import { until } from "../support/kube.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Consumer, type Message, Producer, stringDeserializers, stringSerializers } from "@platformatic/kafka";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { topicFacts, topicNames, withAdmin } from "../support/kafkaFacts.ts";
 import { until } from "../support/kube.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";

@@ -1,7 +1,7 @@
 /** What Prometheus gets on real pods: from a broker, a controller and the exporter, and what a change of it does. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { until } from "../support/kube.ts";
 import { startLoad } from "../support/load.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";

@@ -1,7 +1,7 @@
 /** The production of the other systems on real pods, smaller in memory alone, each with its own parts as far as their images run here. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { PRESETS } from "../../stacks/presets/index.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { topicFacts, untilInSync } from "../support/kafkaFacts.ts";
 import { startLoad } from "../support/load.ts";

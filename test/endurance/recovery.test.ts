@@ -10,8 +10,8 @@ import {
   ResourcePatternTypes,
   ResourceTypes,
 } from "@platformatic/kafka";
+import type { SettingsInput } from "../../components/schema.ts";
 import { net } from "../../local/layout.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { backup } from "../support/backupCommand.ts";
 import { topicFacts, withAdmin } from "../support/kafkaFacts.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ConnectionOptions } from "node:tls";
-import { NODE_COMMON_NAME, TLS_FILES } from "../../kafka/tls.ts";
+import { NODE_COMMON_NAME, TLS_FILES } from "../../kafka/security/tls.ts";
 import { type EnsembleTls } from "../../kafka/zookeeper/ensembleTls.ts";
 import { zooCfg } from "../../kafka/zookeeper/zookeeper.ts";
 import { connection, handshake } from "../support/handshakes.ts";

@@ -3,10 +3,10 @@
  * lines of its Jobs, on processes on loopback.
  */
 import assert from "node:assert/strict";
-import { openCluster } from "../../agent/connection.ts";
 import { observeCluster } from "../../agent/reassign/state.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import { openCluster } from "../../kafka/client/connection.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { runJob } from "../support/agentJobs.ts";
 import { brokerSettings, topicFacts, untilBrokersKnown, untilInSync } from "../support/kafkaFacts.ts";
 import { startLoad } from "../support/load.ts";

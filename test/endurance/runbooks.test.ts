@@ -1,6 +1,6 @@
 /** What runbooks tell people to type on three brokers: with logins, with TLS, on ZooKeeper, and where logins are lost. */
 import assert from "node:assert/strict";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { withAdmin } from "../support/kafkaFacts.ts";
 import { kafkaTool } from "../support/kafkaTool.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";

@@ -6,10 +6,10 @@ import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { SchemaRegistry, SchemaType } from "@kafkajs/confluent-schema-registry";
 import { Consumer, Producer } from "@platformatic/kafka";
+import type { SettingsInput } from "../../components/schema.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { kubectl } from "../../local/embedded.ts";
 import { layout } from "../../local/layout.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { topicFacts, topicNames } from "../support/kafkaFacts.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";
 

@@ -1,5 +1,5 @@
 /** Everything secret of a platform, by value and in base64, from its first `up` over other passwords and a roll to its end. */
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { loadRoles } from "../support/load.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";
 import { SecretSearch } from "../support/secretSearch.ts";

@@ -1,7 +1,7 @@
 /** A running stack on real pods goes from plaintext to TLS and logins, an `up` a step, with writes all along. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError } from "../../deploy/index.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { handshake } from "../support/handshakes.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { topicFacts } from "../support/kafkaFacts.ts";

@@ -4,9 +4,9 @@
  * another time than 30 minutes, of which the first renewal is in the ninth.
  */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { execIn } from "../../deploy/podExec.ts";
-import { keysFile } from "../../kafka/tokens.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import { keysFile } from "../../kafka/security/tokens.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { identityOf, type SigningKey, token as signed, signingKey } from "../support/jwt.ts";
 import { until } from "../support/kube.ts";

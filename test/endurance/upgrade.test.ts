@@ -1,9 +1,9 @@
 /** From Kafka 3.9 to 4.x on real pods, with writes all along: the binaries first, and the metadata version after them. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError } from "../../deploy/index.ts";
 import { defaultVersion, versionFacts } from "../../kafka/versions.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { topicFacts, untilInSync } from "../support/kafkaFacts.ts";
 import { kafkaTool } from "../support/kafkaTool.ts";

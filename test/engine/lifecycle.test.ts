@@ -4,9 +4,9 @@
  */
 import assert from "node:assert/strict";
 import { AppsV1Api, BatchV1Api, PolicyV1Api } from "@kubernetes/client-node";
+import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, RefusedByRuleError, ResourceFailedError, type Step } from "../../deploy/index.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { until } from "../support/kube.ts";
 import { allowing } from "../support/overrides.ts";
 import { StackUnderTest } from "../support/stackUnderTest.ts";

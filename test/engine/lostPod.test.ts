@@ -1,7 +1,7 @@
 /** What the StatefulSet controller makes of a pod that is lost while a roll is under way, by small pods of no purpose. */
 import assert from "node:assert/strict";
 import { AppsV1Api, KubeConfig, type V1Namespace, type V1StatefulSet } from "@kubernetes/client-node";
-import { ROLLING_UPDATE } from "../../components/pod.ts";
+import { ROLLING_UPDATE } from "../../components/shared/pod.ts";
 import { ensureCluster } from "../../local/index.ts";
 import { imageNames } from "../../local/versions.ts";
 import { Pods, until } from "../support/kube.ts";

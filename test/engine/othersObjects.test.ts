@@ -1,8 +1,8 @@
 /** A second platform of a cluster, whose stack names what the first one has: refused in the preview, by a real API server's word. */
 import assert from "node:assert/strict";
 import type { V1ConfigMap, V1Namespace } from "@kubernetes/client-node";
-import { ownPods } from "../../kafka/labels.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import { ownPods } from "../../components/shared/labels.ts";
 import { StackUnderTest } from "../support/stackUnderTest.ts";
 
 describe("a namespace of applications that another platform has made", function () {

@@ -1,7 +1,7 @@
 /** A stack that a release made goes on under today's program. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { versions } from "../../local/versions.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { startLoad } from "../support/load.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";

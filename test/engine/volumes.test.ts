@@ -4,9 +4,9 @@
  */
 import assert from "node:assert/strict";
 import { AppsV1Api } from "@kubernetes/client-node";
+import type { SettingsInput } from "../../components/schema.ts";
 import { RefusedByRuleError } from "../../deploy/index.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { mayAccount } from "../support/accounts.ts";
 import { Pods } from "../support/kube.ts";
 import { StackUnderTest } from "../support/stackUnderTest.ts";

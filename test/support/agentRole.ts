@@ -1,5 +1,5 @@
 /** Runs a role of the agent in this process, against an in-memory cluster. */
-import { openOutput } from "../../agent/output.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
 import type { FakeBrokers } from "./fakeBrokers.ts";
 
 /** The role's exit code, the lines that it told people, and its JSON document. */

@@ -1,6 +1,6 @@
 /** A stack that has something of everything that alerts are about: halfway from ZooKeeper to KRaft, encrypted, with backups. */
 import type { AlertStack } from "../../components/monitoring/alerts/alert.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { load } from "./settings.ts";
 
 /** Closes a file after an hour. */

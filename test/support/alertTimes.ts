@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import type { AlertName } from "../../components/monitoring/alerts/catalogue.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { ALERT_TIMES, type AlertTime, type AlertTimes } from "../../docs/alertTimes.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import type { AlertWatch, Fired } from "./alertWatch.ts";
 import { until } from "./kube.ts";
 

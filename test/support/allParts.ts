@@ -1,7 +1,7 @@
 /** A stack with every component on that has a switch. Most of their pods are in no stack file and no preset. */
 import * as z from "zod";
+import { type SettingsInput, SettingsSchema } from "../../components/schema.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
-import { type SettingsInput, SettingsSchema } from "../../stacks/settings/schema.ts";
 import { load } from "./settings.ts";
 import type { NamedStack } from "./stacks.ts";
 

@@ -1,8 +1,8 @@
 /** An archive of the topic `orders`, whose brokers and bucket are in memory. */
 import { archive } from "../../agent/archive/archive.ts";
-import { batchesOf, recordsOf } from "../../agent/archive/batch.ts";
 import { restoreRecords } from "../../agent/archive/restore.ts";
 import { type Store, writeBackup } from "../../agent/backup/store.ts";
+import { batchesOf, recordsOf } from "../../kafka/client/recordBatch.ts";
 import { runRole } from "./agentRole.ts";
 import { fakeLog, memoryBucket, valueOf } from "./fakeLog.ts";
 

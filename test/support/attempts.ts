@@ -1,6 +1,6 @@
 /** What a broker lets a client do: single requests, each of which takes one right. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Cluster } from "../../agent/connection.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 
 /** Any request that the library knows, also those that the agent never sends. */
 export type Call = (target: "any", name: string, ...args: readonly unknown[]) => Promise<unknown>;

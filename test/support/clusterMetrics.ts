@@ -15,7 +15,7 @@ import {
   type KubeConfig,
   type V1PersistentVolumeClaim,
 } from "@kubernetes/client-node";
-import { quantityBytes } from "../../kafka/units.ts";
+import { quantityBytes } from "../../kafka/values/units.ts";
 
 export interface ClusterMetrics {
   /** `host:port` that answers `/metrics`. */

@@ -1,5 +1,5 @@
 /** An in-memory cluster of brokers whose replicas move: what preflight, settle and reassign ask of a real one. */
-import type { Cluster } from "../../agent/connection.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 
 export interface FakePartition {
   replicas: number[];

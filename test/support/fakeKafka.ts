@@ -1,6 +1,6 @@
 /** An in-memory cluster behind the agent's seam: topics with partitions and configs, and the errors that Kafka gives. */
 import { randomUUID } from "node:crypto";
-import type { Cluster } from "../../agent/connection.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 
 export interface FakeTopic {
   partitions: number;

@@ -1,10 +1,10 @@
 /** Topics as brokers hold them, batch by batch, and a bucket, both in memory. */
 import { crc32c } from "@platformatic/kafka";
-import type { LogRecord } from "../../agent/archive/batch.ts";
-import { AT } from "../../agent/archive/batch.ts";
 import { BatchWriter } from "../../agent/archive/batchWriter.ts";
 import type { Bucket } from "../../agent/backup/bucket.ts";
-import type { Cluster } from "../../agent/connection.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import type { LogRecord } from "../../kafka/client/recordBatch.ts";
+import { AT } from "../../kafka/client/recordBatch.ts";
 
 interface FakeTopic {
   /** Differs for one that is made anew. */

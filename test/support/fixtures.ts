@@ -1,9 +1,10 @@
 /** Arguments of components for tests: one small, valid value of each, to vary from. */
-import type { AgentRuntime } from "../../components/jobs/agentPod.ts";
+
 import type { KafkaBrokersArgs } from "../../components/nodes/args.ts";
 import type { SidecarRuntime } from "../../components/nodes/sidecar.ts";
-import { containerResources, type Scheduling } from "../../components/pod.ts";
-import { labels } from "../../kafka/labels.ts";
+import type { AgentRuntime } from "../../components/shared/jobs/agentPod.ts";
+import { labels } from "../../components/shared/labels.ts";
+import { containerResources, type Scheduling } from "../../components/shared/pod.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 
 export const identity = { system: "selfmonitor", environment: "dev" };

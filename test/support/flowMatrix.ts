@@ -2,11 +2,12 @@
  * Who reaches what in a rendered stack: its pods as the manifests make them, pods of others around it, and for each port
  * those that get through. What should get through is written down by hand in {@link CASES}, not derived from the program.
  */
+
+import type { SettingsInput } from "../../components/schema.ts";
+import type { Settings } from "../../components/settings.ts";
 import { runLabels } from "../../deploy/cluster.ts";
 import type { Manifest } from "../../deploy/render/manifests.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
-import type { Settings } from "../../stacks/settings/settings.ts";
 import type { Endpoint, Labels, Pod, Policy } from "./networkPolicy.ts";
 import { renderedManifests } from "./stacks.ts";
 

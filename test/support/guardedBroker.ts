@@ -7,13 +7,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { bundleAgent } from "../../agent/bundle.ts";
-import { type Cluster, type ClusterOptions, openCluster } from "../../agent/connection.ts";
 import type { ReconcileReport } from "../../agent/reconcile/reconcile.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
 import { kafkaHome, SMALL_LOGS } from "../../bench/tools.ts";
 import { jaasLine } from "../../kafka/access/jaas.ts";
 import { deriveAcls, type Grant } from "../../kafka/access/roles.ts";
 import { renderUserFile, type UserSpec } from "../../kafka/access/userFile.ts";
+import { type Cluster, type ClusterOptions, openCluster } from "../../kafka/client/connection.ts";
 import { propertyLine } from "../../kafka/properties.ts";
 import { NO_GRANT } from "./grants.ts";
 

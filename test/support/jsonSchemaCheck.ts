@@ -1,5 +1,5 @@
 /** Checks a value against the part of JSON Schema that this project's schema is made of. */
-import { isTree, type Tree } from "../../stacks/settings/path.ts";
+import { isTree, type Tree } from "../../components/shared/settings/path.ts";
 
 /** Paths that do not fit; an unknown or missing key as `path: key`. Unknown keywords throw, so that none is overlooked. */
 export function schemaProblems(schema: unknown, value: unknown, path = ""): string[] {

@@ -12,7 +12,7 @@ import {
   type V1PodSpec,
 } from "@kubernetes/client-node";
 import { type Executed, execIn } from "../../deploy/podExec.ts";
-import { CLIENT_FOLDER } from "../../kafka/tokens.ts";
+import { CLIENT_FOLDER } from "../../kafka/security/tokens.ts";
 
 /** Asks again until something is there; what it waits for and the last answer are in the error. */
 export async function until<T>(what: string, seconds: number, ask: () => Promise<T | undefined | false>): Promise<T> {

@@ -3,7 +3,7 @@
  * ZooKeeper that speaks TLS, passwords over TLS on every listener, Java key stores, network policies, a listener for outside, zones
  * of the nodes.
  */
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { loadRoles } from "./load.ts";
 
 export const PRODUCTION: SettingsInput = {

@@ -1,5 +1,5 @@
 /** The two ends of what a platform under load may be set to: nobody logs in, or everybody does and over TLS. */
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { kafkaTool } from "./kafkaTool.ts";
 import { loadRoles } from "./load.ts";
 import type { PlatformUnderTest } from "./platformUnderTest.ts";

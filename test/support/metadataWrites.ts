@@ -1,8 +1,8 @@
 /** Changes metadata once a second, and notes how long the quorum takes to accept it. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { openCluster } from "../../agent/connection.ts";
-import { describeQuorum } from "../../agent/quorum.ts";
-import { explain } from "../../agent/retry.ts";
+import { openCluster } from "../../kafka/client/connection.ts";
+import { describeQuorum } from "../../kafka/client/quorum.ts";
+import { explain } from "../../kafka/client/retry.ts";
 import { setTopicConfig, topicNames, withAdmin } from "./kafkaFacts.ts";
 import { until } from "./kube.ts";
 import type { Client } from "./topicReader.ts";

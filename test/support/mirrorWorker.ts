@@ -8,12 +8,12 @@ import { run } from "../../agent/cli.ts";
 import { ConnectApi } from "../../agent/connectors/rest.ts";
 import { freePorts } from "../../bench/brokers.ts";
 import { connectorsBack, connectorsOf } from "../../components/mirrorMaker/copies.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { type Connector, renderConnector } from "../../kafka/connect/connector.ts";
 import { MIRROR_MAKER, NOTED_EVERY_MS } from "../../kafka/connect/mirror.ts";
 import { OWN_LOGIN, REST_PORT, WORKER_PATHS, workerProperties } from "../../kafka/connect/workers.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { until } from "./kube.ts";
 
 export interface MirrorWorker {

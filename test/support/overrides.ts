@@ -1,5 +1,5 @@
 /** Overrides of rules for stacks on a real engine, whose program goes by the day that it is. */
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 
 const DAY = 86_400_000;
 

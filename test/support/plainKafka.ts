@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Cluster, openCluster } from "../../agent/connection.ts";
 import { addEntries, type Entry } from "../../agent/dr/fence.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
+import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
 import type { Client } from "./topicReader.ts";
 
 /** Names and passwords; the first one is a super user. */

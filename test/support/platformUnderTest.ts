@@ -1,12 +1,12 @@
 /** A running platform of the cluster tier: a stack of its own, its pods, and a client on this machine that finds them. */
 import { isDeepStrictEqual } from "node:util";
 import { type KubernetesObject, RbacAuthorizationV1Api, type V1PodSpec } from "@kubernetes/client-node";
+import type { SettingsInput } from "../../components/schema.ts";
 import { type PodRun, runOnce } from "../../deploy/cluster.ts";
 import type { DeployEvent, DeployOptions, OperationResult, UpOptions, UpResult } from "../../deploy/index.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { layout, net } from "../../local/layout.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { useClusterDns } from "./clusterDns.ts";
 import { Pods, until } from "./kube.ts";
 import { StackUnderTest } from "./stackUnderTest.ts";

@@ -1,8 +1,8 @@
 /** Stack files of which each value could have been meant: what goes together and what does not is found by rules, not by types. */
 import fc from "fast-check";
+import { leaves, type Tree, withValue } from "../../components/shared/settings/path.ts";
 import { layersOf } from "../../stacks/settings/layers.ts";
 import { mergeLayers } from "../../stacks/settings/merge.ts";
-import { leaves, type Tree, withValue } from "../../stacks/settings/path.ts";
 
 const PRESETS = ["none", "selfmonitor", "voicecore", "llm-analytics-hub", "amazon-api"] as const;
 const ENVIRONMENTS = ["dev", "staging", "prod"] as const;

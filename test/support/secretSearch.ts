@@ -12,7 +12,7 @@ import {
   type KubernetesObject,
   KubernetesObjectApi,
 } from "@kubernetes/client-node";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import type { PlatformUnderTest } from "./platformUnderTest.ts";
 import { secretForms } from "./secretValues.ts";
 

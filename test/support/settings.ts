@@ -1,9 +1,10 @@
 /** Questions that tests ask about settings. */
+
+import type { ParsedSettings, SettingsInput } from "../../components/schema.ts";
+import { type Tree, valueAt } from "../../components/shared/settings/path.ts";
 import { layersOf } from "../../stacks/settings/layers.ts";
 import { type LoadedSettings, loadSettings, type Problem, SettingsError } from "../../stacks/settings/load.ts";
 import { mergeLayers } from "../../stacks/settings/merge.ts";
-import { type Tree, valueAt } from "../../stacks/settings/path.ts";
-import type { ParsedSettings, SettingsInput } from "../../stacks/settings/schema.ts";
 
 /** The day that tests run on. */
 export const TODAY = "2026-11-21";

@@ -1,7 +1,7 @@
 /** Settings that a stack may have had, and edits of them, drawn at random: for properties of changes. */
 import fc from "fast-check";
-import { SettingsError } from "../../stacks/settings/problem.ts";
-import type { Settings } from "../../stacks/settings/settings.ts";
+import type { Settings } from "../../components/settings.ts";
+import { SettingsError } from "../../components/shared/settings/problem.ts";
 import { load, type SetValues } from "./settings.ts";
 
 const portsFrom = (client: number) => ({

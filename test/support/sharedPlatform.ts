@@ -2,7 +2,7 @@
  * Platforms that many files use, one at a time: each is brought up when the first file that uses it begins, and taken away when
  * one that uses another begins or none is left. Files of one platform therefore lie in one folder, and run in one process.
  */
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { PlatformUnderTest } from "./platformUnderTest.ts";
 
 export interface SharedPlatform {

@@ -18,16 +18,16 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ApiException, CoreV1Api, KubeConfig, type V1Namespace } from "@kubernetes/client-node";
 import { stringify } from "yaml";
+import type { SettingsInput } from "../../components/schema.ts";
 import { openStack } from "../../deploy/engine.ts";
 import * as deploy from "../../deploy/index.ts";
 import { workingCopy } from "../../deploy/local.ts";
 import { chosenStep, standing, takeStep } from "../../deploy/next.ts";
 import { recover } from "../../deploy/recover.ts";
-import type { SecurityMode } from "../../kafka/security.ts";
+import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { ensureCluster, ensureEngine } from "../../local/index.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 
 /** One small broker of SelfMonitor's development case, with nothing around it. */
 export const SMALL: SettingsInput = {

@@ -1,11 +1,12 @@
 /** The stacks that are looked at whole: the three of this project, and each preset's production. */
+
+import type { Settings } from "../../components/settings.ts";
 import { type Manifest, manifests } from "../../deploy/render/manifests.ts";
 import { type Recording, type RecordOptions, record } from "../../deploy/render/record.ts";
 import { type PlatformOutputs, platform } from "../../stacks/platform.ts";
 import { PRESETS, type PresetName } from "../../stacks/presets/index.ts";
 import { providers } from "../../stacks/provider.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { Settings } from "../../stacks/settings/settings.ts";
 import { stackFileInput } from "../../stacks/settings/stackFile.ts";
 
 export interface NamedStack {

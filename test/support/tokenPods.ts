@@ -1,6 +1,6 @@
 /** Applications that log in by the tokens of their pods' ServiceAccounts, and such tokens for clients on this machine. */
 import type { AuthenticationV1TokenRequest, CoreV1Api, V1PodSpec, V1ServiceAccount } from "@kubernetes/client-node";
-import { CLIENT_FOLDER } from "../../kafka/tokens.ts";
+import { CLIENT_FOLDER } from "../../kafka/security/tokens.ts";
 import { defaultImage, defaultVersion } from "../../kafka/versions.ts";
 import { scriptPod } from "./kube.ts";
 

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Consumer, ProduceAcks, stringDeserializers, stringSerializers } from "@platformatic/kafka";
-import { TransactionalProducer } from "../../agent/transactions.ts";
+import { TransactionalProducer } from "../../kafka/client/transactions.ts";
 import { type Client, readTopic } from "./topicReader.ts";
 
 export interface TransactionReport {

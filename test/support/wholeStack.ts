@@ -1,7 +1,7 @@
 /** A stack with every part that runs without the images of others, watched by Prometheus and Alertmanager from before its install. */
 import type { V1Secret } from "@kubernetes/client-node";
+import type { SettingsInput } from "../../components/schema.ts";
 import { net } from "../../local/layout.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { type AlertWatch, watchAlerts } from "./alertWatch.ts";
 import { until } from "./kube.ts";
 import { PlatformUnderTest } from "./platformUnderTest.ts";

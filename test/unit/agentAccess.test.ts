@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import fc from "fast-check";
 import { applyAccess } from "../../agent/access/apply.ts";
 import { type ActualAccess, planAccess } from "../../agent/access/plan.ts";
-import type { Cluster } from "../../agent/connection.ts";
 import { type Acl, aclText, type Pattern } from "../../kafka/access/acl.ts";
 import type { UserSpec } from "../../kafka/access/userFile.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 
 const REQUEST_TIMED_OUT = 7;
 const INVALID_REQUEST = 42;

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { accepted, acceptedOrNone, ownApi } from "../../agent/apiServer.ts";
 import { ownClaims } from "../../agent/grow/kubernetes.ts";
-import { TransientError } from "../../agent/retry.ts";
+import { accepted, acceptedOrNone, ownApi } from "../../components/shared/runtime/apiServer.ts";
+import { TransientError } from "../../kafka/client/retry.ts";
 import { type Answer, type Asked, startTlsApi, type TlsApi } from "../support/tlsApi.ts";
 
 const CLAIM = { api: "api/v1", plural: "persistentvolumeclaims", name: "data-kafka-0" };

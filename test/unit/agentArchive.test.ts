@@ -1,8 +1,8 @@
 /** What of a topic is in the bucket, wherever runs of the archive began and ended. */
 import assert from "node:assert/strict";
 import { crc32c } from "@platformatic/kafka";
-import { AT } from "../../agent/archive/batch.ts";
 import { archivedPartitions } from "../../agent/archive/look.ts";
+import { AT } from "../../kafka/client/recordBatch.ts";
 import { type Archive, emptyArchive } from "../support/archives.ts";
 
 describe("the archive of records", () => {

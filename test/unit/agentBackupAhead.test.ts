@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { beforeChange } from "../../agent/backup/beforeChange.ts";
-import { EXIT } from "../../agent/exit.ts";
-import { openOutput } from "../../agent/output.ts";
-import { newProblem } from "../../components/jobs/jobProblem.ts";
-import { JOB_PROBLEM } from "../../kafka/jobProblem.ts";
+import { newProblem } from "../../components/shared/jobs/jobProblem.ts";
+import { JOB_PROBLEM } from "../../components/shared/jobs/problemAnnotation.ts";
+import { EXIT } from "../../components/shared/runtime/exit.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
 
 describe("a backup before a change", () => {
   const silent = { write: () => true };

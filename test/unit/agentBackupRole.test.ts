@@ -1,10 +1,10 @@
 /** A backup before a change: what is told of one that could not be made. */
 import assert from "node:assert/strict";
-import { ownApi } from "../../agent/apiServer.ts";
 import { beforeChange } from "../../agent/backup/beforeChange.ts";
 import { findKeys } from "../../agent/backup/login.ts";
-import { openOutput } from "../../agent/output.ts";
-import { JOB_PROBLEM } from "../../kafka/jobProblem.ts";
+import { JOB_PROBLEM } from "../../components/shared/jobs/problemAnnotation.ts";
+import { ownApi } from "../../components/shared/runtime/apiServer.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
 import { type Answer, startTlsApi, type TlsApi } from "../support/tlsApi.ts";
 
 const cronJob = (...names: readonly string[]): Answer => {

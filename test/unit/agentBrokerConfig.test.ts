@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { openOutput } from "../../agent/output.ts";
 import { isThreadCount, nextStep, planBrokerConfig } from "../../agent/reconcile/brokerConfig.ts";
 import { reconcile } from "../../agent/reconcile/reconcile.ts";
 import { prepareQuorum } from "../../agent/settle/prepareQuorum.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
 import { parseBrokerConfig, renderBrokerConfig } from "../../kafka/brokerConfigFile.ts";
 import { knownKeys } from "../../kafka/catalogue/catalogue.ts";
 import { defaultMetadataVersion, finalisedFeatures, metadataLevel } from "../../kafka/features.ts";

@@ -4,7 +4,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "../../agent/cli.ts";
-import { tail, writeTerminationMessage } from "../../agent/exit.ts";
+import { tail, writeTerminationMessage } from "../../components/shared/runtime/exit.ts";
 
 /** Runs the command line in this process and gives what it wrote. */
 async function agent(args: readonly string[], env: NodeJS.ProcessEnv = {}) {

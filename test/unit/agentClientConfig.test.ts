@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { parseBrokers, parseClientConfig } from "../../agent/clientConfig.ts";
 import { jaasLine } from "../../kafka/access/jaas.ts";
+import { parseBrokers, parseClientConfig } from "../../kafka/client/clientConfig.ts";
 import { propertyLine } from "../../kafka/properties.ts";
 
 const FILES: Readonly<Record<string, string>> = { "/ca.crt": "the authority", "/tls.pem": "certificate and key" };

@@ -4,8 +4,8 @@ import { once } from "node:events";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { askVersions, CHANGE_TIMEOUT, type Cluster, openCluster } from "../../agent/connection.ts";
-import { isTransient } from "../../agent/retry.ts";
+import { askVersions, CHANGE_TIMEOUT, type Cluster, openCluster } from "../../kafka/client/connection.ts";
+import { isTransient } from "../../kafka/client/retry.ts";
 
 // Error 0, one API: ApiVersions from 0 to 3; no throttle, no tags.
 const VERSIONS = Buffer.from([0, 0, 2, 0, 18, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0]);

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { archive } from "../../agent/archive/archive.ts";
-import { AT } from "../../agent/archive/batch.ts";
 import { type DrillReport, drill } from "../../agent/drill/drill.ts";
 import { merged, missing, uncovered } from "../../agent/drill/spans.ts";
+import { AT } from "../../kafka/client/recordBatch.ts";
 import { runRole } from "../support/agentRole.ts";
 import { type FakeLog, fakeLog, memoryBucket } from "../support/fakeLog.ts";
 

@@ -5,13 +5,13 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { UnsupportedApiError } from "@platformatic/kafka";
-import type { Cluster } from "../../agent/connection.ts";
 import { Exporter } from "../../agent/exporter/exporter.ts";
 import { excluded } from "../../agent/exporter/groupChoice.ts";
 import { EndHistory } from "../../agent/exporter/history.ts";
 import { provenRestores } from "../../agent/exporter/provenRestores.ts";
 import { exporterServer, serve } from "../../agent/exporter/serve.ts";
-import { openOutput } from "../../agent/output.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 
 const MINUTE = 60_000;
 

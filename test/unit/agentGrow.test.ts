@@ -4,8 +4,8 @@ import fc from "fast-check";
 import { type Claim, nextStep, parseWanted } from "../../agent/grow/claims.ts";
 import { grow } from "../../agent/grow/grow.ts";
 import type { Claims } from "../../agent/grow/kubernetes.ts";
-import { openOutput } from "../../agent/output.ts";
-import { quantityBytes } from "../../kafka/units.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
+import { quantityBytes } from "../../kafka/values/units.ts";
 
 const claim = (asked: string, capacity = asked, change: Claim["status"] = {}): Claim => ({
   spec: { resources: { requests: { storage: asked } } },

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { UnsupportedApiError } from "@platformatic/kafka";
 import type { PreflightOptions } from "../../agent/preflight/preflight.ts";
-import { TransientError } from "../../agent/retry.ts";
+import { TransientError } from "../../kafka/client/retry.ts";
 import { type FakeBrokers, fakeBrokers } from "../support/fakeBrokers.ts";
 import { flights } from "../support/flights.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { AT, batchesOf, recordsOf } from "../../agent/archive/batch.ts";
 import { BatchWriter } from "../../agent/archive/batchWriter.ts";
+import { AT, batchesOf, recordsOf } from "../../kafka/client/recordBatch.ts";
 
 describe("record batches", () => {
   it("number records anew after the last number that Kafka has", () => {

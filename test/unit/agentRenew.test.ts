@@ -1,7 +1,5 @@
 /** Restarts over renewed certificates: which nodes are due, and what is asked of an API server for it. */
 import assert from "node:assert/strict";
-import { ownApi } from "../../agent/apiServer.ts";
-import { openOutput } from "../../agent/output.ts";
 import { type Nodes, ownNodes } from "../../agent/renew/kubernetes.ts";
 import {
   type Certificate,
@@ -13,6 +11,8 @@ import {
   type Timing,
 } from "../../agent/renew/nodes.ts";
 import { type RenewReport, renew } from "../../agent/renew/renew.ts";
+import { ownApi } from "../../components/shared/runtime/apiServer.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
 import { type Asked, startTlsApi, type TlsApi } from "../support/tlsApi.ts";
 
 const MINUTE = 60_000;

@@ -8,8 +8,8 @@ import {
   TimeoutError,
   UserError,
 } from "@platformatic/kafka";
-import { knowNewerErrors } from "../../agent/errorCodes.ts";
-import { backOff, explain, explainCode, isTransient, retryUntil, TransientError } from "../../agent/retry.ts";
+import { knowNewerErrors } from "../../kafka/client/errorCodes.ts";
+import { backOff, explain, explainCode, isTransient, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 
 const certificate = Object.assign(new Error("self-signed certificate"), { code: "SELF_SIGNED_CERT_IN_CHAIN" });
 const cutOff = new UserError("TLS handshake failed.", {

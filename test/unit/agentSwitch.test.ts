@@ -2,15 +2,15 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Connection, Reader, Writer } from "@platformatic/kafka";
-import type { Cluster } from "../../agent/connection.ts";
 import { planConnectors } from "../../agent/connectors/plan.ts";
 import { switchBack } from "../../agent/dr/back.ts";
-import { NAMED_LOG_APIS } from "../../agent/dr/fetch.ts";
 import { openLogs } from "../../agent/dr/partition.ts";
 import { lastOf } from "../../agent/dr/search.ts";
 import { switchFromLost, switchOver, takeBack } from "../../agent/dr/switch.ts";
 import { tellStatus } from "../../agent/dr/tell.ts";
-import { EXIT } from "../../agent/exit.ts";
+import { EXIT } from "../../components/shared/runtime/exit.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { NAMED_LOG_APIS } from "../../kafka/client/fetchByName.ts";
 import type { Connector } from "../../kafka/connect/connector.ts";
 import { changingKafkas } from "../support/changingKafkas.ts";
 

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { openOutput } from "../../agent/output.ts";
-import { TransientError } from "../../agent/retry.ts";
 import { CHECKS, type Check, type Context } from "../../agent/verify/checks.ts";
 import { verify } from "../../agent/verify/verify.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
+import { TransientError } from "../../kafka/client/retry.ts";
 import { parseVerifySpec, renderVerifySpec, type VerifySpec } from "../../kafka/verifySpec.ts";
 import { type FakeKafka, fakeKafka } from "../support/fakeKafka.ts";
 

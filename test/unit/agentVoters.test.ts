@@ -1,7 +1,7 @@
 /** Voters that join and leave, against an in-memory quorum that takes one change at a time and loses answers. */
 import assert from "node:assert/strict";
-import type { Cluster } from "../../agent/connection.ts";
-import { addVoters, removeVoters, type WantedVoters } from "../../agent/voters.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { addVoters, removeVoters, type WantedVoters } from "../../kafka/client/voters.ts";
 
 interface Member {
   readonly id: number;

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { ALERTS } from "../../components/monitoring/alerts/catalogue.ts";
 import { recorded } from "../../components/monitoring/alerts/recorded.ts";
 import { type AlertRule, query, ruleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { alertStack, IDENTITY } from "../support/alertStack.ts";
 import { load, problemsOf } from "../support/settings.ts";
 import { toldNames } from "../support/toldMetrics.ts";

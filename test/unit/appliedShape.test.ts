@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import type { Settings } from "../../components/settings.ts";
 import { formatApplied, parseApplied, settingsOf } from "../../stacks/lastUp/appliedSettings.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { Settings } from "../../stacks/settings/settings.ts";
 import { ALL_STACKS } from "../support/stacks.ts";
 
 const settings = (set: Record<string, unknown> = {}): Settings =>

@@ -1,8 +1,8 @@
 /** What the stack recommends to clients: values that they take, and no secret in the ConfigMap. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { type Client, clientKeys } from "../../kafka/catalogue/catalogue.ts";
 import { wrongClientValue } from "../../kafka/catalogue/wrongValue.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { problemsOf } from "../support/settings.ts";
 
 const found = (rule: string, clients: SettingsInput["clients"]): string[] =>

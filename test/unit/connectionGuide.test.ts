@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { connectionGuide } from "../../deploy/connectionGuide.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 
 describe("what npm start says at its end", () => {

@@ -4,8 +4,8 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { reconcileConnectors } from "../../agent/connectors/connectors.ts";
 import { ConnectApi } from "../../agent/connectors/rest.ts";
-import { EXIT } from "../../agent/exit.ts";
-import { openOutput } from "../../agent/output.ts";
+import { EXIT } from "../../components/shared/runtime/exit.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
 import { type Connector, DECLARED, parseConnector, renderConnector, SWITCHED } from "../../kafka/connect/connector.ts";
 
 interface Running {

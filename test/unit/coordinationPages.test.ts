@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
 import { STEPS } from "../../kafka/coordination.ts";
-import { cpuCores, quantityBytes } from "../../kafka/units.ts";
+import { cpuCores, quantityBytes } from "../../kafka/values/units.ts";
 import { CHANGE_RULES } from "../../stacks/lastUp/rules/table.ts";
 import { RULES } from "../../stacks/settings/rules/index.ts";
 import { load } from "../support/settings.ts";

@@ -1,9 +1,9 @@
 /** Which kind of quorum a stack gets that states none. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
 import { nextRollout } from "../../stacks/lastUp/interrupted.ts";
 import { keepKind, newKind } from "../../stacks/lastUp/kept.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 
 const settings = (change: SettingsInput = {}) => load({ preset: "none", ...change }).settings;

@@ -1,14 +1,14 @@
 /** What an `up` that did not finish leaves for the rules to compare with. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import type { SettingsInput } from "../../components/schema.ts";
+import { SettingsError } from "../../components/shared/settings/problem.ts";
 import type { Phase } from "../../kafka/coordination.ts";
 import { type AppliedValues, appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
 import { nextRollout, unfinishedSettings } from "../../stacks/lastUp/interrupted.ts";
 import { type LastUp, readRollout } from "../../stacks/lastUp/read.ts";
 import { podLines } from "../../stacks/lastUp/restartPlan.ts";
 import { checkChange } from "../../stacks/lastUp/rules/check.ts";
-import { SettingsError } from "../../stacks/settings/problem.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { unchecked } from "../support/changes.ts";
 
 const FORMER = { client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } };

@@ -1,13 +1,13 @@
 /** Each change rule: a bad change is refused by exactly that rule, and the nearest good one passes. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
+import { formatProblem, SettingsError } from "../../components/shared/settings/problem.ts";
 import { refusedProblems } from "../../deploy/classify.ts";
 import { appliedValues, parseApplied } from "../../stacks/lastUp/appliedSettings.ts";
 import { checkChange } from "../../stacks/lastUp/rules/check.ts";
 import { settledByFirstUp } from "../../stacks/lastUp/rules/firstUp.ts";
 import { CHANGE_RULES, UNREADABLE } from "../../stacks/lastUp/rules/table.ts";
-import { formatProblem, SettingsError } from "../../stacks/settings/problem.ts";
 import { RULES } from "../../stacks/settings/rules/index.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { changeProblems, unchecked } from "../support/changes.ts";
 import { load, rulesOf } from "../support/settings.ts";
 import { ALL_STACKS } from "../support/stacks.ts";

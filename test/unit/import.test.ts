@@ -5,15 +5,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ScramMechanisms } from "@platformatic/kafka";
 import { parse } from "yaml";
-import type { Cluster } from "../../agent/connection.ts";
+import type { SettingsInput } from "../../components/schema.ts";
 import { readBrokers, readUsers } from "../../deploy/import/brokers.ts";
 import { rightsOf } from "../../deploy/import/roles.ts";
 import type { SourceCluster } from "../../deploy/import/source.ts";
 import { stackFileOf } from "../../deploy/import/stackFile.ts";
 import { readStrimzi } from "../../deploy/import/strimzi.ts";
 import { type Acl, parseAcl } from "../../kafka/access/acl.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 
 const TODAY = "2026-12-01";
 const acls = (...lines: string[]): Acl[] =>

@@ -43,7 +43,7 @@ describe("imports", () => {
     const found = new Set(["stacks/settings/load.ts", "stacks/objects.ts"]);
     for (const file of found) for (const next of imported(file)) found.add(next);
     assert.ok(found.has("components/ui/objects.ts"));
-    assert.equal(found.has("components/component.ts"), false);
+    assert.equal(found.has("components/shared/component.ts"), false);
   });
 });
 
@@ -52,7 +52,7 @@ describe("one place alone", () => {
   const having = (text: RegExp) => FILES.filter((file) => !file.startsWith("bench/") && text.test(textOf(file))).sort();
 
   it("hands objects of Kubernetes to Pulumi, but for the provider", () => {
-    assert.deepEqual(having(/\bnew (?:k8s|kubernetes)\.(?!Provider\b)/), ["components/register.ts"]);
+    assert.deepEqual(having(/\bnew (?:k8s|kubernetes)\.(?!Provider\b)/), ["components/shared/register.ts"]);
     assert.deepEqual(having(/\bnew (?:k8s|kubernetes)\.Provider\b/), ["stacks/provider.ts"]);
   });
 

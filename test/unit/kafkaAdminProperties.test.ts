@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { adminFile, adminFiles } from "../../kafka/adminProperties.ts";
 import { flatten, type Properties } from "../../kafka/properties.ts";
-import type { BetweenNodes, SecurityMode } from "../../kafka/security.ts";
-import { nextStep, openOf } from "../../kafka/securitySteps.ts";
+import type { BetweenNodes, SecurityMode } from "../../kafka/security/modes.ts";
+import { nextStep, openOf } from "../../kafka/security/steps.ts";
 import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
 

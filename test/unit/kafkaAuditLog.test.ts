@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { loggingConfig } from "../../kafka/logging.ts";
+import { loggingConfig } from "../../components/shared/logging.ts";
 
 const VERSIONS = ["3.9.2", "4.3.1"];
 const config = (version: string, audit: boolean, logVolume = true) => loggingConfig({ version, logVolume, audit }).text;

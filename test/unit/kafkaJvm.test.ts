@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { heapOptions, initEnvironment, jvmFlags, serverEnvironment } from "../../kafka/jvm.ts";
-import { loggingConfig } from "../../kafka/logging.ts";
+import { heapOptions, initEnvironment, jvmFlags, serverEnvironment } from "../../components/shared/jvm.ts";
+import { loggingConfig } from "../../components/shared/logging.ts";
 import { VERSION_LINES } from "../../kafka/versions.ts";
 import { javaEnv } from "../../kafka/zookeeper/zookeeper.ts";
 

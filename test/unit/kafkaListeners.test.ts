@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { listenerProperties, nodeListeners } from "../../kafka/listeners.ts";
 import { flatten, override, renderProperties } from "../../kafka/properties.ts";
 import { majority, nodeIdBase, quorumVoters, voters } from "../../kafka/quorum.ts";
-import { listenerSets } from "../../kafka/security.ts";
+import { listenerSets } from "../../kafka/security/modes.ts";
 import { brokerProperties } from "../../kafka/serverProperties.ts";
 import { anyCharacter } from "../support/anyCharacter.ts";
 import { DEDICATED, INPUT, withKafka } from "./kafkaInput.ts";

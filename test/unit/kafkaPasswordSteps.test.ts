@@ -6,10 +6,10 @@ import { readJaasOptions } from "../../kafka/access/readJava.ts";
 import { adminFiles } from "../../kafka/adminProperties.ts";
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 import { flatten, type Properties, renderProperties } from "../../kafka/properties.ts";
-import { referencedFile } from "../../kafka/secretFiles.ts";
-import { firstUsers, type SecurityInput } from "../../kafka/security.ts";
+import { firstUsers, type SecurityInput } from "../../kafka/security/modes.ts";
+import { referencedFile } from "../../kafka/security/secretFiles.ts";
+import { NODE_COMMON_NAME } from "../../kafka/security/tls.ts";
 import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
-import { NODE_COMMON_NAME } from "../../kafka/tls.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
 
 const ON_ZOOKEEPER: PropertiesInput = {

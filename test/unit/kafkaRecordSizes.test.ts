@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { flatten } from "../../kafka/properties.ts";
 import { brokerProperties } from "../../kafka/serverProperties.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 
 const MIB = 2 ** 20;

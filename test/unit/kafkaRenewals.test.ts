@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { holdingSets, renewalSchedule, renewalTimes } from "../../kafka/renewals.ts";
-import type { SecurityInput } from "../../kafka/security.ts";
+import type { SecurityInput } from "../../kafka/security/modes.ts";
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readNode } from "../../agent/sidecar/node.ts";
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 import { flatten, type Properties, renderProperties } from "../../kafka/properties.ts";
-import { referencedFile, secretReference } from "../../kafka/secretFiles.ts";
+import { referencedFile, secretReference } from "../../kafka/security/secretFiles.ts";
 import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
 

@@ -4,8 +4,8 @@ import { readNode } from "../../agent/sidecar/node.ts";
 import { saslEndpoint } from "../../kafka/clientEndpoints.ts";
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 import { flatten, type Properties, renderProperties } from "../../kafka/properties.ts";
-import { type SecurityMode } from "../../kafka/security.ts";
-import { isStep, nextStep, type Open, openOf } from "../../kafka/securitySteps.ts";
+import { type SecurityMode } from "../../kafka/security/modes.ts";
+import { isStep, nextStep, type Open, openOf } from "../../kafka/security/steps.ts";
 import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
 

@@ -1,9 +1,9 @@
 /** Retention deletes whole segments: how long each takes records follows from it. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { clusterWideConfig } from "../../kafka/serverProperties.ts";
 import { appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
 import { podChanges } from "../../stacks/lastUp/restartPlan.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 
 const HOUR = 3_600_000;

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import type { Settings } from "../../components/settings.ts";
 import { brokerKey, knownKeys } from "../../kafka/catalogue/catalogue.ts";
 import { ownedBrokerKey } from "../../kafka/ownedKeys.ts";
 import { flatten, type Properties } from "../../kafka/properties.ts";
@@ -11,7 +12,6 @@ import {
   splitDynamic,
 } from "../../kafka/serverProperties.ts";
 import { VERSION_LINES, versionFacts } from "../../kafka/versions.ts";
-import type { Settings } from "../../stacks/settings/settings.ts";
 import { DEDICATED, INPUT, withKafka } from "./kafkaInput.ts";
 
 /** Fails to compile when the settings stop feeding the properties as they are. */

@@ -1,11 +1,17 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { awaitTimes, evictionPolicy, minAvailable, READY_BUDGET, seconds } from "../../kafka/availability.ts";
-import { labels, selector } from "../../kafka/labels.ts";
+import {
+  awaitTimes,
+  evictionPolicy,
+  minAvailable,
+  READY_BUDGET,
+  seconds,
+} from "../../components/shared/availability.ts";
+import { labels, selector } from "../../components/shared/labels.ts";
 import { nodeProbes } from "../../kafka/probes.ts";
 import { majority } from "../../kafka/quorum.ts";
 import { defaultHeap, diskNeed, memoryBudget, memoryLimit, timeToFull, writeRate } from "../../kafka/sizing.ts";
-import { heapBytes } from "../../kafka/units.ts";
+import { heapBytes } from "../../kafka/values/units.ts";
 
 const GI = 2 ** 30;
 const DAY = 86_400_000;

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { dataDirectories, NODE_PATHS } from "../../kafka/paths.ts";
 import { renderProperties } from "../../kafka/properties.ts";
-import { secretReference } from "../../kafka/secretFiles.ts";
+import { secretReference } from "../../kafka/security/secretFiles.ts";
 import { brokerProperties } from "../../kafka/serverProperties.ts";
 import { initCommand, initScript, startCommand } from "../../kafka/startScripts.ts";
 import { CLUSTER, initRuns } from "./initRuns.ts";

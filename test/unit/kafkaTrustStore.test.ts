@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
-import { javaTrustStore } from "../../kafka/trustStore.ts";
+import { javaTrustStore } from "../../kafka/security/trustStore.ts";
 import { CA_CERTIFICATE as PEM } from "../support/caCertificate.ts";
 
 const entries = (store: Buffer): number => store.readUInt32BE(8);

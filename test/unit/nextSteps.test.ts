@@ -1,12 +1,12 @@
 /** Each step that is offered is one that the change rules take, and the steps end where they are to lead. */
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
+import type { Settings } from "../../components/settings.ts";
 import { appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
 import { checkChange } from "../../stacks/lastUp/rules/check.ts";
 import { editStackFile } from "../../stacks/next/edit.ts";
 import { type Procedure, procedures } from "../../stacks/next/steps.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { Settings } from "../../stacks/settings/settings.ts";
 
 const today = "2027-01-01";
 

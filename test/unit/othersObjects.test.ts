@@ -7,7 +7,8 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import zlib from "node:zlib";
-import { ownPods } from "../../kafka/labels.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import { ownPods } from "../../components/shared/labels.ts";
 import { appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
 import {
   checkOwners,
@@ -16,7 +17,6 @@ import {
   findInCluster,
   type PlacedObject,
 } from "../../stacks/lastUp/othersObjects.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 
 const settings = (input: SettingsInput) => load({ security: { mode: "scram" }, ...input }).settings;

@@ -4,10 +4,10 @@ import { spawnSync } from "node:child_process";
 import { accessSync, constants, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
+import type { Tree } from "../../components/shared/settings/path.ts";
 import { PAGES } from "../../docs/pages.ts";
 import { LEAST_PULUMI, TESTED_PULUMI } from "../../stacks/lastUp/engineCalls.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import type { Tree } from "../../stacks/settings/path.ts";
 import { stackFileInput } from "../../stacks/settings/stackFile.ts";
 import { recipes } from "../support/recipes.ts";
 

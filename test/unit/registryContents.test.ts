@@ -6,7 +6,6 @@ import { buffer } from "node:stream/consumers";
 import { openBucket } from "../../agent/backup/bucket.ts";
 import type { SchemaEntry, Snapshot } from "../../agent/backup/format.ts";
 import { type Store, writeBackup } from "../../agent/backup/store.ts";
-import { openOutput } from "../../agent/output.ts";
 import { RegistryApi } from "../../agent/registry/api.ts";
 import { apicurio, entriesOf } from "../../agent/registry/apicurio.ts";
 import { changedIds, changedText } from "../../agent/registry/compare.ts";
@@ -15,6 +14,7 @@ import { beginWithBackup } from "../../agent/registry/first.ts";
 import { schemaIds } from "../../agent/registry/records.ts";
 import { schemasToBackUp } from "../../agent/registry/toBackUp.ts";
 import { unzip } from "../../agent/registry/zip.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
 import { type FakeS3, startS3 } from "../support/fakeS3.ts";
 
 const version = (number: number, id: number, schema: string) => ({ version: number, id, type: "AVRO", schema });

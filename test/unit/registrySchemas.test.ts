@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { openOutput } from "../../agent/output.ts";
 import type { RegistryApi } from "../../agent/registry/api.ts";
 import { reconcileSchemas, type SchemasAsked } from "../../agent/registry/schemas.ts";
+import { openOutput } from "../../components/shared/runtime/output.ts";
 
 /** A registry that takes for compatible whatever does not begin with `bad`. */
 function registry(versions: Record<string, string[]>) {

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import type { Settings } from "../../components/settings.ts";
 import {
   type AppliedValues,
   appliedValues,
@@ -7,7 +8,6 @@ import {
 } from "../../stacks/lastUp/appliedSettings.ts";
 import { planLines, podChanges, podLines, podTemplates } from "../../stacks/lastUp/restartPlan.ts";
 import { checkChange } from "../../stacks/lastUp/rules/check.ts";
-import type { Settings } from "../../stacks/settings/settings.ts";
 import { load, type SetValues } from "../support/settings.ts";
 
 const settings = (set: SetValues = {}): Settings => load({}, set).settings;

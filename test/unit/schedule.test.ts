@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { isSchedule, longestGap } from "../../kafka/schedule.ts";
+import { isSchedule, longestGap } from "../../kafka/values/schedule.ts";
 
 const [MINUTE, HOUR] = [1 / 60, 1];
 const DAY = 24 * HOUR;

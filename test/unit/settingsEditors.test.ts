@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
+import { isTree, type Tree } from "../../components/shared/settings/path.ts";
 import { SCHEMA_FILE, stackFileSchema } from "../../stacks/settings/jsonSchema.ts";
-import { isTree, type Tree } from "../../stacks/settings/path.ts";
 import { schemaProblems } from "../support/jsonSchemaCheck.ts";
 
 const STACKS = ["dev", "staging", "prod"] as const;

@@ -1,11 +1,11 @@
 /** From layers to settings: merging, where each value is from, and what follows from others. */
 import assert from "node:assert/strict";
-import { humanDuration } from "../../kafka/units.ts";
-import { DEFAULTS } from "../../stacks/settings/defaults.ts";
+import { DEFAULTS } from "../../components/defaults.ts";
+import { formatPath, without } from "../../components/shared/settings/path.ts";
+import { humanDuration } from "../../kafka/values/units.ts";
 import { explain, renderExplanation } from "../../stacks/settings/explain.ts";
 import { mergeLayers, mergeTrees, provenanceOf } from "../../stacks/settings/merge.ts";
 import { parseLayers } from "../../stacks/settings/parse.ts";
-import { formatPath, without } from "../../stacks/settings/path.ts";
 import { parseSetPath } from "../../stacks/settings/setPath.ts";
 import { built, load, problemsOf, rulesOf } from "../support/settings.ts";
 
@@ -110,7 +110,7 @@ describe("settings layers", () => {
   it("names the key whose default was forgotten, and where it belongs", () => {
     for (const forgotten of ["ui", "ui.product"]) {
       const defaults = { name: "defaults", tree: without(DEFAULTS, forgotten.split(".")) };
-      const message = `${forgotten} has no default: add one to stacks/settings/defaults.ts`;
+      const message = `${forgotten} has no default: add one to components/defaults.ts`;
       for (const more of [[], [{ name: "stack file", tree: { ui: { enabled: true } } }]]) {
         assert.throws(() => parseLayers([defaults, ...more]), { message });
       }

@@ -1,7 +1,8 @@
 /** Whatever a stack file says: it loads into settings that hold together, or it is refused by named rules. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { DEFAULTS } from "../../stacks/settings/defaults.ts";
+import { DEFAULTS } from "../../components/defaults.ts";
+import { formatPath, leaves, type Tree, withValue } from "../../components/shared/settings/path.ts";
 import { layersOf } from "../../stacks/settings/layers.ts";
 import {
   formatProblem,
@@ -11,7 +12,6 @@ import {
   SettingsError,
 } from "../../stacks/settings/load.ts";
 import { mergeLayers } from "../../stacks/settings/merge.ts";
-import { formatPath, leaves, type Tree, withValue } from "../../stacks/settings/path.ts";
 import { READING_PROBLEMS, RULES } from "../../stacks/settings/rules/index.ts";
 import { parseSetPath } from "../../stacks/settings/setPath.ts";
 import { runs } from "../support/runs.ts";

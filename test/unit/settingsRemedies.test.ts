@@ -1,9 +1,9 @@
 /** What a remedy says to set can be typed in, and leads on: in stack files of which each value could have been meant. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import type { SettingsInput } from "../../components/schema.ts";
+import type { Problem } from "../../components/shared/settings/problem.ts";
 import { parseSet } from "../../stacks/settings/options.ts";
-import type { Problem } from "../../stacks/settings/problem.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { plausible } from "../support/plausible.ts";
 import { runs } from "../support/runs.ts";
 import { problemsOf } from "../support/settings.ts";

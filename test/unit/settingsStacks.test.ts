@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
-import type { Tree } from "../../stacks/settings/path.ts";
-import { SettingsSchema } from "../../stacks/settings/schema.ts";
+import { SettingsSchema } from "../../components/schema.ts";
+import type { Tree } from "../../components/shared/settings/path.ts";
 import { stackFileInput } from "../../stacks/settings/stackFile.ts";
 import { load } from "../support/settings.ts";
 

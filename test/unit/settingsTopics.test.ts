@@ -1,7 +1,7 @@
 /** The topics of the four systems, written out once more by hand. */
 import assert from "node:assert/strict";
+import type { Settings } from "../../components/settings.ts";
 import type { PresetName } from "../../stacks/presets/index.ts";
-import type { Settings } from "../../stacks/settings/settings.ts";
 import { built, load } from "../support/settings.ts";
 
 const DAY = 86_400_000;

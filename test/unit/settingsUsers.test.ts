@@ -1,8 +1,8 @@
 /** What follows from a stack's settings for its users. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { aclText } from "../../kafka/access/acl.ts";
 import { ANY_CLIENT } from "../../kafka/access/userFile.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { unchecked } from "../support/changes.ts";
 
 type User = NonNullable<NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string]>;

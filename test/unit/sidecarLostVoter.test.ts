@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import type { AddressInfo } from "node:net";
-import { OWN_APIS } from "../../agent/apis.ts";
 import { type ClusterView, openClusterView } from "../../agent/sidecar/clusterView.ts";
 import { replacementOf, watchLostVoter } from "../../agent/sidecar/lostVoter.ts";
 import { readNode } from "../../agent/sidecar/node.ts";
 import { addVoter, type Quorum, type QuorumReplica } from "../../agent/sidecar/quorumRequests.ts";
 import { controllerUnready } from "../../agent/sidecar/rules.ts";
+import { OWN_APIS } from "../../kafka/client/apis.ts";
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { brokerProperties, controllerProperties } from "../../kafka/serverProperties.ts";

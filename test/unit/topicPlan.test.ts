@@ -1,8 +1,8 @@
 /** A change of topics and users in words. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
 import { topicLines } from "../../stacks/lastUp/topicPlan.ts";
 import { userLines } from "../../stacks/lastUp/userPlan.ts";
-import type { SettingsInput } from "../../stacks/settings/schema.ts";
 import { load } from "../support/settings.ts";
 
 type Items = NonNullable<NonNullable<SettingsInput["topics"]>["items"]>;

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import { formatAction } from "../../agent/reconcile/format.ts";
+import type { Tree } from "../../components/shared/settings/path.ts";
+import { formatProblem } from "../../components/shared/settings/problem.ts";
 import { plannedResources } from "../../deploy/fingerprint.ts";
 import { stackFileOf } from "../../deploy/import/stackFile.ts";
 import { readStrimzi } from "../../deploy/import/strimzi.ts";
@@ -12,8 +14,6 @@ import { planLines, podChanges } from "../../stacks/lastUp/restartPlan.ts";
 import { topicLines } from "../../stacks/lastUp/topicPlan.ts";
 import { explain, renderExplanation } from "../../stacks/settings/explain.ts";
 import { type LoadedSettings, type Problem, SettingsError } from "../../stacks/settings/load.ts";
-import type { Tree } from "../../stacks/settings/path.ts";
-import { formatProblem } from "../../stacks/settings/problem.ts";
 import { load, TODAY } from "../support/settings.ts";
 import { cluster, inFolder, specs } from "./importStrimzi.ts";
 

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { servicesOn } from "../../kafka/services.ts";
+import { servicesOn } from "../../components/shared/services.ts";
 import { uiSettings } from "../../kafka/ui.ts";
 import { keySet, signingKey, token } from "../support/jwt.ts";
 import { Kafbat } from "../support/kafbat.ts";

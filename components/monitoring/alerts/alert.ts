@@ -1,8 +1,8 @@
 /** What an alert is made of. Its defaults stand beside it; a stack changes them by `monitoring.alerts`. */
 import type { BackupSettings } from "../../../kafka/backup.ts";
 import type { DeclaredConnector } from "../../../kafka/connect/connector.ts";
-import type { Labels } from "../../../kafka/labels.ts";
-import type { PartStack } from "../../part.ts";
+import type { Labels } from "../../shared/labels.ts";
+import type { PartStack } from "../../shared/part.ts";
 
 export const ALERT_SEVERITIES = ["critical", "warning", "info"] as const;
 export type AlertSeverity = (typeof ALERT_SEVERITIES)[number];

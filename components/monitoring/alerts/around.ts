@@ -1,9 +1,9 @@
 /** Alerts on what brokers stand on and what stands around them: disks, ZooKeeper, certificates, backups and metrics themselves. */
 import { MIRROR_MAKER } from "../../../kafka/connect/mirror.ts";
 import { phaseFacts } from "../../../kafka/coordination.ts";
-import { encrypts } from "../../../kafka/security.ts";
-import { SERVICES } from "../../../kafka/services.ts";
+import { encrypts } from "../../../kafka/security/modes.ts";
 import { certifiesEnsemble } from "../../../kafka/zookeeper/ensembleTls.ts";
+import { SERVICES } from "../../shared/services.ts";
 import type { Alert, AlertStack, Query } from "./alert.ts";
 import { BACKUPS } from "./backups.ts";
 import { onceSeen, running, tooFew } from "./cluster.ts";

@@ -1,5 +1,5 @@
 /** Which alert somebody means by a name that none has: other rule sets call the same things otherwise. */
-import { nearest } from "../../../kafka/nearest.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
 import { ALERTS } from "./catalogue.ts";
 
 const NAMES = Object.keys(ALERTS);

@@ -1,7 +1,7 @@
 /** The rules of a stack, in the form that Prometheus and its operator both read. */
 
-import type { Identity } from "../../../kafka/labels.ts";
-import { durationMs, humanDuration } from "../../../kafka/units.ts";
+import { durationMs, humanDuration } from "../../../kafka/values/units.ts";
+import type { Identity } from "../../shared/labels.ts";
 import type { Alert, AlertStack, Query } from "./alert.ts";
 import { ALERTS } from "./catalogue.ts";
 import { type Recorded, recorded } from "./recorded.ts";

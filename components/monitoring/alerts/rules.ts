@@ -1,6 +1,6 @@
 /** Limits of alerts as a stack states them: in the unit that each one has, and in an order that makes sense. */
-import { humanDuration } from "../../../kafka/units.ts";
-import type { PartFinding, PartRule } from "../../part.ts";
+import { humanDuration } from "../../../kafka/values/units.ts";
+import type { PartFinding, PartRule } from "../../shared/part.ts";
 import type { Alert, AlertStack } from "./alert.ts";
 import { ALERTS } from "./catalogue.ts";
 import { alertsOf, LEAST_SCRAPES, limitOf } from "./ruleGroups.ts";

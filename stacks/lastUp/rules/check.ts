@@ -1,7 +1,8 @@
 /** The check of the settings to be applied against those that were applied last. */
-import { formatProblem, type Problem, SettingsError } from "../../settings/problem.ts";
+
+import type { Settings } from "../../../components/settings.ts";
+import { formatProblem, type Problem, SettingsError } from "../../../components/shared/settings/problem.ts";
 import { overridden } from "../../settings/rules/allowUnsafe.ts";
-import type { Settings } from "../../settings/settings.ts";
 import { ofTeams } from "../../settings/teamPlace.ts";
 import { type AppliedValues, appliedValues, settingsBefore } from "../appliedSettings.ts";
 import { asPreviewed } from "../asPreviewed.ts";

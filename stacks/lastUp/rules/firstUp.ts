@@ -1,7 +1,8 @@
 /** What the first `up` of a stack settles for good: it is said while it can still be another. */
+
+import type { Settings } from "../../../components/settings.ts";
+import type { Problem } from "../../../components/shared/settings/problem.ts";
 import { isDynamic } from "../../../kafka/quorum.ts";
-import type { Problem } from "../../settings/problem.ts";
-import type { Settings } from "../../settings/settings.ts";
 import { hasVoters, isDedicated } from "./rule.ts";
 
 /** @param isUp whether an `up` of the stack has come to its end */

@@ -1,8 +1,8 @@
 /** Names that data, pods and applications are found by. */
 
-import { formatPath } from "../../settings/path.ts";
-import type { Finding } from "../../settings/problem.ts";
-import type { Settings } from "../../settings/settings.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import {
   CHANGE,

@@ -1,7 +1,8 @@
 /** Listeners: nodes roll one at a time, so for a while old and new have to understand each other. */
+
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
 import { LISTENER_KEYS } from "../../../kafka/listeners.ts";
-import { formatPath } from "../../settings/path.ts";
-import type { Settings } from "../../settings/settings.ts";
 import { type AppliedSettings, appliedValues } from "../appliedSettings.ts";
 import { CHANGE, type ChangeRule, changed, ERROR, hasVoters, insteadOf, keep } from "./rule.ts";
 

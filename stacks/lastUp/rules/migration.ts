@@ -1,8 +1,9 @@
 /** Where cluster metadata lives, and the steps from one place to the next. */
+
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath, valueAt } from "../../../components/shared/settings/path.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { type Phase, STEPS, type Stage, stageOf, stageSetting } from "../../../kafka/coordination.ts";
-import { formatPath, valueAt } from "../../settings/path.ts";
-import type { Finding } from "../../settings/problem.ts";
-import type { Settings } from "../../settings/settings.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { CHANGE, type ChangeRule, changed, ERROR, type Fixed, insteadOf, keep, written } from "./rule.ts";
 

@@ -1,7 +1,7 @@
 /** Ceilings of the namespace: they hold from the first moment of an `up`, while the pods are still those of before it. */
 
+import type { Settings } from "../../../components/settings.ts";
 import { limitRangeProblems, quotaProblems } from "../../settings/rules/namespaces.ts";
-import type { Settings } from "../../settings/settings.ts";
 import { CHANGE, type ChangeRule, ERROR } from "./rule.ts";
 
 const problems = (settings: Settings) => [...quotaProblems(settings), ...limitRangeProblems(settings)];

@@ -1,13 +1,13 @@
 /** What a change rule is: data with one pure check of the settings to be applied against those that were applied last. */
 
+import type { Rule } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath, valueAt } from "../../../components/shared/settings/path.ts";
+import { type Finding, show } from "../../../components/shared/settings/problem.ts";
 import { type Phase, phaseFacts } from "../../../kafka/coordination.ts";
-import { formatPath, valueAt } from "../../settings/path.ts";
-import { type Finding, show } from "../../settings/problem.ts";
-import type { Rule } from "../../settings/rules/rule.ts";
-import type { Settings } from "../../settings/settings.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 
-export { ERROR, STRICT, WARNING } from "../../settings/rules/rule.ts";
+export { ERROR, STRICT, WARNING } from "../../../components/rule.ts";
 
 /** As a rule of the settings; overriding it takes a date on which that ends. */
 export interface ChangeRule extends Omit<Rule, "check"> {

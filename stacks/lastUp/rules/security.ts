@@ -1,11 +1,12 @@
 /** Security: whoever has rolled and whoever has not must go on to understand and to trust each other. */
+
+import type { Settings } from "../../../components/settings.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { nextPasswords } from "../../../kafka/access/platformLogins.ts";
 import { nextStates } from "../../../kafka/caRotation.ts";
-import { type Rollover, rotationText } from "../../../kafka/rotation.ts";
-import { encrypts, logsIn, passwordsOf } from "../../../kafka/security.ts";
-import { isStep, nextStep, type Open, openOf, openText } from "../../../kafka/securitySteps.ts";
-import type { Finding } from "../../settings/problem.ts";
-import type { Settings } from "../../settings/settings.ts";
+import { encrypts, logsIn, passwordsOf } from "../../../kafka/security/modes.ts";
+import { type Rollover, rotationText } from "../../../kafka/security/rotation.ts";
+import { isStep, nextStep, type Open, openOf, openText } from "../../../kafka/security/steps.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { isMigrating } from "./migration.ts";
 import { CHANGE, type ChangeRule, changed, ERROR, insteadOf, WARNING } from "./rule.ts";

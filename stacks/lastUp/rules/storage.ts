@@ -1,7 +1,7 @@
 /** Volumes: they grow, and that is all that can happen to them in place. */
 
-import { bytes } from "../../settings/rules/rule.ts";
-import type { Settings } from "../../settings/settings.ts";
+import { bytes } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { CHANGE, type ChangeRule, ERROR, insteadOf, isDedicated, isZookeeper, keep, written } from "./rule.ts";
 

@@ -1,9 +1,10 @@
 /** Logins by tokens: clients change over while both ways are open, in either direction. */
+
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { askingTeams } from "../../../components/teams/part.ts";
 import { REQUEST_LABEL } from "../../../kafka/teams/serving.ts";
-import { formatPath } from "../../settings/path.ts";
-import type { Finding } from "../../settings/problem.ts";
-import type { Settings } from "../../settings/settings.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { CHANGE, type ChangeRule, ERROR, usersOf } from "./rule.ts";
 

@@ -1,9 +1,10 @@
 /** Users: passwords are replaced with an overlap, and nobody disappears by being left out. */
+
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
 import type { Credential } from "../../../kafka/access/logins.ts";
 import { generations } from "../../../kafka/access/logins.ts";
 import { secretName } from "../../../kafka/access/secrets.ts";
-import { formatPath } from "../../settings/path.ts";
-import type { Settings } from "../../settings/settings.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { CHANGE, type ChangeRule, ERROR, insteadOf, STRICT, usersOf, WARNING } from "./rule.ts";
 

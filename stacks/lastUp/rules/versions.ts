@@ -1,9 +1,9 @@
 /** Upgrades: binaries first, metadata after them, and back only where the old binaries can read what is there. */
 
+import { formatPath } from "../../../components/shared/settings/path.ts";
 import { wrongValue } from "../../../kafka/catalogue/wrongValue.ts";
 import { metadataLevel } from "../../../kafka/features.ts";
 import { VERSION_LINES, versionFacts } from "../../../kafka/versions.ts";
-import { formatPath } from "../../settings/path.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { CHANGE, type ChangeRule, ERROR, insteadOf, isZookeeper, keep, STRICT, WARNING } from "./rule.ts";
 

@@ -1,7 +1,7 @@
 /** Zones: replicas were placed by them, and none moves when a broker says that it is elsewhere. */
 
-import type { Finding } from "../../settings/problem.ts";
-import type { Settings } from "../../settings/settings.ts";
+import type { Settings } from "../../../components/settings.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { CHANGE, type ChangeRule, ERROR, insteadOf, keep, WARNING } from "./rule.ts";
 

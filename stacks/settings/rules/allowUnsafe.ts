@@ -1,9 +1,10 @@
 /** Overrides: a stack may name a rule that it breaks on purpose, with a reason and the date on which that ends. */
-import { nearest } from "../../../kafka/nearest.ts";
-import type { Problem } from "../problem.ts";
-import type { ParsedSettings } from "../schema.ts";
-import type { DeepReadonly } from "../settings.ts";
-import type { Rule } from "./rule.ts";
+
+import type { Rule } from "../../../components/rule.ts";
+import type { ParsedSettings } from "../../../components/schema.ts";
+import type { DeepReadonly } from "../../../components/settings.ts";
+import type { Problem } from "../../../components/shared/settings/problem.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
 
 type Override = ParsedSettings["allowUnsafe"][number];
 

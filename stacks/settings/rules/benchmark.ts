@@ -1,7 +1,8 @@
 /** What the brokers are to keep up with, against what their volumes take. */
-import { humanBytes } from "../../../kafka/units.ts";
+
+import { bytes, type Rule, WARNING } from "../../../components/rule.ts";
+import { humanBytes } from "../../../kafka/values/units.ts";
 import { volumeNeed, volumeSum } from "../../../kafka/volumeLoad.ts";
-import { bytes, type Rule, WARNING } from "./rule.ts";
 
 export const BENCHMARK_RULES: readonly Rule[] = [
   {

@@ -1,10 +1,11 @@
 /** The way from ZooKeeper to KRaft: what each phase of it needs. Which phase may follow which is a rule of changes. */
+
+import { ERROR, type Rule, WARNING } from "../../../components/rule.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { phaseFacts } from "../../../kafka/coordination.ts";
 import { isDynamic, majority, votingPods } from "../../../kafka/quorum.ts";
 import { versionFacts } from "../../../kafka/versions.ts";
 import { members } from "../../../kafka/zookeeper/zookeeper.ts";
-import type { Finding } from "../problem.ts";
-import { ERROR, type Rule, WARNING } from "./rule.ts";
 
 /** Where voters can change, an empty one takes its place by itself. All may begin anew, as one alone does whose volume is lost. */
 function dynamicVoters(pods: readonly string[], emptyVoters: readonly string[]): Finding[] {

@@ -1,12 +1,13 @@
 /** Disk: what retention lets the topics grow to, against the volumes of the brokers, and logs against those that hold them. */
-import { mostLogs } from "../../../kafka/logging.ts";
-import { logsIn } from "../../../kafka/security.ts";
+
+import { bytes, coordinationSets, presentTopics, type Rule, WARNING } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { mostLogs } from "../../../components/shared/logging.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import { logsIn } from "../../../kafka/security/modes.ts";
 import { segmentTimeOf } from "../../../kafka/segments.ts";
 import { diskNeed } from "../../../kafka/sizing.ts";
-import { humanBytes } from "../../../kafka/units.ts";
-import { formatPath } from "../path.ts";
-import type { Settings } from "../settings.ts";
-import { bytes, coordinationSets, presentTopics, type Rule, WARNING } from "./rule.ts";
+import { humanBytes } from "../../../kafka/values/units.ts";
 
 /** Above this the disk alerts go off. */
 const USABLE = 0.8;

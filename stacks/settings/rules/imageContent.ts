@@ -1,12 +1,13 @@
 /** What the image of the brokers has to hold for them to start: the classes and the JVM flags that the settings name. */
+
+import { ERROR, type Rule } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
 import { hasSource } from "../../../kafka/connect/plugins.ts";
 import { ownedWorkerKey } from "../../../kafka/connect/workerSettings.ts";
 import { javaOf } from "../../../kafka/images.ts";
 import { removedFlag } from "../../../kafka/javaFlags.ts";
 import { missingClasses } from "../../../kafka/pluginClasses.ts";
-import { formatPath } from "../path.ts";
-import type { Settings } from "../settings.ts";
-import { ERROR, type Rule } from "./rule.ts";
 
 interface Named {
   readonly path: readonly string[];

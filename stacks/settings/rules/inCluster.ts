@@ -1,6 +1,7 @@
 /** Rules that the running cluster is asked about, by a Job in front of a change; `allowUnsafe` names them like all others. */
+
+import type { Rule } from "../../../components/rule.ts";
 import type { Overridable } from "./allowUnsafe.ts";
-import type { Rule } from "./rule.ts";
 
 export const PREFLIGHT: Overridable & Pick<Rule, "summary"> = {
   id: "preflight",

@@ -1,14 +1,15 @@
 /** Kafka's own configuration keys, one beside another. */
+
+import { ERROR, presentTopics, type Rule, WARNING } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import { type Finding, show } from "../../../components/shared/settings/problem.ts";
 import { brokerKey } from "../../../kafka/catalogue/catalogue.ts";
 import { ORDERED_KEYS, SPACED_KEYS } from "../../../kafka/catalogue/orderedKeys.ts";
 import { dataDirectories } from "../../../kafka/paths.ts";
 import { RECORD_LIMITS, REQUEST_LIMIT, recordLimits, requestFor, requestLimit } from "../../../kafka/recordSizes.ts";
 import { CLEANER_BUFFER } from "../../../kafka/sizing.ts";
 import { versionFacts } from "../../../kafka/versions.ts";
-import { formatPath } from "../path.ts";
-import { type Finding, show } from "../problem.ts";
-import type { Settings } from "../settings.ts";
-import { ERROR, presentTopics, type Rule, WARNING } from "./rule.ts";
 import { localOverWhole } from "./tieredStorage.ts";
 
 const MIB = 2 ** 20;

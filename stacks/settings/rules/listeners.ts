@@ -1,7 +1,8 @@
 /** Ports: listeners of one pod cannot share one. */
+
+import { ERROR, type Rule } from "../../../components/rule.ts";
 import { LISTENER_KEYS, type ListenerPorts } from "../../../kafka/listeners.ts";
 import { SIDECAR } from "../../../kafka/sidecar.ts";
-import { ERROR, type Rule } from "./rule.ts";
 
 /** Reserved for what other components open in the same pods or under the same Service. */
 const RESERVED: Readonly<Record<number, string>> = {

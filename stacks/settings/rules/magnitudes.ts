@@ -1,8 +1,9 @@
 /** Numbers that a setting takes, and that nobody means: a unit is missing, or stands for another one. */
-import { keptTooShort, RETENTION_CHECK, tooFewBytes, withoutUnit } from "../../../kafka/magnitudes.ts";
-import { cpuCores } from "../../../kafka/units.ts";
-import { formatPath, leaves } from "../path.ts";
-import { ERROR, type Rule, topicPath, WARNING } from "./rule.ts";
+
+import { ERROR, type Rule, topicPath, WARNING } from "../../../components/rule.ts";
+import { formatPath, leaves } from "../../../components/shared/settings/path.ts";
+import { keptTooShort, RETENTION_CHECK, tooFewBytes, withoutUnit } from "../../../kafka/values/magnitudes.ts";
+import { cpuCores } from "../../../kafka/values/units.ts";
 
 /** The machines that Kubernetes runs on have fewer by far. */
 const MOST_CORES = 200;

@@ -1,10 +1,11 @@
 /** Small texts that Kubernetes reads: labels, cron schedules, keys of ConfigMaps. */
-import { show } from "../../../kafka/plainSecrets.ts";
-import { isSchedule } from "../../../kafka/schedule.ts";
-import { formatPath } from "../path.ts";
-import type { Settings } from "../settings.ts";
-import { SUBDOMAIN } from "../values.ts";
-import { ERROR, type Rule } from "./rule.ts";
+
+import { ERROR, type Rule } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import { SUBDOMAIN } from "../../../components/shared/settings/values.ts";
+import { show } from "../../../kafka/values/plainSecrets.ts";
+import { isSchedule } from "../../../kafka/values/schedule.ts";
 
 const KEY_NAME = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 const LABEL_VALUE = /^(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/;

@@ -1,10 +1,11 @@
 /** Lists of names and of patterns: a star or a blank in one is taken as it stands, and fits nothing that was meant. */
-import { meantPattern, starredBeginning } from "../../../kafka/wildcards.ts";
-import { formatPath } from "../path.ts";
-import type { Finding } from "../problem.ts";
-import type { ParsedSettings } from "../schema.ts";
-import type { Settings } from "../settings.ts";
-import { type Rule, userPath, WARNING } from "./rule.ts";
+
+import { type Rule, userPath, WARNING } from "../../../components/rule.ts";
+import type { ParsedSettings } from "../../../components/schema.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
+import { meantPattern, starredBeginning } from "../../../kafka/values/wildcards.ts";
 
 type Remedy = (beginning: string) => string;
 

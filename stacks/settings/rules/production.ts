@@ -1,7 +1,8 @@
 /** What a stack with `profile: production` must not, or should not, do. */
-import { openModes } from "../../../kafka/security.ts";
-import { humanDuration } from "../../../kafka/units.ts";
-import { PRODUCTION_ERROR, PRODUCTION_WARNING, type Rule } from "./rule.ts";
+
+import { PRODUCTION_ERROR, PRODUCTION_WARNING, type Rule } from "../../../components/rule.ts";
+import { openModes } from "../../../kafka/security/modes.ts";
+import { humanDuration } from "../../../kafka/values/units.ts";
 
 /** Moving the leaders of a busy broker away takes minutes; a killed one recovers its logs instead. */
 const SHORTEST_GRACE_MS = 300_000;

@@ -1,5 +1,5 @@
 /** Brokers and voters: how many, and where the voters run. */
-import type { Settings } from "../settings.ts";
+
 import {
   coordinationSets,
   ERROR,
@@ -9,7 +9,8 @@ import {
   type Rule,
   votingSet,
   WARNING,
-} from "./rule.ts";
+} from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
 
 const PATHS = { brokers: "kafka.replicas", controllers: "controllers.replicas", zookeeper: "zookeeper.replicas" };
 

@@ -1,7 +1,5 @@
 /** Copies of a record: as many as there are brokers for, and few enough demanded that one broker may be down. */
-import { writeRate } from "../../../kafka/sizing.ts";
-import { humanBytes } from "../../../kafka/units.ts";
-import type { Settings } from "../settings.ts";
+
 import {
   bytes,
   ERROR,
@@ -11,7 +9,10 @@ import {
   type Rule,
   topicPath,
   WARNING,
-} from "./rule.ts";
+} from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { writeRate } from "../../../kafka/sizing.ts";
+import { humanBytes } from "../../../kafka/values/units.ts";
 
 const SETTINGS = { replicationFactor: "kafka.replicationFactor", minInSyncReplicas: "kafka.minInSyncReplicas" };
 

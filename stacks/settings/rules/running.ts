@@ -1,8 +1,9 @@
 /** What a stack runs with already is no reason to refuse its next change: a rule may have come with a newer program. */
-import type { Finding, Problem } from "../problem.ts";
-import type { Settings } from "../settings.ts";
+
+import type { RuleContext } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import type { Finding, Problem } from "../../../components/shared/settings/problem.ts";
 import { RULES } from "./index.ts";
-import type { RuleContext } from "./rule.ts";
 
 /** Settings of an older program may lack what a rule looks at. */
 function findings(check: () => readonly Finding[]): readonly Finding[] {

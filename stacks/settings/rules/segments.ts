@@ -1,10 +1,11 @@
 /** Segments of topics: a stated time that keeps records for longer than the retention says. */
+
+import { presentTopics, type Rule, WARNING } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { segmentTime, segmentTimeOf, statedRoll } from "../../../kafka/segments.ts";
-import { humanDuration } from "../../../kafka/units.ts";
-import { formatPath } from "../path.ts";
-import type { Finding } from "../problem.ts";
-import type { Settings } from "../settings.ts";
-import { presentTopics, type Rule, WARNING } from "./rule.ts";
+import { humanDuration } from "../../../kafka/values/units.ts";
 
 const finding = (path: string, time: number, retention: number, whose: string): Finding => ({
   path,

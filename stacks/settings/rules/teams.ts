@@ -1,14 +1,14 @@
 /** Teams, as the platform's owner declares them: no name and no namespace is for two. What teams ask for is judged by kafka/teams/. */
 import { partTopics } from "../../../components/parts.ts";
+import { ERROR, type Rule, WARNING } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { ownedTopicKey } from "../../../kafka/ownedKeys.ts";
-import { logsIn } from "../../../kafka/security.ts";
+import { logsIn } from "../../../kafka/security/modes.ts";
 import { LIMIT_RULES, limitProblems } from "../../../kafka/teams/limits.ts";
 import { type Clash, clashes } from "../../../kafka/teams/owner.ts";
 import { ALL } from "../../../kafka/teams/rule.ts";
-import { formatPath } from "../path.ts";
-import type { Finding } from "../problem.ts";
-import type { Settings } from "../settings.ts";
-import { ERROR, type Rule, WARNING } from "./rule.ts";
 
 const teamsOf = ({ teams }: Settings) => Object.values(teams?.items ?? {});
 const teamPath = (name: string, ...rest: string[]): string => formatPath(["teams", "items", name, ...rest]);

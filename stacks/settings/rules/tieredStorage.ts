@@ -1,9 +1,10 @@
 /** Tiered storage (KIP-405): what brokers and topics need for it, and what counts only with it. */
+
+import { bytes, ERROR, presentTopics, type Rule, topicPath, WARNING } from "../../../components/rule.ts";
+import type { Settings, TopicSettings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import { type Finding, show } from "../../../components/shared/settings/problem.ts";
 import { isOn, metadataListeners, metadataTopic, TIERED } from "../../../kafka/tieredStorage.ts";
-import { formatPath } from "../path.ts";
-import { type Finding, show } from "../problem.ts";
-import type { Settings, TopicSettings } from "../settings.ts";
-import { bytes, ERROR, presentTopics, type Rule, topicPath, WARNING } from "./rule.ts";
 
 const brokerPath = (key: string): string => formatPath(["kafka", "config", key]);
 const configPath = (name: string, key: string): string => formatPath(["topics", "items", name, "config", key]);

@@ -1,7 +1,8 @@
 /** Settings of a part that is off: whoever wrote them takes it for one that runs, such as backups. */
-import { isTree } from "../path.ts";
+
+import { presentUsers, type Rule, userPath, WARNING } from "../../../components/rule.ts";
+import { isTree } from "../../../components/shared/settings/path.ts";
 import { keysAt } from "../schemaKeys.ts";
-import { presentUsers, type Rule, userPath, WARNING } from "./rule.ts";
 
 const OF_PODS = new Set(["replicas", "heap", "jvmOptions", "resources", "storage"]);
 

@@ -1,17 +1,5 @@
 /** Users: names that can be logged in with, roles that give something, and rights that are no wider than was meant. */
-import { namesOf, userOf } from "../../../kafka/access/logins.ts";
-import { ANONYMOUS, PLATFORM_USERS } from "../../../kafka/access/platformUsers.ts";
-import { internalPrefix, needless } from "../../../kafka/access/roles.ts";
-import { secretName } from "../../../kafka/access/secrets.ts";
-import { ANY_CLIENT, USER_NAME } from "../../../kafka/access/userFile.ts";
-import { metadataLevel } from "../../../kafka/features.ts";
-import { nearest } from "../../../kafka/nearest.ts";
-import { rotationText } from "../../../kafka/rotation.ts";
-import { logsIn } from "../../../kafka/security.ts";
-import { versionFacts } from "../../../kafka/versions.ts";
-import type { Finding } from "../problem.ts";
-import type { Settings } from "../settings.ts";
-import { SUBDOMAIN } from "../values.ts";
+
 import {
   alike,
   ERROR,
@@ -23,7 +11,20 @@ import {
   userPath,
   usersOf,
   WARNING,
-} from "./rule.ts";
+} from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import type { Finding } from "../../../components/shared/settings/problem.ts";
+import { SUBDOMAIN } from "../../../components/shared/settings/values.ts";
+import { namesOf, userOf } from "../../../kafka/access/logins.ts";
+import { ANONYMOUS, PLATFORM_USERS } from "../../../kafka/access/platformUsers.ts";
+import { internalPrefix, needless } from "../../../kafka/access/roles.ts";
+import { secretName } from "../../../kafka/access/secrets.ts";
+import { ANY_CLIENT, USER_NAME } from "../../../kafka/access/userFile.ts";
+import { metadataLevel } from "../../../kafka/features.ts";
+import { logsIn } from "../../../kafka/security/modes.ts";
+import { rotationText } from "../../../kafka/security/rotation.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
+import { versionFacts } from "../../../kafka/versions.ts";
 
 /** With it `share.version` is on. */
 const SHARE_GROUPS_FROM = "4.2-IV0";

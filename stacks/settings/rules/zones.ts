@@ -1,5 +1,5 @@
 /** Zones that a stack lists for its brokers. */
-import { ERROR, type Rule, WARNING } from "./rule.ts";
+import { ERROR, type Rule, WARNING } from "../../../components/rule.ts";
 
 export const ZONE_RULES: readonly Rule[] = [
   {

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin } from "@platformatic/kafka";
 import { encode } from "../../../agent/access/codes.ts";
 import { EVERYTHING } from "../../../agent/access/observe.ts";
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { startGroupReader } from "../../support/groupReader.ts";
 import { withAdmin } from "../../support/kafkaFacts.ts";
 import { until } from "../../support/kube.ts";

@@ -1,7 +1,7 @@
 /** Brokers on real pods where everybody logs in: who gets in, what users may do, and how a password is replaced under load. */
 import assert from "node:assert/strict";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { net } from "../../../local/layout.ts";
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
 import { useHosts } from "../../support/clusterDns.ts";
 import { assertUnharmed } from "../../support/judge.ts";
 import { topicFacts, withAdmin } from "../../support/kafkaFacts.ts";

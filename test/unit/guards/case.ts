@@ -1,6 +1,7 @@
 /** What the cases of the change rules are made of. */
+
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { Phase } from "../../../kafka/coordination.ts";
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
 
 export interface ChangeCase {
   /** What is wrong, as the end of "refuses …". */

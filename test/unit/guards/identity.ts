@@ -1,5 +1,5 @@
 /** Changes of what a platform is known by, and what others live in: what each rule refuses, and the nearest change that passes. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { type ChangeCases, zookeeper } from "./case.ts";
 
 const shop = (create: boolean): SettingsInput => ({ clients: { namespaces: { shop: { create } } } });

@@ -1,5 +1,5 @@
 /** Changes of listeners and access from outside: what each rule refuses, and the nearest change that passes. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { type ChangeCases, zookeeper } from "./case.ts";
 
 const outside = (trafficPolicy: "Cluster" | "Local"): SettingsInput => ({

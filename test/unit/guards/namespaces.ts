@@ -1,5 +1,5 @@
 /** Changes of the namespace's ceilings: what the rule refuses, and the nearest change that passes. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { ChangeCases } from "./case.ts";
 
 const quota = (replicas: number, memory: string): SettingsInput => ({

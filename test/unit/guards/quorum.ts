@@ -1,5 +1,5 @@
 /** Changes of voters, members and brokers that go: what each rule refuses, and the nearest change that passes. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { type ChangeCases, events, zookeeper } from "./case.ts";
 
 const combined = (replicas: number): SettingsInput => ({

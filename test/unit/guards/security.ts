@@ -1,8 +1,9 @@
 /** Changes of modes of security, authorities and passwords of the platform: what each rule refuses, and the nearest change that passes. */
+
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { PlatformPasswords } from "../../../kafka/access/platformLogins.ts";
 import type { Rotation } from "../../../kafka/caRotation.ts";
-import type { SecurityMode } from "../../../kafka/security.ts";
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import { type ChangeCases, phase } from "./case.ts";
 
 const authority = (generation: number, rotation: Rotation): SettingsInput => ({

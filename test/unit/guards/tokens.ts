@@ -1,5 +1,5 @@
 /** Changes between passwords and tokens: what each rule refuses, and the nearest change that passes. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { ChangeCases } from "./case.ts";
 
 type User = NonNullable<NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string]>;

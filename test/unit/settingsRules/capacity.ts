@@ -1,6 +1,6 @@
 /** Memory, disk and quotas. */
 
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { type Cases, kafka, memory, production, WITHOUT_LIMIT } from "./case.ts";
 
 const BUFFER = "log.cleaner.dedupe.buffer.size";

@@ -1,6 +1,7 @@
 /** What the cases of the rules are made of. */
-import type { Tree } from "../../../stacks/settings/path.ts";
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+
+import type { SettingsInput } from "../../../components/schema.ts";
+import type { Tree } from "../../../components/shared/settings/path.ts";
 
 export interface Case {
   /** What is wrong, as the end of "refuses …". */

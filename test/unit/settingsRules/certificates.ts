@@ -1,5 +1,5 @@
 /** Certificates and who issues them. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { Cases } from "./case.ts";
 
 const certificates = (input: NonNullable<SettingsInput["certificates"]>): SettingsInput => ({ certificates: input });

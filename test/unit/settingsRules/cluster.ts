@@ -1,5 +1,5 @@
 /** Versions, images, brokers and voters. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { type Cases, kafka, production, topics } from "./case.ts";
 
 const leaving = (emptyVoters: string[]): SettingsInput => ({

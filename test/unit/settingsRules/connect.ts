@@ -1,5 +1,5 @@
 /** Connectors, and the workers that run them. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { Cases } from "./case.ts";
 
 type Connect = NonNullable<SettingsInput["connect"]>;

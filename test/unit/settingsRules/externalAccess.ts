@@ -1,5 +1,5 @@
 /** Access from outside the cluster. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { Cases } from "./case.ts";
 
 const external = (part: SettingsInput["externalAccess"]): SettingsInput => ({

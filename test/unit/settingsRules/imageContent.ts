@@ -1,7 +1,8 @@
 /** What the brokers' image holds: classes, and the Java that takes JVM flags. */
+
+import type { SettingsInput } from "../../../components/schema.ts";
+import type { Tree } from "../../../components/shared/settings/path.ts";
 import { mergeTrees } from "../../../stacks/settings/merge.ts";
-import type { Tree } from "../../../stacks/settings/path.ts";
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
 import { type Cases, kafka } from "./case.ts";
 import { KAFKA_KEYS } from "./kafkaKeys.ts";
 import { TIERED_STORAGE } from "./tieredStorage.ts";

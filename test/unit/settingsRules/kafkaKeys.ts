@@ -1,5 +1,5 @@
 /** Kafka's own keys, JVM flags and ports. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { type Cases, kafka, topics } from "./case.ts";
 import { LOCAL_RETENTION } from "./tieredStorage.ts";
 

@@ -1,5 +1,5 @@
 /** Copies to and from other clusters. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { Cases } from "./case.ts";
 
 type Cluster = NonNullable<NonNullable<NonNullable<SettingsInput["mirrorMaker"]>["clusters"]>[string]>;

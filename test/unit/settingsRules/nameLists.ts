@@ -1,5 +1,5 @@
 /** Stars and blanks in lists of names, as people write them. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { Cases } from "./case.ts";
 
 type User = NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string];

@@ -1,5 +1,5 @@
 /** Schemas that a stack declares. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { Cases } from "./case.ts";
 
 const schemas = (declared: Record<string, string>): SettingsInput => ({

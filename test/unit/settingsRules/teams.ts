@@ -1,5 +1,5 @@
 /** Teams, as the platform's owner declares them. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { type Cases, topics } from "./case.ts";
 
 type Team = NonNullable<NonNullable<NonNullable<SettingsInput["teams"]>["items"]>[string]>;

@@ -1,5 +1,5 @@
 /** Tiered storage. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { type Cases, kafka, topics } from "./case.ts";
 
 type Config = Readonly<Record<string, string | number | boolean>>;

@@ -1,5 +1,5 @@
 /** Logins by tokens: what keeps one application from being taken for another. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { Cases } from "./case.ts";
 
 const KUBERNETES = { client: { issuer: "kubernetes" } } as const;

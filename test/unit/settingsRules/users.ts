@@ -1,5 +1,5 @@
 /** Users and what they may do. */
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
 import { type Cases, topics } from "./case.ts";
 
 type User = NonNullable<NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string]>;

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { SettingsInput } from "../../../components/schema.ts";
+import type { Settings } from "../../../components/settings.ts";
 import { appliedValues } from "../../../stacks/lastUp/appliedSettings.ts";
 import { checkChange } from "../../../stacks/lastUp/rules/check.ts";
 import { procedures } from "../../../stacks/next/steps.ts";
 import { explain } from "../../../stacks/settings/explain.ts";
 import { type LoadedSettings, loadSettings, SettingsError } from "../../../stacks/settings/load.ts";
 import { mergeTrees } from "../../../stacks/settings/merge.ts";
-import type { SettingsInput } from "../../../stacks/settings/schema.ts";
-import type { Settings } from "../../../stacks/settings/settings.ts";
 import { teamFilesOf } from "../../../stacks/settings/teamFiles.ts";
 import { TODAY } from "../../support/settings.ts";
 

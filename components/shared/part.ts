@@ -1,0 +1,101 @@
+/**
+ * What a component beside the brokers is. A part is a folder of its own and a line in parts.ts. This side of it imports no Pulumi, so
+ * that settings can be checked without an engine; its objects are a row in stacks/parts.ts.
+ */
+import type * as pulumi from "@pulumi/pulumi";
+import type { Acl } from "../../kafka/access/acl.ts";
+import type { PartPods, PortsInput } from "../../kafka/flows.ts";
+import type { TopicSpec } from "../../kafka/topicFile.ts";
+import type { Distribution } from "../../kafka/versions.ts";
+import type { AgentRuntime } from "./jobs/agentPod.ts";
+import type { Labels } from "./labels.ts";
+import type { ContainerResources, Scheduling, StatedResources } from "./pod.ts";
+
+/** What a part sees of its stack; the settings fit. A part adds what it needs, its own settings among it. */
+export interface PartStack extends PortsInput {
+  readonly namespace: { readonly name: string; readonly clusterDomain: string };
+  readonly names: {
+    readonly brokers: string;
+    readonly headless: string;
+    readonly bootstrap: string;
+    readonly controllers: string;
+    readonly controllersHeadless: string;
+    readonly zookeeper: string;
+  };
+  readonly kafka: {
+    readonly replicas: number;
+    readonly replicationFactor: number;
+    readonly minInSyncReplicas: number;
+    readonly version: string;
+    readonly image: string;
+    readonly distribution: Distribution;
+  };
+  readonly topics: { readonly items: readonly TopicSpec[] };
+  readonly agent: { readonly image: string; readonly resources: StatedResources };
+  readonly scheduling: Scheduling;
+  readonly deletionProtection: boolean;
+  readonly security: PortsInput["security"] & { readonly networkPolicies: boolean };
+}
+
+/** What was found wrong with a part's settings. */
+export interface PartFinding {
+  readonly path: string;
+  readonly found: string;
+  readonly expected: string;
+  readonly remedy: string;
+}
+
+/** A rule of a part's own settings; docs/rules.md lists it beside the others. */
+export interface PartRule<Stack extends PartStack = PartStack> {
+  readonly id: string;
+  readonly severity: Readonly<Record<"development" | "production", "error" | "warning" | "off">>;
+  readonly overridable: boolean;
+  readonly summary: string;
+  /** @param context what the stack's own file has at a path, without preset and defaults */
+  check(stack: Stack, context: { readonly own: (path: readonly string[]) => unknown }): readonly PartFinding[];
+}
+
+/** What a part's objects follow from: all that is known before an `up`. */
+export interface PartInput<Stack extends PartStack = PartStack> {
+  readonly stack: Stack;
+  readonly imagePullSecrets: readonly string[];
+  /** Labels of its objects and pods, by the value of their label `app`. */
+  readonly labels: (app: string) => Labels;
+  /** Requests and limits as a container gets them. */
+  readonly resources: (stated: StatedResources) => ContainerResources;
+  /** Where its pods connect: every broker, `host:port` separated by commas. */
+  readonly brokers: string;
+  /** Secret by which a user of {@link Part.users} logs in, as loginFiles.ts fills it; undefined where nobody logs in. */
+  readonly login: (user: string) => string | undefined;
+  /** ConfigMaps with the declared topics and users, one key each. */
+  readonly declared: { readonly topics: readonly string[]; readonly users: readonly string[] };
+  /** What a pod needs to run a role of the agent; without a login. */
+  readonly agent: AgentRuntime;
+  /** Program that fetches plugins of Kafka Connect. */
+  readonly fetcher: string;
+}
+
+/** The same with what only an `up` knows: what the class of a part takes. */
+export interface PartContext<Stack extends PartStack = PartStack> extends PartInput<Stack> {
+  readonly namespace: pulumi.Output<string>;
+  /** `cluster.id` of the stack's Kafka cluster. */
+  readonly clusterId: pulumi.Output<string>;
+  /** Its provider, and what must be there before its pods: topics, users and rights. */
+  readonly options: pulumi.ComponentResourceOptions;
+}
+
+export interface Part<Stack extends PartStack = PartStack> {
+  /** Whether the stack has it. */
+  isOn(stack: Stack): boolean;
+  readonly rules?: readonly PartRule<Stack>[];
+  /** Its pods and who connects to them; none while it waits for a setting that only a person can name. */
+  pods(stack: Stack): readonly PartPods[];
+  /** Kafka users that its pods log in as, with their rights; `platform-backup` logs in as `kafka-platform-backup`. */
+  users?(stack: Stack): Readonly<Record<string, readonly Acl[]>>;
+  /** All that {@link Part.users} may ever name: while it does not, they can neither log in nor do anything. */
+  readonly logins?: readonly string[];
+  /** The same for users that only some stacks can have had. */
+  furtherLogins?(stack: Stack): readonly string[];
+  /** Topics that it keeps something in: they are there, with all replicas, before its first start. */
+  topics?(stack: Stack): readonly TopicSpec[];
+}
