@@ -1,7 +1,7 @@
 /** Who is connected to a stack's brokers: the kernel's own list in each broker's pod, with the names of pods for their addresses. */
 import { CoreV1Api, type V1Pod } from "@kubernetes/client-node";
+import { openPorts } from "../components/networkPolicies/flows.ts";
 import { ownPods, selector } from "../components/shared/labels.ts";
-import { openPorts } from "../kafka/flows.ts";
 import type { EngineOptions } from "./engine.ts";
 import { loadKubeconfig } from "./kubeconfig.ts";
 import { execIn } from "./podExec.ts";

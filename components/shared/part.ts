@@ -4,9 +4,9 @@
  */
 import type * as pulumi from "@pulumi/pulumi";
 import type { Acl } from "../../kafka/access/acl.ts";
-import type { PartPods, PortsInput } from "../../kafka/flows.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import type { Distribution } from "../../kafka/versions.ts";
+import type { PartPods, PortsInput } from "../networkPolicies/flows.ts";
 import type { AgentRuntime } from "./jobs/agentPod.ts";
 import type { Labels } from "./labels.ts";
 import type { ContainerResources, Scheduling, StatedResources } from "./pod.ts";

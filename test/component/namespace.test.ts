@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { KafkaNamespace, type KafkaNamespaceArgs } from "../../components/namespace.ts";
+import { KafkaNamespace, type KafkaNamespaceArgs } from "../../components/namespace/component.ts";
 import { labels } from "../../components/shared/labels.ts";
 import { identity } from "../support/fixtures.ts";
 import { at, valueOf, world } from "../support/world.ts";

@@ -1,10 +1,15 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
+import { FLOWS } from "../../components/networkPolicies/flows.ts";
+import {
+  DEFAULT_DENY,
+  networkPolicies,
+  type PoliciesInput,
+  sharesNamespace,
+} from "../../components/networkPolicies/policies.ts";
 import { ownPods } from "../../components/shared/labels.ts";
 import { PHASES, type Phase, phaseFacts, STEPS, type Stage, usesZooKeeper } from "../../kafka/coordination.ts";
-import { FLOWS } from "../../kafka/flows.ts";
-import { DEFAULT_DENY, networkPolicies, type PoliciesInput, sharesNamespace } from "../../kafka/networkPolicies.ts";
 import { allows, type Peer, type Pod, type Policy } from "../support/networkPolicy.ts";
 import { INPUT } from "./kafkaInput.ts";
 

@@ -1,10 +1,10 @@
 /** Which ports of its pods a stack opens to whom, with network policies on: for every stack, and for namespaces and parts in odd combinations. */
 import assert from "node:assert/strict";
+import { activeFlows, partFlows } from "../../components/networkPolicies/flows.ts";
+import { sharesNamespace } from "../../components/networkPolicies/policies.ts";
 import { partPods } from "../../components/parts.ts";
 import type { Settings } from "../../components/settings.ts";
 import { kubernetesObjects, type PlatformObject } from "../../components/shared/objects.ts";
-import { activeFlows, partFlows } from "../../kafka/flows.ts";
-import { sharesNamespace } from "../../kafka/networkPolicies.ts";
 import { objectsOf } from "../../stacks/objects.ts";
 import { ALL_PARTS_STACK } from "../support/allParts.ts";
 import { allows, type Labels, matches, type Pod, type Policy } from "../support/networkPolicy.ts";

@@ -1,11 +1,11 @@
 /** KafkaNetworkPolicies for programs that use it alone. */
 import type * as pulumi from "@pulumi/pulumi";
-import type { PartPods } from "../kafka/flows.ts";
-import type { PoliciesInput } from "../kafka/networkPolicies.ts";
-import { policiesObjects } from "./policiesObjects.ts";
-import { component } from "./shared/component.ts";
-import type { Labels } from "./shared/labels.ts";
-import { idsOf } from "./shared/objects.ts";
+import { component } from "../shared/component.ts";
+import type { Labels } from "../shared/labels.ts";
+import { idsOf } from "../shared/objects.ts";
+import type { PartPods } from "./flows.ts";
+import { policiesObjects } from "./objects.ts";
+import type { PoliciesInput } from "./policies.ts";
 
 export interface KafkaNetworkPoliciesArgs {
   readonly namespace: pulumi.Input<string>;

@@ -2,8 +2,8 @@
  * The namespace that a platform, or its clients, live in: labels for the mesh and for Pod Security Admission, a quota and
  * limits. A namespace that exists already is adopted: read, filled, and never labelled, changed or deleted.
  */
-import { inNamespace } from "./shared/learned.ts";
-import type { PlatformObject } from "./shared/objects.ts";
+import { inNamespace } from "../shared/learned.ts";
+import type { PlatformObject } from "../shared/objects.ts";
 
 export interface KafkaNamespaceArgs {
   /** Name of the namespace; plain, because it decides which namespace every other object is part of. */

@@ -3,16 +3,16 @@
  * table for nodes and Jobs, whose ports are in {@link openPorts}. The components beside them say it in their part.ts.
  */
 
-import type { App } from "../components/shared/labels.ts";
-import { phaseFacts } from "./coordination.ts";
-import { type ListenerPurpose, nodeListeners } from "./listeners.ts";
-import { NODE_METRICS } from "./metrics.ts";
-import type { PropertiesInput } from "./propertyGroups.ts";
-import { listenerSets } from "./security/modes.ts";
-import { brokerRole } from "./serverProperties.ts";
-import { SIDECAR } from "./sidecar.ts";
-import { ENSEMBLE_TLS, ensembleTls } from "./zookeeper/ensembleTls.ts";
-import { ensemblePorts } from "./zookeeper/zookeeper.ts";
+import { phaseFacts } from "../../kafka/coordination.ts";
+import { type ListenerPurpose, nodeListeners } from "../../kafka/listeners.ts";
+import { NODE_METRICS } from "../../kafka/metrics.ts";
+import type { PropertiesInput } from "../../kafka/propertyGroups.ts";
+import { listenerSets } from "../../kafka/security/modes.ts";
+import { brokerRole } from "../../kafka/serverProperties.ts";
+import { SIDECAR } from "../../kafka/sidecar.ts";
+import { ENSEMBLE_TLS, ensembleTls } from "../../kafka/zookeeper/ensembleTls.ts";
+import { ensemblePorts } from "../../kafka/zookeeper/zookeeper.ts";
+import type { App } from "../shared/labels.ts";
 
 /** What a flow starts from: pods of the platform, of applications, of Prometheus, or anything outside the cluster. */
 export type Source = App | "clients" | "prometheus" | "outside";

@@ -1,9 +1,9 @@
 /** KafkaNamespace for programs that use it alone. */
-export * from "./namespaceObjects.ts";
+export * from "./objects.ts";
 
-import { type KafkaNamespaceArgs, namespaceObjects } from "./namespaceObjects.ts";
-import { component } from "./shared/component.ts";
-import { inNamespace } from "./shared/learned.ts";
+import { component } from "../shared/component.ts";
+import { inNamespace } from "../shared/learned.ts";
+import { type KafkaNamespaceArgs, namespaceObjects } from "./objects.ts";
 
 export class KafkaNamespace extends component("KafkaNamespace", (args: KafkaNamespaceArgs) => ({
   objects: namespaceObjects(args),

@@ -5,7 +5,7 @@
  * it, so probes need no row, nor does a Kafka node's hook before a stop, which asks inside its pod.
  */
 
-import { type Labels, ownPods, selector } from "../components/shared/labels.ts";
+import { type Labels, ownPods, selector } from "../shared/labels.ts";
 import type { PartPods } from "./flows.ts";
 import { accessTo, activeFlows, appsOf, PLATFORM_ACCESS, type PortsInput, partFlows } from "./flows.ts";
 

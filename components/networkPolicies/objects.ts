@@ -3,9 +3,9 @@
  * no policies takes the objects and lets everybody in.
  */
 
-import { type PoliciesInput, policyRounds } from "../kafka/networkPolicies.ts";
-import type { Labels } from "./shared/labels.ts";
-import { idsOf, type PlatformObject } from "./shared/objects.ts";
+import type { Labels } from "../shared/labels.ts";
+import { idsOf, type PlatformObject } from "../shared/objects.ts";
+import { type PoliciesInput, policyRounds } from "./policies.ts";
 
 export function policiesObjects(stack: PoliciesInput, labels: Labels): PlatformObject[] {
   const objects: PlatformObject[] = [];
