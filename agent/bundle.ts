@@ -53,8 +53,8 @@ export async function bundlePrograms(): Promise<Programs> {
 }
 
 const AGENT = "main.ts";
-/** Without the client library: see sidecar/wire.ts. */
-const SIDECAR = "sidecar/main.ts";
+/** Without the client library: see its protocol/wire.ts. */
+const SIDECAR = "../components/brokers/sidecar/main.ts";
 /** Apart from the agent, so that a new one restarts no worker. */
 const FETCHER = "plugins/main.ts";
 

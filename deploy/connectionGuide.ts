@@ -1,7 +1,7 @@
 /** What `npm start` says at its end: where Kafka is, how to talk to it, how to take it down. */
 
+import { adminFile } from "../components/brokers/config/adminProperties.ts";
 import { SERVICES } from "../components/shared/services.ts";
-import { adminFile } from "../kafka/adminProperties.ts";
 import { isDynamic } from "../kafka/quorum.ts";
 import { imagePaths, requireVersion } from "../kafka/versions.ts";
 import { hasVoters, isDedicated } from "../stacks/lastUp/rules/rule.ts";

@@ -41,7 +41,7 @@ export const FILES = {
   /** What pods the files are for: changes with whatever restarts them. */
   revision: "revision",
   zoneScript: "zone.mjs",
-  /** Pods that have voted, a line each; see components/nodes/votersObjects.ts. */
+  /** Pods that have voted, a line each; see components/brokers/votersObjects.ts. */
   voted: "voted",
   /** The zone of the pod's node, once it has been asked for. */
   zone: "zone",

@@ -4,6 +4,7 @@
  * what mends it, as after a change with which no node starts.
  */
 import { UnsupportedApiError } from "@platformatic/kafka";
+import { QUORUM_LAG } from "../../components/brokers/sidecar/rules.ts";
 import { type Cluster } from "../../kafka/client/connection.ts";
 import { describeQuorum, lateVoters } from "../../kafka/client/quorum.ts";
 import { explainCode } from "../../kafka/client/retry.ts";
@@ -11,7 +12,6 @@ import { majority } from "../../kafka/quorum.ts";
 import { type ClusterState, observeCluster, type PartitionState, partitionName, some } from "../reassign/state.ts";
 import { count } from "../reconcile/format.ts";
 import { describeTopics } from "../reconcile/observe.ts";
-import { QUORUM_LAG } from "../sidecar/rules.ts";
 
 export interface HealthOptions {
   /** Brokers with this id or a higher one are about to go: what they lack is no problem. */

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { bundleSidecar } from "../../agent/bundle.ts";
-import { SIDECAR } from "../../kafka/sidecar.ts";
+import { SIDECAR } from "../../components/brokers/sidecarContract.ts";
 import { startBrokers } from "../brokers.ts";
 import type { Measurement, Row } from "../row.ts";
 import { inTemporaryFolder, kafkaHome, makeAgent, SMALL_LOGS, writeTopics } from "../tools.ts";

@@ -6,12 +6,12 @@
 import { phaseFacts } from "../../kafka/coordination.ts";
 import { type ListenerPurpose, nodeListeners } from "../../kafka/listeners.ts";
 import { NODE_METRICS } from "../../kafka/metrics.ts";
-import type { PropertiesInput } from "../../kafka/propertyGroups.ts";
 import { listenerSets } from "../../kafka/security/modes.ts";
-import { brokerRole } from "../../kafka/serverProperties.ts";
-import { SIDECAR } from "../../kafka/sidecar.ts";
 import { ENSEMBLE_TLS, ensembleTls } from "../../kafka/zookeeper/ensembleTls.ts";
 import { ensemblePorts } from "../../kafka/zookeeper/zookeeper.ts";
+import type { PropertiesInput } from "../brokers/config/propertyGroups.ts";
+import { brokerRole } from "../brokers/config/serverProperties.ts";
+import { SIDECAR } from "../brokers/sidecarContract.ts";
 import type { App } from "../shared/labels.ts";
 
 /** What a flow starts from: pods of the platform, of applications, of Prometheus, or anything outside the cluster. */

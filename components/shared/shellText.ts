@@ -17,32 +17,30 @@ export type Values = Readonly<Record<string, string | number | readonly (string 
  */
 export type Parts = Readonly<Record<string, boolean | readonly Values[]>>;
 
-/** What Kafka nodes run. */
-const START = join(import.meta.dirname, "../../kafka/start");
 /** Remarks, directives for shellcheck, and names of variables that other files set. */
 const FOR_READERS = /^ *(?:##|# shellcheck|:) /;
-const SOURCED = /(?:^ +)?\. \.\/(\w+)\.sh/;
+const SOURCED = /(?:^ +)?\. \.\/((?:\w+\/)?(\w+))\.sh/;
 const NAME = /__([A-Z]+(?:_[A-Z]+)*)__/g;
 /** A word of a command, with the `-e` before it. */
 const OPTION = /(?: -e)? (?:"[^"]*"|[^ "]+)/g;
 
 /**
  * The text of a file, without its last line end.
- * @param folder of the file and of those that it sources; default that of Kafka nodes
+ * @param folder of the file and of those that it sources
  */
-export function shellText(file: string, values: Values = {}, parts: Parts = {}, folder = START): string {
+export function shellText(file: string, values: Values, parts: Parts, folder: string): string {
   const lines = readFileSync(join(folder, `${file}.sh`), "utf8")
     .trimEnd()
     .split("\n")
     .filter((line) => !FOR_READERS.test(line));
   const written = lines.flatMap((line) => {
-    const [source, part = ""] = SOURCED.exec(line) ?? [];
+    const [source, path = "", part = ""] = SOURCED.exec(line) ?? [];
     const own = filled(line, values);
     if (source === undefined) return own;
     const uses = parts[part] ?? true;
     const each = typeof uses === "boolean" ? (uses ? [{}] : []) : uses;
     return each.flatMap((more) =>
-      own.map((text) => text.replace(source, () => shellText(part, { ...values, ...more }, parts, folder))),
+      own.map((text) => text.replace(source, () => shellText(path, { ...values, ...more }, parts, folder))),
     );
   });
   return written.join("\n");

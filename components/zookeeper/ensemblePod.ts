@@ -11,8 +11,8 @@ import {
   SERVING,
 } from "../../kafka/zookeeper/zookeeperScripts.ts";
 import { certificateMount, certificateVolume } from "../access/certificateVolume.ts";
-import { configName } from "../nodes/nodePod.ts";
-import { configVolume } from "../nodes/votersObjects.ts";
+import { configName } from "../brokers/nodePod.ts";
+import { configVolume } from "../brokers/votersObjects.ts";
 import { seconds } from "../shared/availability.ts";
 import { hardenedContainer, hardenedPod, placement, scratch } from "../shared/pod.ts";
 import type { EnsembleSetArgs } from "./args.ts";

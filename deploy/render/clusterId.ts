@@ -3,9 +3,9 @@
  * text for an id; then all clusters made so would have the same, and would take each other's volumes for their own.
  */
 
+import { ID_IS_SET } from "../../components/brokers/start/startScripts.ts";
 import { shellText, type Values } from "../../components/shared/shellText.ts";
 import { dataDirectories, FILES, NODE_PATHS } from "../../kafka/paths.ts";
-import { ID_IS_SET } from "../../kafka/startScripts.ts";
 import type { Manifest } from "./manifests.ts";
 
 /** What stands where a stack's own cluster id belongs. */

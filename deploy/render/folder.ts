@@ -1,7 +1,7 @@
 /** A folder of rendered objects: one YAML file each, and a kustomization.yaml that `kubectl apply --server-side -k` and GitOps tools take. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { AFTER_FIRST_START } from "../../components/nodes/votersObjects.ts";
+import { AFTER_FIRST_START } from "../../components/brokers/votersObjects.ts";
 import { TLS_FILES } from "../../kafka/security/tls.ts";
 import { CLUSTER_ID, lacksClusterId } from "./clusterId.ts";
 import { type Manifest, manifestText } from "./manifests.ts";

@@ -3,7 +3,7 @@
  * Secret beside the volumes, which goes with the namespace alone. A stack whose state lacks any of it reads that Secret first.
  */
 import * as pulumi from "@pulumi/pulumi";
-import { CLUSTER, drawnId } from "../../components/nodes/clusterIdObjects.ts";
+import { CLUSTER, drawnId } from "../../components/brokers/clusterIdObjects.ts";
 import type { Settings } from "../../components/settings.ts";
 import type { DrawnValues } from "../../components/shared/drawn.ts";
 import { secretPatch } from "../../components/shared/register.ts";

@@ -11,7 +11,7 @@
  * | outputs `restartPlan`, `topicPlan`, `userPlan`, `volumePlan` | what the last change did |
  */
 import * as pulumi from "@pulumi/pulumi";
-import { CLUSTER, drawnId } from "../../components/nodes/clusterIdObjects.ts";
+import { CLUSTER, drawnId } from "../../components/brokers/clusterIdObjects.ts";
 import type { DrawnValues } from "../../components/shared/drawn.ts";
 import { type AppliedValues, parseApplied } from "./appliedSettings.ts";
 import { requireEngine, type StateResources, stackOutputs, stateResources } from "./engineCalls.ts";

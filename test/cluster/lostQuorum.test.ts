@@ -1,8 +1,8 @@
 /** Real controllers of a dynamic quorum that have all lost their volumes, prepared by the scripts of their pods. */
 import assert from "node:assert/strict";
-import { openClusterView } from "../../agent/sidecar/clusterView.ts";
-import { readNode } from "../../agent/sidecar/node.ts";
-import { addVoter } from "../../agent/sidecar/quorumRequests.ts";
+import { openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
+import { readNode } from "../../components/brokers/sidecar/node.ts";
+import { addVoter } from "../../components/brokers/sidecar/protocol/quorumRequests.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
 import { until } from "../support/kube.ts";
 import { type Files, Loopback, renderedFiles } from "../support/loopback.ts";

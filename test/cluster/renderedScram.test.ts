@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import { credential } from "../../agent/access/apply.ts";
-import { openClusterView } from "../../agent/sidecar/clusterView.ts";
-import { readNode } from "../../agent/sidecar/node.ts";
+import { openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
+import { readNode } from "../../components/brokers/sidecar/node.ts";
 import { openCluster } from "../../kafka/client/connection.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
 import { decisionsIn } from "../support/decisions.ts";

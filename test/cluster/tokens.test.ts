@@ -10,7 +10,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { encode } from "../../agent/access/codes.ts";
-import { keepTokenKeys } from "../../agent/sidecar/tokenKeys.ts";
+import { keepTokenKeys } from "../../components/brokers/sidecar/tokenKeys.ts";
 import { deriveAcls } from "../../kafka/access/roles.ts";
 import { openCluster } from "../../kafka/client/connection.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
@@ -88,7 +88,7 @@ describe("a broker that takes tokens of two issuers", function () {
     process.env["JAVA_TOOL_OPTIONS"] = [
       `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=${kept.map((file) => `file://${file}`).join(",")}`,
       ...["issuers", "subjects"].map((jar) => {
-        return `-javaagent:${join(import.meta.dirname, `../../components/nodes/subjects/${jar}.jar`)}`;
+        return `-javaagent:${join(import.meta.dirname, `../../components/brokers/subjects/${jar}.jar`)}`;
       }),
     ].join(" ");
     await pods.start("kafka", 0, files).finally(() => delete process.env["JAVA_TOOL_OPTIONS"]);

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import type { KafkaBrokersArgs } from "../../components/nodes/args.ts";
-import { KafkaBrokers } from "../../components/nodes/brokers.ts";
+import type { KafkaBrokersArgs } from "../../components/brokers/args.ts";
+import { KafkaBrokers } from "../../components/brokers/component.ts";
+import { askGate } from "../../components/brokers/start/probes.ts";
 import { ownPods } from "../../components/shared/labels.ts";
-import { askGate } from "../../kafka/probes.ts";
 import { brokersArgs, cluster, sidecar } from "../support/fixtures.ts";
 import { besides, containers, pod, server } from "../support/nodes.ts";
 import { at, type RecordedResource, world } from "../support/world.ts";

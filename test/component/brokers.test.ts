@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
-import type { KafkaBrokersArgs } from "../../components/nodes/args.ts";
-import { KafkaBrokers } from "../../components/nodes/brokers.ts";
-import { nodeSetSpec } from "../../components/nodes/nodeSet.ts";
-import { brokerNodes } from "../../components/nodes/nodeSets.ts";
+import type { KafkaBrokersArgs } from "../../components/brokers/args.ts";
+import { KafkaBrokers } from "../../components/brokers/component.ts";
+import { adminFile } from "../../components/brokers/config/adminProperties.ts";
+import { nodeSetSpec } from "../../components/brokers/nodeSet.ts";
+import { brokerNodes } from "../../components/brokers/nodeSets.ts";
 import { containerResources } from "../../components/shared/pod.ts";
-import { adminFile } from "../../kafka/adminProperties.ts";
 import { brokersArgs, cluster, resources } from "../support/fixtures.ts";
 import { kafkaContainers, pod, properties, server } from "../support/nodes.ts";
 import { at, expectPlain, type RecordedResource, world } from "../support/world.ts";

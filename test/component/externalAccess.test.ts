@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { KafkaBrokers } from "../../components/nodes/brokers.ts";
+import { KafkaBrokers } from "../../components/brokers/component.ts";
 import type { ExternalServices } from "../../components/nodes/externalAccess.ts";
 import { brokersArgs, cluster } from "../support/fixtures.ts";
 import { at, type RecordedResource, world } from "../support/world.ts";

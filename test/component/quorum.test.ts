@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
-import type { KafkaControllersArgs } from "../../components/nodes/args.ts";
-import { KafkaClusterId } from "../../components/nodes/clusterId.ts";
-import { KafkaControllers } from "../../components/nodes/controllers.ts";
+import type { KafkaControllersArgs } from "../../components/brokers/args.ts";
+import { KafkaClusterId, KafkaControllers } from "../../components/brokers/component.ts";
+import { stopGate } from "../../components/brokers/start/probes.ts";
 import { labels, ownPods } from "../../components/shared/labels.ts";
-import { stopGate } from "../../kafka/probes.ts";
 import { cluster, identity, resources, scheduling, sidecar } from "../support/fixtures.ts";
 import { besides, pod, server } from "../support/nodes.ts";
 import { at, isKnown, valueOf, world } from "../support/world.ts";

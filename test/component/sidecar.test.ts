@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { KafkaSidecar } from "../../components/nodes/sidecar.ts";
+import { KafkaSidecar } from "../../components/brokers/component.ts";
 import { labels } from "../../components/shared/labels.ts";
 import { identity } from "../support/fixtures.ts";
 import { at, expectPlain, world } from "../support/world.ts";

@@ -1,7 +1,7 @@
 /** A dynamic quorum on real pods, with records and metadata written all along: it grows, shrinks and replaces a lost voter by itself. */
 import assert from "node:assert/strict";
-import { ask } from "../../agent/sidecar/ask.ts";
-import { registerController } from "../../agent/sidecar/featureRequests.ts";
+import { ask } from "../../components/brokers/sidecar/ask.ts";
+import { registerController } from "../../components/brokers/sidecar/protocol/featureRequests.ts";
 import { defaultMetadataVersion, METADATA_VERSION, metadataLevel } from "../../kafka/features.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
 import { assertUnharmed } from "../support/judge.ts";

@@ -1,7 +1,7 @@
 /** Three combined nodes whose pods are told to stop, one by one and together: none leaves while the others need it. */
 import assert from "node:assert/strict";
+import { SIDECAR } from "../../components/brokers/sidecarContract.ts";
 import { CancelledError } from "../../deploy/index.ts";
-import { SIDECAR } from "../../kafka/sidecar.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { untilInSync, watchIsr } from "../support/kafkaFacts.ts";
 import { until } from "../support/kube.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { initScript } from "../../kafka/startScripts.ts";
+import { initScript } from "../../components/brokers/start/startScripts.ts";
 import { run } from "../../local/run.ts";
 import { unpacked } from "../support/debianPrograms.ts";
 import { pathsIn } from "../support/nodePaths.ts";

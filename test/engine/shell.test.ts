@@ -11,8 +11,8 @@ const ROOT = join(import.meta.dirname, "..", "..");
 describe("shell that pods run", () => {
   it("gives shellcheck nothing to say, each file on its own and with those that it sources", async () => {
     const program = findExecutable("shellcheck") ?? join(await unpacked("shellcheck"), "usr/bin/shellcheck");
-    const files = globSync("{deploy,kafka}/**/*.sh", { cwd: ROOT });
-    assert.ok(files.includes(join("kafka", "start", "init.sh")));
+    const files = globSync("{components,deploy}/**/*.sh", { cwd: ROOT });
+    assert.ok(files.includes(join("components", "brokers", "start", "shell", "init.sh")));
     const { status, stdout, stderr } = spawnSync(program, files, { cwd: ROOT, encoding: "utf8" });
     assert.equal(`${stdout}${stderr}`, "");
     assert.equal(status, 0);

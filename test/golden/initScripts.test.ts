@@ -5,7 +5,7 @@ import { lineDiff } from "../support/golden.ts";
 import { initScripts } from "../support/initScripts.ts";
 
 const EXPECTED = new URL("scripts/", import.meta.url);
-const SOURCES = new URL("../../kafka/start/", import.meta.url);
+const SOURCES = new URL("../../components/brokers/start/shell/", import.meta.url);
 const scripts = initScripts();
 
 describe("the init script of a node", () => {

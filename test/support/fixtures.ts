@@ -1,7 +1,7 @@
 /** Arguments of components for tests: one small, valid value of each, to vary from. */
 
-import type { KafkaBrokersArgs } from "../../components/nodes/args.ts";
-import type { SidecarRuntime } from "../../components/nodes/sidecar.ts";
+import type { KafkaBrokersArgs } from "../../components/brokers/args.ts";
+import type { SidecarRuntime } from "../../components/brokers/component.ts";
 import type { AgentRuntime } from "../../components/shared/jobs/agentPod.ts";
 import { labels } from "../../components/shared/labels.ts";
 import { containerResources, type Scheduling } from "../../components/shared/pod.ts";

@@ -1,9 +1,9 @@
 /** Kafka nodes with their gates in one process, where a scheduler says what happens next. */
 import fc from "fast-check";
-import type { ClusterView } from "../../agent/sidecar/clusterView.ts";
-import { createGate, type Gate } from "../../agent/sidecar/gate.ts";
-import type { Replica } from "../../agent/sidecar/requests.ts";
-import type { PeerState } from "../../agent/sidecar/rules.ts";
+import type { ClusterView } from "../../components/brokers/sidecar/clusterView.ts";
+import { createGate, type Gate } from "../../components/brokers/sidecar/gate.ts";
+import type { Replica } from "../../components/brokers/sidecar/protocol/requests.ts";
+import type { PeerState } from "../../components/brokers/sidecar/rules.ts";
 
 interface Partition {
   readonly topic: string;

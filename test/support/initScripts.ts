@@ -1,5 +1,5 @@
 /** Nodes whose init scripts have, between them, everything that one can have. */
-import { type InitScriptInput, initScript } from "../../kafka/startScripts.ts";
+import { type InitScriptInput, initScript } from "../../components/brokers/start/startScripts.ts";
 
 const LOGINS = { "kafka-broker": "broker-password", "kafka-admin": "admin-password" };
 const IN_PLAIN_TEXT = { servers: "zookeeper-0:2181,zookeeper-1:2181", chroot: "" };

@@ -1,5 +1,5 @@
 /** What sidecars of peers say, for tests of the rules. */
-import type { PeerState, Peers } from "../../agent/sidecar/rules.ts";
+import type { PeerState, Peers } from "../../components/brokers/sidecar/rules.ts";
 
 /** A peer that goes on. */
 export const peer = (id: number, change: Partial<PeerState> = {}): PeerState => ({

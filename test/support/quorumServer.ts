@@ -1,6 +1,6 @@
 /** A controller on loopback that answers one question: who leads the metadata quorum. */
 import { type AddressInfo, createServer, type Server } from "node:net";
-import { int16, int32, list, NONE, TAGS, text } from "../../agent/sidecar/wire.ts";
+import { int16, int32, list, NONE, TAGS, text } from "../../components/brokers/sidecar/protocol/wire.ts";
 
 const int64 = (value: number) => Buffer.concat([int32(0), int32(value)]);
 

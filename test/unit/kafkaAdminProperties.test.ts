@@ -1,10 +1,14 @@
 /** The file by which Kafka's own tools get in at the node whose pod they run in. */
 import assert from "node:assert/strict";
-import { adminFile, adminFiles } from "../../kafka/adminProperties.ts";
+import { adminFile, adminFiles } from "../../components/brokers/config/adminProperties.ts";
+import {
+  brokerProperties,
+  controllerProperties,
+  type PropertiesInput,
+} from "../../components/brokers/config/serverProperties.ts";
 import { flatten, type Properties } from "../../kafka/properties.ts";
 import type { BetweenNodes, SecurityMode } from "../../kafka/security/modes.ts";
 import { nextStep, openOf } from "../../kafka/security/steps.ts";
-import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
 
 const secured = (mode: SecurityMode, betweenNodes: BetweenNodes = "tls"): PropertiesInput => ({

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { kafka } from "../../components/brokers/settings.ts";
 import { brokerKey, knownKeys, linesOf, nearestKeys, topicKey } from "../../kafka/catalogue/catalogue.ts";
 import { wrongValue } from "../../kafka/catalogue/wrongValue.ts";
 import { ownedBrokerKey, ownedTopicKey } from "../../kafka/ownedKeys.ts";
 import { editDistance, nearest } from "../../kafka/values/nearest.ts";
 import { VERSION_LINES } from "../../kafka/versions.ts";
-import { kafka } from "../../stacks/settings/schemaNodes.ts";
 
 const newest = (line: string) => `${line}.0`;
 

@@ -4,9 +4,9 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { brokerProperties, controllerProperties } from "../../components/brokers/config/serverProperties.ts";
 import { PHASES, type Phase, phaseFacts, STEPS, type Stage, stageAdvice, stageOf } from "../../kafka/coordination.ts";
 import { flatten } from "../../kafka/properties.ts";
-import { brokerProperties, controllerProperties } from "../../kafka/serverProperties.ts";
 import { copiedScript, returnScript } from "../../kafka/zookeeper/migrationScripts.ts";
 import { withKafka } from "./kafkaInput.ts";
 

@@ -1,9 +1,13 @@
 /** How far a ZooKeeper ensemble speaks TLS: what its members, its clients and its tools are told in each state. */
 import assert from "node:assert/strict";
+import {
+  brokerProperties,
+  controllerProperties,
+  type PropertiesInput,
+} from "../../components/brokers/config/serverProperties.ts";
+import { initScript } from "../../components/brokers/start/startScripts.ts";
 import { type Phase, phaseFacts } from "../../kafka/coordination.ts";
 import { flatten } from "../../kafka/properties.ts";
-import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
-import { initScript } from "../../kafka/startScripts.ts";
 import {
   certifiesEnsemble,
   ENSEMBLE_TLS,

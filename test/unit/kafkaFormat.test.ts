@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { initScript } from "../../components/brokers/start/startScripts.ts";
 import type { Voter } from "../../kafka/quorum.ts";
-import { initScript } from "../../kafka/startScripts.ts";
 import { CLUSTER, initRuns } from "./initRuns.ts";
 
 describe("init script", () => {

@@ -1,5 +1,5 @@
 /** Input that the tests of kafka/ start from: three combined nodes of the newest release. */
-import type { PropertiesInput } from "../../kafka/serverProperties.ts";
+import type { PropertiesInput } from "../../components/brokers/config/serverProperties.ts";
 
 export const INPUT = {
   namespace: { name: "kafka", clusterDomain: "cluster.local" },

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { brokerProperties } from "../../components/brokers/config/serverProperties.ts";
 import { listenerProperties, nodeListeners } from "../../kafka/listeners.ts";
 import { flatten, override, renderProperties } from "../../kafka/properties.ts";
 import { majority, nodeIdBase, quorumVoters, voters } from "../../kafka/quorum.ts";
 import { listenerSets } from "../../kafka/security/modes.ts";
-import { brokerProperties } from "../../kafka/serverProperties.ts";
 import { anyCharacter } from "../support/anyCharacter.ts";
 import { DEDICATED, INPUT, withKafka } from "./kafkaInput.ts";
 

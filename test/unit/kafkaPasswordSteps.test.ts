@@ -1,15 +1,19 @@
 /** Other passwords of the platform on a running cluster: at no moment of any roll is a node, a Job or a tool refused. */
 import assert from "node:assert/strict";
-import { readNode } from "../../agent/sidecar/node.ts";
+import { adminFiles } from "../../components/brokers/config/adminProperties.ts";
+import {
+  brokerProperties,
+  controllerProperties,
+  type PropertiesInput,
+} from "../../components/brokers/config/serverProperties.ts";
+import { readNode } from "../../components/brokers/sidecar/node.ts";
 import { nextPasswords, PASSWORD_ROTATIONS, type PlatformPasswords } from "../../kafka/access/platformLogins.ts";
 import { readJaasOptions } from "../../kafka/access/readJava.ts";
-import { adminFiles } from "../../kafka/adminProperties.ts";
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 import { flatten, type Properties, renderProperties } from "../../kafka/properties.ts";
 import { firstUsers, type SecurityInput } from "../../kafka/security/modes.ts";
 import { referencedFile } from "../../kafka/security/secretFiles.ts";
 import { NODE_COMMON_NAME } from "../../kafka/security/tls.ts";
-import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
 
 const ON_ZOOKEEPER: PropertiesInput = {

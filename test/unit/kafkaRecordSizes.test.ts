@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
+import { brokerProperties } from "../../components/brokers/config/serverProperties.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { flatten } from "../../kafka/properties.ts";
-import { brokerProperties } from "../../kafka/serverProperties.ts";
 import { load } from "../support/settings.ts";
 
 const MIB = 2 ** 20;

@@ -1,9 +1,13 @@
 import assert from "node:assert/strict";
-import { readNode } from "../../agent/sidecar/node.ts";
+import {
+  brokerProperties,
+  controllerProperties,
+  type PropertiesInput,
+} from "../../components/brokers/config/serverProperties.ts";
+import { readNode } from "../../components/brokers/sidecar/node.ts";
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 import { flatten, type Properties, renderProperties } from "../../kafka/properties.ts";
 import { referencedFile, secretReference } from "../../kafka/security/secretFiles.ts";
-import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
 
 const scram = (input: PropertiesInput): PropertiesInput => ({

@@ -1,12 +1,16 @@
 /** From one security mode to another on a running cluster: at no moment of any roll is a node, a Job or an application refused. */
 import assert from "node:assert/strict";
-import { readNode } from "../../agent/sidecar/node.ts";
+import {
+  brokerProperties,
+  controllerProperties,
+  type PropertiesInput,
+} from "../../components/brokers/config/serverProperties.ts";
+import { readNode } from "../../components/brokers/sidecar/node.ts";
 import { saslEndpoint } from "../../kafka/clientEndpoints.ts";
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 import { flatten, type Properties, renderProperties } from "../../kafka/properties.ts";
 import { type SecurityMode } from "../../kafka/security/modes.ts";
 import { isStep, nextStep, type Open, openOf } from "../../kafka/security/steps.ts";
-import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
 
 const MODES: readonly SecurityMode[] = ["plaintext", "scram", "scram-tls"];

@@ -1,7 +1,7 @@
 /** Retention deletes whole segments: how long each takes records follows from it. */
 import assert from "node:assert/strict";
+import { clusterWideConfig } from "../../components/brokers/config/serverProperties.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { clusterWideConfig } from "../../kafka/serverProperties.ts";
 import { appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
 import { podChanges } from "../../stacks/lastUp/restartPlan.ts";
 import { load } from "../support/settings.ts";

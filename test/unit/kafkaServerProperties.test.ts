@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import type { Settings } from "../../components/settings.ts";
-import { brokerKey, knownKeys } from "../../kafka/catalogue/catalogue.ts";
-import { ownedBrokerKey } from "../../kafka/ownedKeys.ts";
-import { flatten, type Properties } from "../../kafka/properties.ts";
 import {
   brokerProperties,
   clusterWideConfig,
   controllerProperties,
   type PropertiesInput,
   splitDynamic,
-} from "../../kafka/serverProperties.ts";
+} from "../../components/brokers/config/serverProperties.ts";
+import type { Settings } from "../../components/settings.ts";
+import { brokerKey, knownKeys } from "../../kafka/catalogue/catalogue.ts";
+import { ownedBrokerKey } from "../../kafka/ownedKeys.ts";
+import { flatten, type Properties } from "../../kafka/properties.ts";
 import { VERSION_LINES, versionFacts } from "../../kafka/versions.ts";
 import { DEDICATED, INPUT, withKafka } from "./kafkaInput.ts";
 

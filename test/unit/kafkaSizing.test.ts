@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { nodeProbes } from "../../components/brokers/start/probes.ts";
 import {
   awaitTimes,
   evictionPolicy,
@@ -8,7 +9,6 @@ import {
   seconds,
 } from "../../components/shared/availability.ts";
 import { labels, selector } from "../../components/shared/labels.ts";
-import { nodeProbes } from "../../kafka/probes.ts";
 import { majority } from "../../kafka/quorum.ts";
 import { defaultHeap, diskNeed, memoryBudget, memoryLimit, timeToFull, writeRate } from "../../kafka/sizing.ts";
 import { heapBytes } from "../../kafka/values/units.ts";

@@ -6,9 +6,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, wri
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { brokerProperties } from "../../components/brokers/config/serverProperties.ts";
+import { initScript } from "../../components/brokers/start/startScripts.ts";
 import { renderProperties } from "../../kafka/properties.ts";
-import { brokerProperties } from "../../kafka/serverProperties.ts";
-import { initScript } from "../../kafka/startScripts.ts";
 import { pathsIn } from "../support/nodePaths.ts";
 import { volumeSize } from "../support/volumeSize.ts";
 import { INPUT } from "./kafkaInput.ts";

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { brokerProperties } from "../../components/brokers/config/serverProperties.ts";
+import { initCommand, initScript, startCommand } from "../../components/brokers/start/startScripts.ts";
 import { dataDirectories, NODE_PATHS } from "../../kafka/paths.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { secretReference } from "../../kafka/security/secretFiles.ts";
-import { brokerProperties } from "../../kafka/serverProperties.ts";
-import { initCommand, initScript, startCommand } from "../../kafka/startScripts.ts";
 import { CLUSTER, initRuns } from "./initRuns.ts";
 import { INPUT } from "./kafkaInput.ts";
 

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
+import {
+  brokerProperties,
+  controllerProperties,
+  type PropertiesInput,
+} from "../../components/brokers/config/serverProperties.ts";
 import { flatten, type Properties } from "../../kafka/properties.ts";
-import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
 import { INPUT, withKafka } from "./kafkaInput.ts";
 
 const SYSTEM = { "remote.log.storage.system.enable": "true" };

@@ -1,9 +1,13 @@
 import assert from "node:assert/strict";
+import {
+  brokerProperties,
+  controllerProperties,
+  type PropertiesInput,
+} from "../../components/brokers/config/serverProperties.ts";
+import { securityGroups } from "../../components/brokers/config/serverSecurity.ts";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import { flatten, type Properties } from "../../kafka/properties.ts";
 import { certificateNames } from "../../kafka/security/tls.ts";
-import { brokerProperties, controllerProperties, type PropertiesInput } from "../../kafka/serverProperties.ts";
-import { securityGroups } from "../../kafka/serverSecurity.ts";
 import { INPUT } from "./kafkaInput.ts";
 
 const tls = (betweenNodes: "tls" | "scram"): PropertiesInput => ({

@@ -5,10 +5,10 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { brokerProperties, controllerProperties } from "../../components/brokers/config/serverProperties.ts";
+import { ZONE_LABEL, zoneScript } from "../../components/brokers/start/zone.ts";
 import { NODE_PATHS } from "../../kafka/paths.ts";
 import { flatten } from "../../kafka/properties.ts";
-import { brokerProperties, controllerProperties } from "../../kafka/serverProperties.ts";
-import { ZONE_LABEL, zoneScript } from "../../kafka/zone.ts";
 import { startTlsApi, type TlsApi } from "../support/tlsApi.ts";
 import { INPUT } from "./kafkaInput.ts";
 

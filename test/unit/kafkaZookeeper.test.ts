@@ -4,8 +4,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { brokerProperties } from "../../components/brokers/config/serverProperties.ts";
 import { flatten } from "../../kafka/properties.ts";
-import { brokerProperties } from "../../kafka/serverProperties.ts";
 import {
   type EnsembleInput,
   ensembleServers,

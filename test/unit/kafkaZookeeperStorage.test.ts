@@ -4,9 +4,9 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { initScript } from "../../components/brokers/start/startScripts.ts";
 import type { NodeCoordination } from "../../kafka/coordination.ts";
 import type { NodePaths } from "../../kafka/paths.ts";
-import { initScript } from "../../kafka/startScripts.ts";
 import { pathsIn } from "../support/nodePaths.ts";
 import { volumeSize } from "../support/volumeSize.ts";
 

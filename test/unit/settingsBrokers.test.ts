@@ -1,7 +1,7 @@
 /** The brokers of the four systems, written out once more by hand, down to the properties that Kafka reads. */
 import assert from "node:assert/strict";
+import { brokerProperties, controllerProperties } from "../../components/brokers/config/serverProperties.ts";
 import { flatten } from "../../kafka/properties.ts";
-import { brokerProperties, controllerProperties } from "../../kafka/serverProperties.ts";
 import type { Environment, PresetName } from "../../stacks/presets/index.ts";
 import { built, presetSays, rulesOf } from "../support/settings.ts";
 

@@ -1,9 +1,9 @@
 /** Which brokers stay in service while parts of a cluster do not hear each other. */
 import assert from "node:assert/strict";
-import type { ClusterView } from "../../agent/sidecar/clusterView.ts";
-import type { Quorum } from "../../agent/sidecar/quorumRequests.ts";
-import { unready } from "../../agent/sidecar/readiness.ts";
-import type { Metadata } from "../../agent/sidecar/requests.ts";
+import type { ClusterView } from "../../components/brokers/sidecar/clusterView.ts";
+import type { Quorum } from "../../components/brokers/sidecar/protocol/quorumRequests.ts";
+import type { Metadata } from "../../components/brokers/sidecar/protocol/requests.ts";
+import { unready } from "../../components/brokers/sidecar/readiness.ts";
 import { peer, peers } from "../support/peers.ts";
 
 interface Network {

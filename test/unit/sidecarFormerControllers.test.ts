@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { type ClusterView, openClusterView } from "../../agent/sidecar/clusterView.ts";
-import type { Behind, Features } from "../../agent/sidecar/featureRequests.ts";
-import { watchFormerControllers } from "../../agent/sidecar/formerControllers.ts";
-import type { KafkaNode } from "../../agent/sidecar/node.ts";
-import type { Quorum } from "../../agent/sidecar/quorumRequests.ts";
+import { type ClusterView, openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
+import { watchFormerControllers } from "../../components/brokers/sidecar/formerControllers.ts";
+import type { KafkaNode } from "../../components/brokers/sidecar/node.ts";
+import type { Behind, Features } from "../../components/brokers/sidecar/protocol/featureRequests.ts";
+import type { Quorum } from "../../components/brokers/sidecar/protocol/quorumRequests.ts";
 
 const replicas = (ids: readonly number[], votes: boolean) =>
   ids.map((id) => ({ id, directory: `a${id}`, votes, silent: 100, lag: 100 }));

@@ -1,11 +1,11 @@
 /** The gate: among peers that run at the same time, in every order that a scheduler finds, and alone. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import type { ClusterView } from "../../agent/sidecar/clusterView.ts";
-import { createGate } from "../../agent/sidecar/gate.ts";
-import { NoAnswerError } from "../../agent/sidecar/kafkaConnection.ts";
-import type { KafkaNode } from "../../agent/sidecar/node.ts";
-import type { Replica } from "../../agent/sidecar/requests.ts";
+import type { ClusterView } from "../../components/brokers/sidecar/clusterView.ts";
+import { createGate } from "../../components/brokers/sidecar/gate.ts";
+import type { KafkaNode } from "../../components/brokers/sidecar/node.ts";
+import { NoAnswerError } from "../../components/brokers/sidecar/protocol/kafkaConnection.ts";
+import type { Replica } from "../../components/brokers/sidecar/protocol/requests.ts";
 import { BUDGET, GateModel, type Shape, SPARED, type Step, shapes } from "../support/gateModel.ts";
 import { peer, peers } from "../support/peers.ts";
 import { runs } from "../support/runs.ts";

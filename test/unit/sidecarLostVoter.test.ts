@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import type { AddressInfo } from "node:net";
-import { type ClusterView, openClusterView } from "../../agent/sidecar/clusterView.ts";
-import { replacementOf, watchLostVoter } from "../../agent/sidecar/lostVoter.ts";
-import { readNode } from "../../agent/sidecar/node.ts";
-import { addVoter, type Quorum, type QuorumReplica } from "../../agent/sidecar/quorumRequests.ts";
-import { controllerUnready } from "../../agent/sidecar/rules.ts";
+import { brokerProperties, controllerProperties } from "../../components/brokers/config/serverProperties.ts";
+import { type ClusterView, openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
+import { replacementOf, watchLostVoter } from "../../components/brokers/sidecar/lostVoter.ts";
+import { readNode } from "../../components/brokers/sidecar/node.ts";
+import { addVoter, type Quorum, type QuorumReplica } from "../../components/brokers/sidecar/protocol/quorumRequests.ts";
+import { controllerUnready } from "../../components/brokers/sidecar/rules.ts";
 import { OWN_APIS } from "../../kafka/client/apis.ts";
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 import { renderProperties } from "../../kafka/properties.ts";
-import { brokerProperties, controllerProperties } from "../../kafka/serverProperties.ts";
 import { cluster } from "../support/fixtures.ts";
 import { quorumServer } from "../support/quorumServer.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { mock } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { keepHeapSmall } from "../../agent/sidecar/memory.ts";
+import { keepHeapSmall } from "../../components/brokers/sidecar/memory.ts";
 
 describe("the sidecar's memory", () => {
   beforeEach(() => {

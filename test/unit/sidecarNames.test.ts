@@ -4,9 +4,9 @@ import dns from "node:dns";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type ClusterView, openClusterView } from "../../agent/sidecar/clusterView.ts";
-import { createGate } from "../../agent/sidecar/gate.ts";
-import { answering } from "../../agent/sidecar/http.ts";
+import { type ClusterView, openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
+import { createGate } from "../../components/brokers/sidecar/gate.ts";
+import { answering } from "../../components/brokers/sidecar/http.ts";
 import { peer } from "../support/peers.ts";
 import { quorumServer } from "../support/quorumServer.ts";
 

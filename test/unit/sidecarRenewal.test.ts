@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { readNode } from "../../agent/sidecar/node.ts";
-import { renew } from "../../agent/sidecar/renewal.ts";
+import { readNode } from "../../components/brokers/sidecar/node.ts";
+import { renew } from "../../components/brokers/sidecar/renewal.ts";
 
 const PROPERTIES = `node.id=3
 process.roles=broker

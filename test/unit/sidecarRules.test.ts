@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { queuedBefore } from "../../agent/sidecar/bakery.ts";
-import type { Quorum } from "../../agent/sidecar/quorumRequests.ts";
-import type { Metadata, Replica } from "../../agent/sidecar/requests.ts";
+import { queuedBefore } from "../../components/brokers/sidecar/bakery.ts";
+import type { Quorum } from "../../components/brokers/sidecar/protocol/quorumRequests.ts";
+import type { Metadata, Replica } from "../../components/brokers/sidecar/protocol/requests.ts";
 import {
   availablePeers,
   brokerStopBlockers,
@@ -9,7 +9,7 @@ import {
   controllerStopBlockers,
   controllerUnready,
   topicsToCheck,
-} from "../../agent/sidecar/rules.ts";
+} from "../../components/brokers/sidecar/rules.ts";
 import { peer, peers } from "../support/peers.ts";
 
 const replica = (isr: number[], change: Partial<Replica> = {}): Replica => ({

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, type Server } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { openClusterView } from "../../agent/sidecar/clusterView.ts";
-import { createGate } from "../../agent/sidecar/gate.ts";
-import { NoAnswerError } from "../../agent/sidecar/kafkaConnection.ts";
-import type { KafkaNode } from "../../agent/sidecar/node.ts";
-import { gateServer, openServer, type SidecarState } from "../../agent/sidecar/server.ts";
-import { untilServerExits } from "../../agent/sidecar/shutdown.ts";
+import { openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
+import { createGate } from "../../components/brokers/sidecar/gate.ts";
+import type { KafkaNode } from "../../components/brokers/sidecar/node.ts";
+import { NoAnswerError } from "../../components/brokers/sidecar/protocol/kafkaConnection.ts";
+import { gateServer, openServer, type SidecarState } from "../../components/brokers/sidecar/server.ts";
+import { untilServerExits } from "../../components/brokers/sidecar/shutdown.ts";
 
 describe("sidecar", () => {
   describe("its own end", () => {

@@ -3,8 +3,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { openIssuer } from "../../agent/sidecar/tokenIssuer.ts";
-import { keepTokenKeys, refresh } from "../../agent/sidecar/tokenKeys.ts";
+import { openIssuer } from "../../components/brokers/sidecar/tokenIssuer.ts";
+import { keepTokenKeys, refresh } from "../../components/brokers/sidecar/tokenKeys.ts";
 import { keySet, signingKey, token } from "../support/jwt.ts";
 import { type Answer, startTlsApi, type TlsApi } from "../support/tlsApi.ts";
 

@@ -4,8 +4,8 @@ import {
   isFullShutdown,
   type PeerHistory,
   updateHistory,
-} from "../../agent/sidecar/fullShutdown.ts";
-import type { PeerState } from "../../agent/sidecar/rules.ts";
+} from "../../components/brokers/sidecar/fullShutdown.ts";
+import type { PeerState } from "../../components/brokers/sidecar/rules.ts";
 import { peer, peers } from "../support/peers.ts";
 
 /** One look of node 0: who answers, which others the cluster counts on (default all), and the second of the look. */

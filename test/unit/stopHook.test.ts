@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { promisify } from "node:util";
-import { askGate } from "../../kafka/probes.ts";
+import { askGate } from "../../components/brokers/start/probes.ts";
 
 /** Runs the hook against a gate that treats each request in its own way, and gives what it was asked. */
 async function hook(limit: number, ...gate: ((response: ServerResponse) => unknown)[]) {

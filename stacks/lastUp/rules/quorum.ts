@@ -1,9 +1,9 @@
 /** Voters and brokers: how many there may be next, given those that there are. */
 
+import { replication } from "../../../components/brokers/config/serverProperties.ts";
 import { presentTopics } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { isDynamic, majority, QUORUM_KINDS, type QuorumKind } from "../../../kafka/quorum.ts";
-import { replication } from "../../../kafka/serverProperties.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import {
   CHANGE,

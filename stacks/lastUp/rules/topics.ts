@@ -1,11 +1,11 @@
 /** Topics: they are made, grown and altered in place; whatever would cost records has to be said by name. */
 
+import { replication } from "../../../components/brokers/config/serverProperties.ts";
 import { topicPath } from "../../../components/rule.ts";
 import type { Settings, TopicSettings } from "../../../components/settings.ts";
 import { formatPath } from "../../../components/shared/settings/path.ts";
 import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { beginsToCompact, losesLastRecords } from "../../../kafka/cleanupPolicy.ts";
-import { replication } from "../../../kafka/serverProperties.ts";
 import { ownersOf } from "../../../kafka/teams/owner.ts";
 import { humanBytes, humanDuration, quantityBytes } from "../../../kafka/values/units.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";

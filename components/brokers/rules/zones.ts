@@ -1,0 +1,60 @@
+/** Zones that a stack lists for its brokers. */
+import { ERROR, type Rule, WARNING } from "../../rule.ts";
+
+export const ZONE_RULES: readonly Rule[] = [
+  {
+    id: "zones-unused",
+    severity: ERROR,
+    overridable: true,
+    summary:
+      "Zones are only listed with rackAwareness: without it no broker has one, and replicas of a partition may share a zone.",
+    check: ({ rackAwareness: { enabled, zones } }) =>
+      enabled || zones.length === 0
+        ? []
+        : [
+            {
+              path: "rackAwareness.zones",
+              found: `${zones.join(", ")} with rackAwareness.enabled=false`,
+              expected: "no zones, or rackAwareness.enabled=true",
+              remedy: "set rackAwareness.enabled=true, or rackAwareness.zones=[]",
+            },
+          ],
+  },
+  {
+    id: "zone-spread-required",
+    severity: WARNING,
+    overridable: true,
+    summary:
+      "Pods are spread over zones by preference, not as a requirement: a volume belongs to a zone, and its pod must be able to return to it.",
+    check: ({ scheduling: { zoneSpread } }) =>
+      zoneSpread === "required"
+        ? [
+            {
+              path: "scheduling.zoneSpread",
+              found: zoneSpread,
+              expected: "preferred, unless volumes follow their pods to any zone",
+              remedy: "set scheduling.zoneSpread=preferred",
+            },
+          ]
+        : [],
+  },
+  {
+    id: "zones-all-alike",
+    severity: WARNING,
+    overridable: true,
+    summary: "Listed zones differ: with the same one for all brokers, replicas aren't spread.",
+    check: ({ kafka: { replicas }, rackAwareness: { enabled, zones } }) => {
+      // Brokers take them in turn, so that a short list is used whole and a long one is not.
+      const used = new Set(zones.slice(0, replicas));
+      if (!enabled || replicas === 1 || used.size !== 1) return [];
+      return [
+        {
+          path: "rackAwareness.zones",
+          found: `${[...used].join()} for all ${replicas} brokers`,
+          expected: "at least two zones",
+          remedy: "list the zone of each broker by its ordinal, or leave the list out to read those of the nodes",
+        },
+      ];
+    },
+  },
+];
