@@ -1,8 +1,9 @@
 /** Who the KRaft voters are: the set follows from the settings. A static one stays as it began, a dynamic one can change (KIP-853). */
+
+import { type EnsembleInput, members } from "../components/zookeeper/zookeeper.ts";
 import { type CoordinationInput, phaseFacts } from "./coordination.ts";
 import { type ListenerPorts, type NamespaceAddress, podHost } from "./listeners.ts";
 import { versionFacts } from "./versions.ts";
-import { type EnsembleInput, members } from "./zookeeper/zookeeper.ts";
 
 /** What the quorum follows from; {@link Settings} fits. */
 export interface QuorumInput {

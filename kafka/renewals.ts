@@ -5,9 +5,10 @@
  * A member of a ZooKeeper ensemble keeps it everywhere: what reloads its files watches them by name, and the kubelet changes a link
  * beside them.
  */
+
+import { certifiesEnsemble } from "../components/zookeeper/ensembleTls.ts";
 import type { NodeCoordination } from "./coordination.ts";
 import { listenerProtocols, type SecurityInput } from "./security/modes.ts";
-import { certifiesEnsemble } from "./zookeeper/ensembleTls.ts";
 
 /** Name of the CronJob, and of its account and rights. */
 export const renewalsName = (brokers: string): string => `${brokers}-renewals`;

@@ -7,12 +7,12 @@ import { phaseFacts } from "../../kafka/coordination.ts";
 import { type ListenerPurpose, nodeListeners } from "../../kafka/listeners.ts";
 import { NODE_METRICS } from "../../kafka/metrics.ts";
 import { listenerSets } from "../../kafka/security/modes.ts";
-import { ENSEMBLE_TLS, ensembleTls } from "../../kafka/zookeeper/ensembleTls.ts";
-import { ensemblePorts } from "../../kafka/zookeeper/zookeeper.ts";
 import type { PropertiesInput } from "../brokers/config/propertyGroups.ts";
 import { brokerRole } from "../brokers/config/serverProperties.ts";
 import { SIDECAR } from "../brokers/sidecarContract.ts";
 import type { App } from "../shared/labels.ts";
+import { ENSEMBLE_TLS, ensembleTls } from "../zookeeper/ensembleTls.ts";
+import { ensemblePorts } from "../zookeeper/zookeeper.ts";
 
 /** What a flow starts from: pods of the platform, of applications, of Prometheus, or anything outside the cluster. */
 export type Source = App | "clients" | "prometheus" | "outside";

@@ -1,7 +1,13 @@
 /** The pod of a ZooKeeper member: an init container that writes its id, then the server. */
 import type { types } from "@pulumi/kubernetes";
-import { ensembleTls } from "../../kafka/zookeeper/ensembleTls.ts";
-import { ensemblePorts, ZOOKEEPER_PATHS, type ZooKeeperPort } from "../../kafka/zookeeper/zookeeper.ts";
+import { certificateMount, certificateVolume } from "../access/certificateVolume.ts";
+import { configName } from "../brokers/nodePod.ts";
+import { configVolume } from "../brokers/votersObjects.ts";
+import { seconds } from "../shared/availability.ts";
+import { hardenedContainer, hardenedPod, placement, scratch } from "../shared/pod.ts";
+import type { EnsembleSetArgs } from "./args.ts";
+import { ensembleTls } from "./ensembleTls.ts";
+import { ensemblePorts, ZOOKEEPER_PATHS, type ZooKeeperPort } from "./zookeeper.ts";
 import {
   ALIVE,
   ENSEMBLE_ENVIRONMENT,
@@ -9,13 +15,7 @@ import {
   ensembleInitCommand,
   ensembleStop,
   SERVING,
-} from "../../kafka/zookeeper/zookeeperScripts.ts";
-import { certificateMount, certificateVolume } from "../access/certificateVolume.ts";
-import { configName } from "../brokers/nodePod.ts";
-import { configVolume } from "../brokers/votersObjects.ts";
-import { seconds } from "../shared/availability.ts";
-import { hardenedContainer, hardenedPod, placement, scratch } from "../shared/pod.ts";
-import type { EnsembleSetArgs } from "./args.ts";
+} from "./zookeeperScripts.ts";
 
 /** A mesh reads the protocol from the name's prefix. */
 export const ENSEMBLE_PORT_NAMES: Readonly<Record<ZooKeeperPort, string>> = {

@@ -4,7 +4,6 @@
  */
 
 import { NODE_PATHS } from "../../kafka/paths.ts";
-import { copiedScript, type MigrationScriptInput, returnScript } from "../../kafka/zookeeper/migrationScripts.ts";
 import type { NodeCertificate } from "../access/certificatesObjects.ts";
 import { certificateMount, certificateVolume } from "../access/certificateVolume.ts";
 import { shortDigest } from "../shared/digest.ts";
@@ -22,6 +21,7 @@ import {
   scratch,
 } from "../shared/pod.ts";
 import type { PodNamespace } from "../shared/podAccount.ts";
+import { copiedScript, type MigrationScriptInput, returnScript } from "./migrationScripts.ts";
 
 export interface KafkaMigrationStepArgs extends PodNamespace {
   readonly labels: Labels;

@@ -2,6 +2,7 @@
 
 import type { ParsedSettings } from "../../components/schema.ts";
 import type { Settings, TopicSettings } from "../../components/settings.ts";
+import { zookeeperImage } from "../../components/zookeeper/zookeeper.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { defaultHeap } from "../../kafka/sizing.ts";
 import { ownersOf } from "../../kafka/teams/owner.ts";
@@ -9,7 +10,6 @@ import { defaultMinInSync, resolveTopic } from "../../kafka/topicSettings.ts";
 import { uiImage } from "../../kafka/ui.ts";
 import { quantityBytes } from "../../kafka/values/units.ts";
 import { defaultImage, defaultVersion, versionFacts } from "../../kafka/versions.ts";
-import { zookeeperImage } from "../../kafka/zookeeper/zookeeper.ts";
 import { resolveClients } from "./resolveClients.ts";
 import { type Declared, NOTHING_DECLARED, resolveTeams } from "./resolveTeams.ts";
 import { resolveUsers } from "./resolveUsers.ts";

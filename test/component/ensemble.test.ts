@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { labels } from "../../components/shared/labels.ts";
 import { containerResources } from "../../components/shared/pod.ts";
 import type { ZooKeeperEnsembleArgs } from "../../components/zookeeper/args.ts";
-import { ZooKeeperEnsemble } from "../../components/zookeeper/ensemble.ts";
+import { ZooKeeperEnsemble } from "../../components/zookeeper/component.ts";
 import type { Rotation } from "../../kafka/caRotation.ts";
 import { identity, resources, scheduling } from "../support/fixtures.ts";
 import { containers, pod } from "../support/nodes.ts";

@@ -5,9 +5,9 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ConnectionOptions } from "node:tls";
+import { type EnsembleTls } from "../../components/zookeeper/ensembleTls.ts";
+import { zooCfg } from "../../components/zookeeper/zookeeper.ts";
 import { NODE_COMMON_NAME, TLS_FILES } from "../../kafka/security/tls.ts";
-import { type EnsembleTls } from "../../kafka/zookeeper/ensembleTls.ts";
-import { zooCfg } from "../../kafka/zookeeper/zookeeper.ts";
 import { connection, handshake } from "../support/handshakes.ts";
 import { clientCertificate, newAuthority, serverCertificate } from "../support/issuing.ts";
 import { untilBrokersKnown, withAdmin } from "../support/kafkaFacts.ts";

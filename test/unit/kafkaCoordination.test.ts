@@ -5,9 +5,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brokerProperties, controllerProperties } from "../../components/brokers/config/serverProperties.ts";
+import { copiedScript, returnScript } from "../../components/zookeeper/migrationScripts.ts";
 import { PHASES, type Phase, phaseFacts, STEPS, type Stage, stageAdvice, stageOf } from "../../kafka/coordination.ts";
 import { flatten } from "../../kafka/properties.ts";
-import { copiedScript, returnScript } from "../../kafka/zookeeper/migrationScripts.ts";
 import { withKafka } from "./kafkaInput.ts";
 
 const input = (phase: Phase | "done") =>

@@ -6,18 +6,18 @@ import {
   type PropertiesInput,
 } from "../../components/brokers/config/serverProperties.ts";
 import { initScript } from "../../components/brokers/start/startScripts.ts";
-import { type Phase, phaseFacts } from "../../kafka/coordination.ts";
-import { flatten } from "../../kafka/properties.ts";
 import {
   certifiesEnsemble,
   ENSEMBLE_TLS,
   type EnsembleTls,
   ensembleTls,
   usesEnsembleTls,
-} from "../../kafka/zookeeper/ensembleTls.ts";
-import { copiedScript, returnScript } from "../../kafka/zookeeper/migrationScripts.ts";
-import { type EnsembleInput, ensemblePorts, zooCfg } from "../../kafka/zookeeper/zookeeper.ts";
-import { zookeeperAccess } from "../../kafka/zookeeper/zookeeperStorage.ts";
+} from "../../components/zookeeper/ensembleTls.ts";
+import { copiedScript, returnScript } from "../../components/zookeeper/migrationScripts.ts";
+import { type EnsembleInput, ensemblePorts, zooCfg } from "../../components/zookeeper/zookeeper.ts";
+import { zookeeperAccess } from "../../components/zookeeper/zookeeperStorage.ts";
+import { type Phase, phaseFacts } from "../../kafka/coordination.ts";
+import { flatten } from "../../kafka/properties.ts";
 import { DEDICATED, withKafka } from "./kafkaInput.ts";
 
 const STATES = ["off", "accepts", "speaks", "only"] as const satisfies readonly EnsembleTls[];

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { heapOptions, initEnvironment, jvmFlags, serverEnvironment } from "../../components/shared/jvm.ts";
 import { loggingConfig } from "../../components/shared/logging.ts";
+import { javaEnv } from "../../components/zookeeper/zookeeper.ts";
 import { VERSION_LINES } from "../../kafka/versions.ts";
-import { javaEnv } from "../../kafka/zookeeper/zookeeper.ts";
 
 const input = { version: "4.3.1", heap: "4g", jvmOptions: ["-XX:MaxGCPauseMillis=50"], logVolume: false };
 

@@ -5,7 +5,6 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brokerProperties } from "../../components/brokers/config/serverProperties.ts";
-import { flatten } from "../../kafka/properties.ts";
 import {
   type EnsembleInput,
   ensembleServers,
@@ -16,8 +15,9 @@ import {
   zooCfg,
   zookeeperConnect,
   zookeeperImage,
-} from "../../kafka/zookeeper/zookeeper.ts";
-import { ALIVE, ensembleInitScript, ensembleStop, SERVING } from "../../kafka/zookeeper/zookeeperScripts.ts";
+} from "../../components/zookeeper/zookeeper.ts";
+import { ALIVE, ensembleInitScript, ensembleStop, SERVING } from "../../components/zookeeper/zookeeperScripts.ts";
+import { flatten } from "../../kafka/properties.ts";
 import { INPUT, withKafka } from "./kafkaInput.ts";
 
 const ensemble = (

@@ -12,9 +12,9 @@ import { REQUEST_LIMIT, type RecordSizes, requestLimit } from "../../../kafka/re
 import type { SecurityInput } from "../../../kafka/security/modes.ts";
 import { segmentTime, statedRoll } from "../../../kafka/segments.ts";
 import { cpuCores, quantityBytes } from "../../../kafka/values/units.ts";
-import { usesEnsembleTls } from "../../../kafka/zookeeper/ensembleTls.ts";
-import { type EnsembleInput, zookeeperConnect } from "../../../kafka/zookeeper/zookeeper.ts";
-import { clientTls } from "../../../kafka/zookeeper/zookeeperTls.ts";
+import { usesEnsembleTls } from "../../zookeeper/ensembleTls.ts";
+import { type EnsembleInput, zookeeperConnect } from "../../zookeeper/zookeeper.ts";
+import { clientTls } from "../../zookeeper/zookeeperTls.ts";
 
 /** What the properties follow from; {@link Settings} fits. Durations in milliseconds, -1 is unlimited. */
 export interface PropertiesInput extends QuorumInput, SecurityInput, MetricsInput {

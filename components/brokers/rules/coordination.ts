@@ -3,9 +3,9 @@
 import { phaseFacts } from "../../../kafka/coordination.ts";
 import { isDynamic, majority, votingPods } from "../../../kafka/quorum.ts";
 import { versionFacts } from "../../../kafka/versions.ts";
-import { members } from "../../../kafka/zookeeper/zookeeper.ts";
 import { ERROR, type Rule, WARNING } from "../../rule.ts";
 import type { Finding } from "../../shared/settings/problem.ts";
+import { members } from "../../zookeeper/zookeeper.ts";
 
 /** Where voters can change, an empty one takes its place by itself. All may begin anew, as one alone does whose volume is lost. */
 function dynamicVoters(pods: readonly string[], emptyVoters: readonly string[]): Finding[] {

@@ -10,8 +10,8 @@ import { dataDirectories, FILES, MAY_BE_EMPTY, NODE_PATHS, type NodePaths } from
 import type { Voter } from "../../../kafka/quorum.ts";
 import { type KeySources, keysFile, TOKEN_FILES } from "../../../kafka/security/tokens.ts";
 import { type Distribution, imagePaths } from "../../../kafka/versions.ts";
-import { type ZooKeeperAccess, zookeeperValues } from "../../../kafka/zookeeper/zookeeperStorage.ts";
 import { shellText, type Values } from "../../shared/shellText.ts";
+import { type ZooKeeperAccess, zookeeperValues } from "../../zookeeper/zookeeperStorage.ts";
 import type { ZoneSource } from "./zone.ts";
 
 const SHELL = join(import.meta.dirname, "shell");

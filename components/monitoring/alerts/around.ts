@@ -2,8 +2,8 @@
 import { MIRROR_MAKER } from "../../../kafka/connect/mirror.ts";
 import { phaseFacts } from "../../../kafka/coordination.ts";
 import { encrypts } from "../../../kafka/security/modes.ts";
-import { certifiesEnsemble } from "../../../kafka/zookeeper/ensembleTls.ts";
 import { SERVICES } from "../../shared/services.ts";
+import { certifiesEnsemble } from "../../zookeeper/ensembleTls.ts";
 import type { Alert, AlertStack, Query } from "./alert.ts";
 import { BACKUPS } from "./backups.ts";
 import { onceSeen, running, tooFew } from "./cluster.ts";
@@ -106,7 +106,7 @@ export const INFRASTRUCTURE = {
   ZookeeperConnectionsHigh: {
     summary: "{{ $labels.pod }} has {{ $value }} connections",
     runbook: "alerts.md#zookeeper",
-    // 80 % of what a member grants to one address, maxClientCnxns of kafka/zookeeper/zookeeper.ts.
+    // 80 % of what a member grants to one address, maxClientCnxns of components/zookeeper/zookeeper.ts.
     threshold: 48,
     unit: "connections of a server",
     for: "5m",

@@ -4,9 +4,9 @@
  * becomes the system property `zookeeper.<key>`, which is where ZooKeeper looks for these.
  */
 
-import type { NodePaths } from "../paths.ts";
-import type { Property } from "../properties.ts";
-import { CIPHER_SUITES, PROTOCOLS, TLS_FILES } from "../security/tls.ts";
+import type { NodePaths } from "../../kafka/paths.ts";
+import type { Property } from "../../kafka/properties.ts";
+import { CIPHER_SUITES, PROTOCOLS, TLS_FILES } from "../../kafka/security/tls.ts";
 import { ENSEMBLE_TLS, type EnsembleTls } from "./ensembleTls.ts";
 
 type Certificates = Pick<NodePaths, "certificates">;

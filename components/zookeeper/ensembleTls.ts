@@ -2,7 +2,7 @@
  * How far a ZooKeeper ensemble speaks TLS. The states are the steps by which ZooKeeper itself brings TLS to members that run
  * (administrator's guide, "Upgrading existing non-TLS cluster with no downtime"): between two that follow each other it rolls.
  */
-import { encrypts, type SecurityInput } from "../security/modes.ts";
+import { encrypts, type SecurityInput } from "../../kafka/security/modes.ts";
 
 export type EnsembleTls =
   /** Plain text, and nothing else. */

@@ -1,10 +1,10 @@
 /** A ZooKeeper ensemble: its ports, who is in it, and its configuration. Source: ZooKeeper's administrator's guide. */
 
-import { KEEP_ADDRESSES } from "../../components/shared/jvm.ts";
-import { type NamespaceAddress, podHost } from "../listeners.ts";
-import { NODE_PATHS } from "../paths.ts";
-import type { SecurityInput } from "../security/modes.ts";
-import { heapBytes } from "../values/units.ts";
+import { type NamespaceAddress, podHost } from "../../kafka/listeners.ts";
+import { NODE_PATHS } from "../../kafka/paths.ts";
+import type { SecurityInput } from "../../kafka/security/modes.ts";
+import { heapBytes } from "../../kafka/values/units.ts";
+import { KEEP_ADDRESSES } from "../shared/jvm.ts";
 import { ENSEMBLE_TLS, type EnsembleTls, ensembleTls, usesEnsembleTls } from "./ensembleTls.ts";
 import { memberTls, SECURE_CLIENT_PORT } from "./zookeeperTls.ts";
 

@@ -3,9 +3,9 @@
  * documentation, "ZooKeeper to KRaft Migration", "Reverting to ZooKeeper mode".
  */
 import { join } from "node:path";
-import { shellText, type Values } from "../../components/shared/shellText.ts";
-import { propertyLine } from "../properties.ts";
-import type { Distribution } from "../versions.ts";
+import { propertyLine } from "../../kafka/properties.ts";
+import type { Distribution } from "../../kafka/versions.ts";
+import { shellText, type Values } from "../shared/shellText.ts";
 import { type ZooKeeperAccess, zookeeperValues } from "./zookeeperStorage.ts";
 
 /** Name of the Jobs on the way to KRaft, and of their account: no longer than leaves room for the hash of a Job. */

@@ -1,7 +1,7 @@
 /** What a ZooKeeper pod runs: before the server, as the server, and to ask whether it is well. */
 import { join } from "node:path";
-import { shellText, type Values } from "../../components/shared/shellText.ts";
-import { FILES, MAY_BE_EMPTY } from "../paths.ts";
+import { FILES, MAY_BE_EMPTY } from "../../kafka/paths.ts";
+import { shellText, type Values } from "../shared/shellText.ts";
 import { ensembleDirectories, HIGHEST_ID, ZOOKEEPER_PATHS, ZOOKEEPER_PORTS } from "./zookeeper.ts";
 
 export const ENSEMBLE_FILES = {

@@ -1,9 +1,9 @@
 /** How a node reaches ZooKeeper while its storage is prepared. */
 
-import type { Values } from "../../components/shared/shellText.ts";
-import { NODE_PATHS } from "../paths.ts";
-import type { Property } from "../properties.ts";
-import { type Distribution, imagePaths } from "../versions.ts";
+import { NODE_PATHS } from "../../kafka/paths.ts";
+import type { Property } from "../../kafka/properties.ts";
+import { type Distribution, imagePaths } from "../../kafka/versions.ts";
+import type { Values } from "../shared/shellText.ts";
 import { usesEnsembleTls } from "./ensembleTls.ts";
 import { type EnsembleInput, ensembleServers } from "./zookeeper.ts";
 import { clientTls } from "./zookeeperTls.ts";
