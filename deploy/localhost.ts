@@ -3,8 +3,8 @@
  * cluster is a name that only pods resolve: here it is localhost, from where `kubectl port-forward` leads to the broker.
  */
 import { isSeq } from "yaml";
+import { type ExternalAccess, externalPort } from "../components/externalAccess/listener.ts";
 import { isTree, type Tree, valueAt } from "../components/shared/settings/path.ts";
-import { type ExternalAccess, externalPort } from "../kafka/externalAccess.ts";
 import { parseYaml } from "../stacks/settings/engineYaml.ts";
 import { layersOf } from "../stacks/settings/layers.ts";
 import { mergeLayers } from "../stacks/settings/merge.ts";

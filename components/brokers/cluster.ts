@@ -2,7 +2,7 @@
 
 import type { Distribution } from "../../kafka/versions.ts";
 import type { IssuerChoice } from "../access/certificatesObjects.ts";
-import type { ExternalServices } from "../nodes/externalAccess.ts";
+import type { ExternalServices } from "../externalAccess/objects.ts";
 import type { PropertiesInput } from "./config/serverProperties.ts";
 import type { NodeStorage } from "./nodeSetArgs.ts";
 

@@ -1,6 +1,7 @@
 /** KafkaBrokers, KafkaClusterId, KafkaControllers, KafkaNodeMetrics, KafkaSidecar and KafkaVoters, for programs that use one alone. */
-import { externalBrokers } from "../../kafka/externalAccess.ts";
+
 import { nodeIdBase } from "../../kafka/quorum.ts";
+import { externalBrokers } from "../externalAccess/listener.ts";
 import { component } from "../shared/component.ts";
 import { learned } from "../shared/learned.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";

@@ -1,12 +1,12 @@
 /** Which sets of Kafka nodes a cluster has: their arguments, as pure functions, and what tells that pods will change. */
 import { platformSecrets } from "../../kafka/access/secrets.ts";
 import { phaseFacts } from "../../kafka/coordination.ts";
-import { externalPort } from "../../kafka/externalAccess.ts";
 import { nodeListeners, podHost, serviceHost } from "../../kafka/listeners.ts";
 import { isDynamic, nodeIdBase, type Voter, voters } from "../../kafka/quorum.ts";
 import { encrypts, firstUsers, listenerSets, logsIn } from "../../kafka/security/modes.ts";
 import { keySources } from "../../kafka/security/tokens.ts";
 import { nodeCertificate } from "../access/certificatesObjects.ts";
+import { externalPort } from "../externalAccess/listener.ts";
 import { type Labels, selector } from "../shared/labels.ts";
 import { zookeeperAccess } from "../zookeeper/zookeeperStorage.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";

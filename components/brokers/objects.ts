@@ -1,7 +1,7 @@
 /** The objects of a set of Kafka nodes: its pods, and what they and those who look for them need. */
 
 import { nodeIdBase } from "../../kafka/quorum.ts";
-import { externalServices } from "../nodes/externalAccess.ts";
+import { externalServices } from "../externalAccess/objects.ts";
 import { evictionPolicy } from "../shared/availability.ts";
 import { ownPods } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { KafkaBrokers } from "../../components/brokers/component.ts";
-import type { ExternalServices } from "../../components/nodes/externalAccess.ts";
+import type { ExternalServices } from "../../components/externalAccess/objects.ts";
 import { brokersArgs, cluster } from "../support/fixtures.ts";
 import { at, type RecordedResource, world } from "../support/world.ts";
 

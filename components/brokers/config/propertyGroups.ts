@@ -1,7 +1,6 @@
 /** The groups of server.properties, each a function of the settings. Which node has which: serverProperties.ts. */
 import { brokerKey } from "../../../kafka/catalogue/catalogue.ts";
 import type { CoordinationInput, NodeCoordination } from "../../../kafka/coordination.ts";
-import type { ExternalAccess } from "../../../kafka/externalAccess.ts";
 import { type NodeRole, PLACEHOLDERS } from "../../../kafka/listeners.ts";
 import { type MetricsInput, withReporter } from "../../../kafka/metrics.ts";
 import { ownedBrokerKey } from "../../../kafka/ownedKeys.ts";
@@ -12,6 +11,7 @@ import { REQUEST_LIMIT, type RecordSizes, requestLimit } from "../../../kafka/re
 import type { SecurityInput } from "../../../kafka/security/modes.ts";
 import { segmentTime, statedRoll } from "../../../kafka/segments.ts";
 import { cpuCores, quantityBytes } from "../../../kafka/values/units.ts";
+import type { ExternalAccess } from "../../externalAccess/listener.ts";
 import { usesEnsembleTls } from "../../zookeeper/ensembleTls.ts";
 import { type EnsembleInput, zookeeperConnect } from "../../zookeeper/zookeeper.ts";
 import { clientTls } from "../../zookeeper/zookeeperTls.ts";

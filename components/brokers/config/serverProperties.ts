@@ -1,12 +1,12 @@
 /** server.properties of Kafka nodes, from settings. Per-pod values stay placeholders, so one file serves every pod of a set. */
 import { brokerKey } from "../../../kafka/catalogue/catalogue.ts";
 import { type NodeCoordination, phaseFacts, usesZooKeeper } from "../../../kafka/coordination.ts";
-import { type ExternalAccess, externalPort, sharedExternalHost } from "../../../kafka/externalAccess.ts";
 import { listenerProperties, type NodeRole, PLACEHOLDERS, podHost } from "../../../kafka/listeners.ts";
 import { metricsGroup, needsReporter } from "../../../kafka/metrics.ts";
 import { flatten, override, type Properties, type Property, type PropertyGroup } from "../../../kafka/properties.ts";
 import { listenerSets } from "../../../kafka/security/modes.ts";
 import { requireVersion } from "../../../kafka/versions.ts";
+import { type ExternalAccess, externalPort, sharedExternalHost } from "../../externalAccess/listener.ts";
 import * as groups from "./propertyGroups.ts";
 import { securityGroups } from "./serverSecurity.ts";
 import { tieredStorage } from "./tieredStorage.ts";

@@ -3,7 +3,7 @@
  * the very broker that leads a partition. Addresses of load balancers are unknown before they exist, so brokers advertise
  * names by a template, and DNS leads those to the Services; or addresses that were reserved beforehand.
  */
-import { PLACEHOLDERS } from "./listeners.ts";
+import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 
 export type ExternalType = "loadBalancer" | "nodePort";
 

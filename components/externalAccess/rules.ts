@@ -1,10 +1,10 @@
 /** Access from outside: every broker must be found at an address of its own. */
 import { isIP } from "node:net";
-import { ERROR, type Rule, WARNING } from "../../../components/rule.ts";
-import type { Settings } from "../../../components/settings.ts";
-import type { Finding } from "../../../components/shared/settings/problem.ts";
-import { externalHost, externalPort, hostsDiffer } from "../../../kafka/externalAccess.ts";
-import { nodeIdBase } from "../../../kafka/quorum.ts";
+import { nodeIdBase } from "../../kafka/quorum.ts";
+import { ERROR, type Rule, WARNING } from "../rule.ts";
+import type { Settings } from "../settings.ts";
+import type { Finding } from "../shared/settings/problem.ts";
+import { externalHost, externalPort, hostsDiffer } from "./listener.ts";
 
 /** Range that Kubernetes gives to node ports where its API server is not told otherwise. */
 const NODE_PORTS = { first: 30_000, last: 32_767 };
