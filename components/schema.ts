@@ -11,7 +11,6 @@ import { QUORUM_KINDS } from "../kafka/quorum.ts";
 import { alerts } from "../stacks/settings/schemaAlerts.ts";
 import { backup } from "../stacks/settings/schemaBackup.ts";
 import { benchmark } from "../stacks/settings/schemaBenchmark.ts";
-import { certificates } from "../stacks/settings/schemaCertificates.ts";
 import { connect } from "../stacks/settings/schemaConnect.ts";
 import { mirrorMaker } from "../stacks/settings/schemaMirrorMaker.ts";
 import { monitoring } from "../stacks/settings/schemaMonitoring.ts";
@@ -22,6 +21,7 @@ import { clients, topics } from "../stacks/settings/schemaTopics.ts";
 import { ksqldb, ui } from "../stacks/settings/schemaUi.ts";
 import { users } from "../stacks/settings/schemaUsers.ts";
 import { controllers, kafka, listeners, zookeeper } from "./brokers/settings.ts";
+import { certificates } from "./certificates/settings.ts";
 import { sharedByNodes } from "./shared/settings/sharedByNodes.ts";
 import { className, cpu, existingSecret, image, labels, port, quantity, resources } from "./shared/settings/values.ts";
 

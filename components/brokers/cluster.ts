@@ -1,7 +1,7 @@
 /** What brokers and controllers of one cluster have to agree on. */
 
 import type { Distribution } from "../../kafka/versions.ts";
-import type { IssuerChoice } from "../access/certificatesObjects.ts";
+import type { IssuerChoice } from "../certificates/objects.ts";
 import type { ExternalServices } from "../externalAccess/objects.ts";
 import type { PropertiesInput } from "./config/serverProperties.ts";
 import type { NodeStorage } from "./nodeSetArgs.ts";

@@ -3,7 +3,7 @@ import type { types } from "@pulumi/kubernetes";
 import type { Listener, ListenerPurpose } from "../../kafka/listeners.ts";
 import { NODE_PATHS } from "../../kafka/paths.ts";
 import type { Property } from "../../kafka/properties.ts";
-import { certificateVolume } from "../access/certificateVolume.ts";
+import { certificateVolume } from "../certificates/volume.ts";
 import { seconds } from "../shared/availability.ts";
 import { initEnvironment, serverEnvironment } from "../shared/jvm.ts";
 import { CLUSTER_ID, learned } from "../shared/learned.ts";

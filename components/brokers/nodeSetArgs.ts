@@ -6,7 +6,7 @@ import type { Properties } from "../../kafka/properties.ts";
 import type { Voter } from "../../kafka/quorum.ts";
 import type { KeySources } from "../../kafka/security/tokens.ts";
 import type { Distribution } from "../../kafka/versions.ts";
-import type { NodeCertificate } from "../access/certificatesObjects.ts";
+import type { NodeCertificate } from "../certificates/objects.ts";
 import type { NodeKind } from "../shared/availability.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { ContainerResources, Scheduling } from "../shared/pod.ts";

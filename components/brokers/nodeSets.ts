@@ -5,7 +5,7 @@ import { nodeListeners, podHost, serviceHost } from "../../kafka/listeners.ts";
 import { isDynamic, nodeIdBase, type Voter, voters } from "../../kafka/quorum.ts";
 import { encrypts, firstUsers, listenerSets, logsIn } from "../../kafka/security/modes.ts";
 import { keySources } from "../../kafka/security/tokens.ts";
-import { nodeCertificate } from "../access/certificatesObjects.ts";
+import { nodeCertificate } from "../certificates/objects.ts";
 import { externalPort } from "../externalAccess/listener.ts";
 import { type Labels, selector } from "../shared/labels.ts";
 import { zookeeperAccess } from "../zookeeper/zookeeperStorage.ts";

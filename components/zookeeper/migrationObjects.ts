@@ -4,8 +4,8 @@
  */
 
 import { NODE_PATHS } from "../../kafka/paths.ts";
-import type { NodeCertificate } from "../access/certificatesObjects.ts";
-import { certificateMount, certificateVolume } from "../access/certificateVolume.ts";
+import type { NodeCertificate } from "../certificates/objects.ts";
+import { certificateMount, certificateVolume } from "../certificates/volume.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
 import { initEnvironment } from "../shared/jvm.ts";

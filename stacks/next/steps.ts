@@ -3,9 +3,9 @@
  * written into a stack file.
  */
 
+import { nextStates } from "../../components/certificates/caRotation.ts";
 import type { Settings } from "../../components/settings.ts";
 import { nextPasswords } from "../../kafka/access/platformLogins.ts";
-import { nextStates } from "../../kafka/caRotation.ts";
 import { STEPS, type Stage, stageOf, stageSetting } from "../../kafka/coordination.ts";
 import { metadataLevel } from "../../kafka/features.ts";
 import { encrypts, logsIn, passwordsOf, type SecurityMode } from "../../kafka/security/modes.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { KafkaCertificates, type KafkaCertificatesArgs } from "../../components/access/certificates.ts";
-import { KafkaCertManager } from "../../components/access/certManager.ts";
+import type { Rotation } from "../../components/certificates/caRotation.ts";
+import { KafkaCertManager } from "../../components/certificates/certManager.ts";
+import { KafkaCertificates, type KafkaCertificatesArgs } from "../../components/certificates/component.ts";
 import { labels } from "../../components/shared/labels.ts";
-import type { Rotation } from "../../kafka/caRotation.ts";
 import { NODE_COMMON_NAME } from "../../kafka/security/tls.ts";
 import { javaTrustStore } from "../../kafka/security/trustStore.ts";
 import { identity } from "../support/fixtures.ts";

@@ -1,10 +1,10 @@
 /** What the rules let through is safe to apply, and what the restart plan says is what the pod templates do. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { generationSuffix, signingCa } from "../../components/certificates/caRotation.ts";
 import type { Settings } from "../../components/settings.ts";
 import { SettingsError } from "../../components/shared/settings/problem.ts";
 import { record } from "../../deploy/render/record.ts";
-import { generationSuffix, signingCa } from "../../kafka/caRotation.ts";
 import { saslEndpoint } from "../../kafka/clientEndpoints.ts";
 import { phaseFacts } from "../../kafka/coordination.ts";
 import { encrypts } from "../../kafka/security/modes.ts";

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
+import type { Rotation } from "../../components/certificates/caRotation.ts";
 import { labels } from "../../components/shared/labels.ts";
 import { containerResources } from "../../components/shared/pod.ts";
 import type { ZooKeeperEnsembleArgs } from "../../components/zookeeper/args.ts";
 import { ZooKeeperEnsemble } from "../../components/zookeeper/component.ts";
-import type { Rotation } from "../../kafka/caRotation.ts";
 import { identity, resources, scheduling } from "../support/fixtures.ts";
 import { containers, pod } from "../support/nodes.ts";
 import { at, expectPlain, world } from "../support/world.ts";

@@ -1,6 +1,6 @@
 /** Another authority takes over from the first on real pods under `scram-tls`, a roll a step, with writes all along. */
 import assert from "node:assert/strict";
-import type { Rotation } from "../../kafka/caRotation.ts";
+import type { Rotation } from "../../components/certificates/caRotation.ts";
 import { handshake } from "../support/handshakes.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { loadRoles, startLoad } from "../support/load.ts";

@@ -6,7 +6,7 @@ import {
   type Rotation,
   signingCa,
   trustedCas,
-} from "../../kafka/caRotation.ts";
+} from "../../components/certificates/caRotation.ts";
 
 const at = (generation: number, rotation: Rotation): CaRotation => ({ generation, rotation });
 const STATES = [1, 2, 3].flatMap((generation) => ROTATIONS.map((rotation) => at(generation, rotation)));

@@ -1,9 +1,9 @@
 /** Security: whoever has rolled and whoever has not must go on to understand and to trust each other. */
 
+import { nextStates } from "../../../components/certificates/caRotation.ts";
 import type { Settings } from "../../../components/settings.ts";
 import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { nextPasswords } from "../../../kafka/access/platformLogins.ts";
-import { nextStates } from "../../../kafka/caRotation.ts";
 import { encrypts, logsIn, passwordsOf } from "../../../kafka/security/modes.ts";
 import { type Rollover, rotationText } from "../../../kafka/security/rotation.ts";
 import { isStep, nextStep, type Open, openOf, openText } from "../../../kafka/security/steps.ts";

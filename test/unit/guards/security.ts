@@ -1,8 +1,8 @@
 /** Changes of modes of security, authorities and passwords of the platform: what each rule refuses, and the nearest change that passes. */
 
+import type { Rotation } from "../../../components/certificates/caRotation.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import type { PlatformPasswords } from "../../../kafka/access/platformLogins.ts";
-import type { Rotation } from "../../../kafka/caRotation.ts";
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import { type ChangeCases, phase } from "./case.ts";
 

@@ -1,6 +1,6 @@
 /** The files of a certificate as a volume: key and certificate with those to trust, in one folder that changes as a whole. */
 import { TLS_FILES } from "../../kafka/security/tls.ts";
-import type { NodeCertificate } from "./certificatesObjects.ts";
+import type { NodeCertificate } from "./objects.ts";
 
 const NAME = "certificates";
 

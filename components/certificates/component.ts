@@ -1,10 +1,10 @@
 /** KafkaCertificates for programs that use it alone. */
-export * from "./certificatesObjects.ts";
+export * from "./objects.ts";
 
 import type * as pulumi from "@pulumi/pulumi";
 import { component } from "../shared/component.ts";
-import type * as described from "./certificatesObjects.ts";
-import { certificatesObjects, type KafkaCertificatesArgs } from "./certificatesObjects.ts";
+import type * as described from "./objects.ts";
+import { certificatesObjects, type KafkaCertificatesArgs } from "./objects.ts";
 
 /** What a Java client trusts, where it takes no PEM. */
 export interface TrustStore extends described.TrustStore {

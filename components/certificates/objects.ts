@@ -4,14 +4,14 @@
  */
 
 import type * as pulumi from "@pulumi/pulumi";
-import { type CaRotation, generationSuffix, signingCa, trustedCas } from "../../kafka/caRotation.ts";
 import { NODE_COMMON_NAME, TLS_FILES } from "../../kafka/security/tls.ts";
 import { javaTrustStore } from "../../kafka/security/trustStore.ts";
 import { ipVersion } from "../../kafka/values/ipVersion.ts";
 import type { Labels } from "../shared/labels.ts";
 import { learned, type Text, textOf } from "../shared/learned.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { certManagerObject, type IssuerRef, ownAuthorities, READY } from "./authorities.ts";
+import { type CaRotation, generationSuffix, signingCa, trustedCas } from "./caRotation.ts";
+import { certManagerObject, type IssuerRef, ownAuthorities, READY } from "./clusterCas.ts";
 
 /** Who issues. */
 export interface IssuerChoice {

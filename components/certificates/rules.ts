@@ -1,5 +1,5 @@
 /** Certificates: times that leave one to renew them in, and an authority that can be told from the one before. */
-import { ERROR, type Rule } from "../../../components/rule.ts";
+import { ERROR, type Rule } from "../rule.ts";
 
 const [MINUTE, HOUR] = [60_000, 3_600_000];
 const OWN_GROUP = "cert-manager.io";

@@ -1,8 +1,8 @@
 /** The part of the schema that describes the certificates of scram-tls, and who issues them. */
 import * as z from "zod";
-import { sharedByNodes } from "../../components/shared/settings/sharedByNodes.ts";
-import { duration } from "../../components/shared/settings/values.ts";
-import { ROTATIONS } from "../../kafka/caRotation.ts";
+import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
+import { duration } from "../shared/settings/values.ts";
+import { ROTATIONS } from "./caRotation.ts";
 
 const issuer = z.strictObject({
   name: z.string().meta({ description: "Name of an issuer that exists" }),

@@ -1,7 +1,8 @@
 /** Authorities of a stack's own, as cert-manager's objects (cert-manager.io/docs/configuration/ca). */
-import { type CaRotation, generationSuffix, signingCa, trustedCas } from "../../kafka/caRotation.ts";
+
 import type { Labels } from "../shared/labels.ts";
 import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
+import { type CaRotation, generationSuffix, signingCa, trustedCas } from "./caRotation.ts";
 
 export interface IssuerRef {
   readonly name: string;
