@@ -120,7 +120,7 @@ export function addBackupRoles(
           import("./backup/restore.ts"),
           import("./backup/look.ts"),
           import("./reconcile/topicFolder.ts"),
-          import("./access/userFolder.ts"),
+          import("../components/users/job/userFolder.ts"),
         ]);
         const declared = {
           topics: options.topics === undefined ? [] : readTopicFolder(options.topics),

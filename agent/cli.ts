@@ -192,7 +192,7 @@ async function declaredAccess(
   folder: string,
   { passwords: file, kept, owned }: { passwords?: string; kept: string[]; owned: string[] },
 ) {
-  const { readPasswords, readUserFolder } = await import("./access/userFolder.ts");
+  const { readPasswords, readUserFolder } = await import("../components/users/job/userFolder.ts");
   if (file === undefined) throw new UsageError("--users is given without --passwords; expected both");
   return readable(() => {
     const users = readUserFolder(folder);

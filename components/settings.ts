@@ -5,12 +5,12 @@
 import type { Tokens } from "../kafka/security/tokens.ts";
 import type { TopicSettings } from "../kafka/topicSettings.ts";
 import type { TeamsSettings } from "../stacks/settings/resolveTeams.ts";
-import type { UserSettings } from "../stacks/settings/resolveUsers.ts";
 import type { ParsedSettings } from "./schema.ts";
 import type { Tree } from "./shared/settings/path.ts";
+import type { UserSettings } from "./users/resolve.ts";
 
 export type { TopicSettings } from "../kafka/topicSettings.ts";
-export type { UserSettings } from "../stacks/settings/resolveUsers.ts";
+export type { UserSettings } from "./users/resolve.ts";
 
 type Filled<T, K extends keyof T> = Omit<T, K> & { readonly [P in K]-?: Exclude<T[P], undefined> };
 

@@ -7,8 +7,8 @@ import { type ApiServer, acceptedOrNone } from "../../components/shared/runtime/
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import { ownJob, tellProblem } from "../../components/shared/runtime/jobProblem.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { isAuthenticationFailure } from "../../components/users/job/changes.ts";
 import { explain, retryUntil } from "../../kafka/client/retry.ts";
-import { isAuthenticationFailure } from "../access/changes.ts";
 import { exists } from "../preflight/domain.ts";
 import { NotLent } from "./login.ts";
 

@@ -1,11 +1,11 @@
 /** What a backup holds, as the cluster has it now. */
 import { ScramMechanisms } from "@platformatic/kafka";
+import { DISABLED_ITERATIONS } from "../../components/users/job/disabledCredential.ts";
+import { aclsByPrincipal } from "../../components/users/job/observe.ts";
 import { aclText } from "../../kafka/access/acl.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { explainCode } from "../../kafka/client/retry.ts";
 import { OWN_TOPICS } from "../../kafka/ownTopics.ts";
-import { DISABLED_ITERATIONS } from "../access/disabledCredential.ts";
-import { aclsByPrincipal } from "../access/observe.ts";
 import { observe } from "../reconcile/observe.ts";
 import type { QuotaEntry, RightsEntry, Snapshot, TopicEntry, UserEntry } from "./format.ts";
 import { readGroups } from "./groups.ts";

@@ -2,8 +2,9 @@
  * What a restore changes: a pure function of what it aims at and of the cluster. It adds and puts back; it deletes nothing, takes no
  * right away that came since, and lowers no retention. What it leaves undone is said, a line each.
  */
+
+import { USER } from "../../components/users/job/observe.ts";
 import { type Acl, aclText, parseAcl } from "../../kafka/access/acl.ts";
-import { USER } from "../access/observe.ts";
 import { formatAction } from "../reconcile/format.ts";
 import { type ActualTopic, type Plan, planTopics, type TopicAction } from "../reconcile/plan.ts";
 import { takesRecords } from "../reconcile/recordsTaken.ts";

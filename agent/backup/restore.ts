@@ -2,9 +2,9 @@
 import type { ClientQuotaEntityTypeValue, ClientQuotaKeyValue } from "@platformatic/kafka";
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { applyAccess } from "../../components/users/job/apply.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { explain, explainCode, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
-import { applyAccess } from "../access/apply.ts";
 import { apply, type Failure, rehearse } from "../reconcile/apply.ts";
 import { count } from "../reconcile/format.ts";
 import { awaitLeaders } from "../reconcile/leaders.ts";

@@ -2,12 +2,13 @@
  * What a restore aims at: the backup, but for what the stack file declares. That is newer, and the check for drift would put it back
  * in any case.
  */
+
+import { USER } from "../../components/users/job/observe.ts";
 import { aclText, parseAcl } from "../../kafka/access/acl.ts";
 import { deniedByHand, withMarks } from "../../kafka/access/denials.ts";
 import { namesGoingWith } from "../../kafka/access/logins.ts";
 import { ANY_CLIENT, OTHER_CLIENTS, type UserSpec } from "../../kafka/access/userFile.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
-import { USER } from "../access/observe.ts";
 import type { QuotaEntry, RightsEntry, Snapshot, TopicEntry } from "./format.ts";
 
 export interface Declared {

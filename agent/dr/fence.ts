@@ -3,12 +3,12 @@
  * `User:*`, as operators that keep users take the entries of others away. An entry for a host that none has marks them as ours.
  */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
+import { decode, encode } from "../../components/users/job/codes.ts";
+import { EVERYTHING } from "../../components/users/job/observe.ts";
 import { type Acl, aclText, type Operation } from "../../kafka/access/acl.ts";
 import { chunks } from "../../kafka/client/chunks.ts";
 import type { Cluster, Target } from "../../kafka/client/connection.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
-import { decode, encode } from "../access/codes.ts";
-import { EVERYTHING } from "../access/observe.ts";
 
 export interface Entry {
   /** Such as `User:orders`. */

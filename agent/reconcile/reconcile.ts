@@ -2,14 +2,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { applyAccess } from "../../components/users/job/apply.ts";
+import { changesOfAccess, type DesiredAccess } from "../../components/users/job/changes.ts";
+import { awaitCredentials } from "../../components/users/job/credentialPropagation.ts";
+import type { AccessPlan } from "../../components/users/job/plan.ts";
 import { namesOf } from "../../kafka/access/logins.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { backOff, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
-import { applyAccess } from "../access/apply.ts";
-import { changesOfAccess, type DesiredAccess } from "../access/changes.ts";
-import { awaitCredentials } from "../access/credentialPropagation.ts";
-import type { AccessPlan } from "../access/plan.ts";
 import { clusterMismatch } from "../preflight/clusterIdentity.ts";
 import { bring, obstacle } from "../reassign/replicationFactor.ts";
 import { apply, type Failure, rehearse, total } from "./apply.ts";

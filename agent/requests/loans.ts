@@ -2,14 +2,15 @@
  * Rights on a team's topics for users of teams that have files: an `up` makes those users, and leaves these entries to the owner of the
  * topic, who is heard here.
  */
+
+import { applyAccess } from "../../components/users/job/apply.ts";
+import { aclsByPrincipal, USER } from "../../components/users/job/observe.ts";
 import { type Acl, aclText } from "../../kafka/access/acl.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import type { RetryOptions } from "../../kafka/client/retry.ts";
 import type { TeamRequest } from "../../kafka/teams/request.ts";
 import { allows, type SharedTopic } from "../../kafka/teams/rule.ts";
 import type { Loan } from "../../kafka/teams/serving.ts";
-import { applyAccess } from "../access/apply.ts";
-import { aclsByPrincipal, USER } from "../access/observe.ts";
 import type { Failure } from "../reconcile/apply.ts";
 
 /** An entry on a topic of the team, and whether its owner wants it to be there. */

@@ -1,7 +1,9 @@
 /** Fills in what follows from other settings. Never throws: what makes no sense is left for the rules to name. */
 
+import { resolveClients } from "../../components/clients/resolve.ts";
 import type { ParsedSettings } from "../../components/schema.ts";
 import type { Settings, TopicSettings } from "../../components/settings.ts";
+import { resolveUsers } from "../../components/users/resolve.ts";
 import { zookeeperImage } from "../../components/zookeeper/zookeeper.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { defaultHeap } from "../../kafka/sizing.ts";
@@ -10,9 +12,7 @@ import { defaultMinInSync, resolveTopic } from "../../kafka/topicSettings.ts";
 import { uiImage } from "../../kafka/ui.ts";
 import { quantityBytes } from "../../kafka/values/units.ts";
 import { defaultImage, defaultVersion, versionFacts } from "../../kafka/versions.ts";
-import { resolveClients } from "./resolveClients.ts";
 import { type Declared, NOTHING_DECLARED, resolveTeams } from "./resolveTeams.ts";
-import { resolveUsers } from "./resolveUsers.ts";
 import { schemaText } from "./schemaFiles.ts";
 
 /** On KRaft there is nothing left of the way from ZooKeeper. */

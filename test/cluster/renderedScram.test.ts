@@ -1,9 +1,9 @@
 /** Real servers take what is rendered where everybody logs in: a controller and a broker as processes on loopback. */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { credential } from "../../agent/access/apply.ts";
 import { openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
 import { readNode } from "../../components/brokers/sidecar/node.ts";
+import { credential } from "../../components/users/job/apply.ts";
 import { openCluster } from "../../kafka/client/connection.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
 import { decisionsIn } from "../support/decisions.ts";

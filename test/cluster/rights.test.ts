@@ -1,11 +1,11 @@
 /** What roles may do beside topics, what limits do, and names of every kind, by a real broker's own word. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { observeAccess } from "../../agent/access/observe.ts";
 import { verify } from "../../agent/verify/verify.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
+import { observeAccess } from "../../components/users/job/observe.ts";
+import { platformAcls } from "../../components/users/platformAcls.ts";
 import { type Acl, aclText } from "../../kafka/access/acl.ts";
-import { platformAcls } from "../../kafka/access/platformAcls.ts";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import type { Grant } from "../../kafka/access/roles.ts";
 import { ANY_CLIENT } from "../../kafka/access/userFile.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { clientConfigMap, topicVariables } from "../../components/access/clientFiles.ts";
-import { KafkaClients, type KafkaClientsArgs } from "../../components/access/clients.ts";
+import { KafkaClients, type KafkaClientsArgs } from "../../components/clients/component.ts";
+import { clientConfigMap, topicVariables } from "../../components/clients/files.ts";
 import { labels } from "../../components/shared/labels.ts";
 import { identity } from "../support/fixtures.ts";
 import { at, expectPlain, expectSecret, valueOf, world } from "../support/world.ts";

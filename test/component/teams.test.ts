@@ -1,8 +1,8 @@
 /** Logins of teams: one Secret a namespace, with passwords that follow from one key. */
 import assert from "node:assert/strict";
-import { KafkaClients } from "../../components/access/clients.ts";
-import { KafkaUsers, type UserArgs } from "../../components/access/users.ts";
+import { KafkaClients } from "../../components/clients/component.ts";
 import { labels } from "../../components/shared/labels.ts";
+import { KafkaUsers, type UserArgs } from "../../components/users/component.ts";
 import type { Catalogue } from "../../kafka/teams/catalogue.ts";
 import { teamPassword } from "../../kafka/teams/password.ts";
 import { platform } from "../../stacks/platform.ts";

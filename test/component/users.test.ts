@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
-import { KafkaClients } from "../../components/access/clients.ts";
-import { KafkaPlatformLogins } from "../../components/access/platformLogins.ts";
-import { KafkaUsers, type UserArgs } from "../../components/access/users.ts";
+import { KafkaClients } from "../../components/clients/component.ts";
 import { labels } from "../../components/shared/labels.ts";
-import { platformAcls } from "../../kafka/access/platformAcls.ts";
+import { KafkaPlatformLogins, KafkaUsers, type UserArgs } from "../../components/users/component.ts";
+import { platformAcls } from "../../components/users/platformAcls.ts";
 import type { PlatformPasswords } from "../../kafka/access/platformLogins.ts";
 import { parseUserFile } from "../../kafka/access/userFile.ts";
 import { identity } from "../support/fixtures.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
-import { encode } from "../../agent/access/codes.ts";
+import { encode } from "../../components/users/job/codes.ts";
 import type { OperationResult } from "../../deploy/index.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
 import { net } from "../../local/layout.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { applyAccess } from "../../agent/access/apply.ts";
-import { type ActualAccess, planAccess } from "../../agent/access/plan.ts";
+import { applyAccess } from "../../components/users/job/apply.ts";
+import { type ActualAccess, planAccess } from "../../components/users/job/plan.ts";
 import { type Acl, aclText, type Pattern } from "../../kafka/access/acl.ts";
 import type { UserSpec } from "../../kafka/access/userFile.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";

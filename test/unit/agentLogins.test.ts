@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { awaitCredentials } from "../../agent/access/credentialPropagation.ts";
+import { awaitCredentials } from "../../components/users/job/credentialPropagation.ts";
 
 const credential = (login: string, change: "create" | "lock") => ({ kind: "credential", login, change }) as const;
 const ACCESS = {

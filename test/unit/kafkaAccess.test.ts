@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { platformAcls } from "../../components/users/platformAcls.ts";
 import {
   type Acl,
   aclText,
@@ -11,7 +12,6 @@ import {
   parseAcl,
   RESOURCES,
 } from "../../kafka/access/acl.ts";
-import { platformAcls } from "../../kafka/access/platformAcls.ts";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import { deriveAcls, type Grant, ROLES } from "../../kafka/access/roles.ts";
 import {

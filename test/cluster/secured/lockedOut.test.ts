@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin } from "@platformatic/kafka";
-import { encode } from "../../../agent/access/codes.ts";
-import { EVERYTHING } from "../../../agent/access/observe.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
+import { encode } from "../../../components/users/job/codes.ts";
+import { EVERYTHING } from "../../../components/users/job/observe.ts";
 import { startGroupReader } from "../../support/groupReader.ts";
 import { withAdmin } from "../../support/kafkaFacts.ts";
 import { until } from "../../support/kube.ts";

@@ -1,12 +1,12 @@
 /** What becomes of requests in teams' namespaces: decisions and answers, without Kafka and without an API server. */
 import assert from "node:assert/strict";
-import { planAccess } from "../../../agent/access/plan.ts";
 import { answerTo } from "../../../agent/requests/answer.ts";
 import { type Decision, decide } from "../../../agent/requests/decide.ts";
 import type { Asked, Heard } from "../../../agent/requests/draft.ts";
 import { loginChanges, loginKeys, passwordsOf } from "../../../agent/requests/logins.ts";
 import { type Memory, ofFile } from "../../../agent/requests/memory.ts";
 import { settled } from "../../../agent/requests/serve.ts";
+import { planAccess } from "../../../components/users/job/plan.ts";
 import { type Acl, aclText } from "../../../kafka/access/acl.ts";
 import { parseUserFile, renderUserFile } from "../../../kafka/access/userFile.ts";
 import { javaTrustStore } from "../../../kafka/security/trustStore.ts";

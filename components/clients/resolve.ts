@@ -1,5 +1,5 @@
 /** What clients are recommended beside the properties that a stack states. */
-import type { ParsedSettings } from "../../components/schema.ts";
+import type { ParsedSettings } from "../schema.ts";
 
 /**
  * Milliseconds that Kafka's own clients wait for an answer: that long a host that falls silent holds them up, and 30 s are Kafka's

@@ -1,7 +1,7 @@
 /** From declared users to what must change: asks the cluster, and tries declared passwords. */
 import { AuthenticationError } from "@platformatic/kafka";
-import { openLogins, type UserSpec } from "../../kafka/access/userFile.ts";
-import { askVersions, type Cluster, type ClusterOptions, openCluster } from "../../kafka/client/connection.ts";
+import { openLogins, type UserSpec } from "../../../kafka/access/userFile.ts";
+import { askVersions, type Cluster, type ClusterOptions, openCluster } from "../../../kafka/client/connection.ts";
 import { observeAccess } from "./observe.ts";
 import { type AccessPlan, planAccess } from "./plan.ts";
 

@@ -1,9 +1,9 @@
 /** OpenID Connect as its issuer has it: an address or a name that differs by a letter refuses every token. */
 
-import { presentUsers, type Rule, userPath, WARNING } from "../../../components/rule.ts";
-import type { Settings } from "../../../components/settings.ts";
-import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { nearest } from "../../../kafka/values/nearest.ts";
+import { presentUsers, type Rule, userPath, WARNING } from "../../rule.ts";
+import type { Settings } from "../../settings.ts";
+import type { Finding } from "../../shared/settings/problem.ts";
 
 /** Issuers without a slash at the end of `iss`: Keycloak's realms, Okta's servers, Entra's tokens of version 2. */
 const WITHOUT_SLASH = /\/realms\/[^/]+\/$|\/oauth2\/[^/]+\/$|\/v2\.0\/$/;

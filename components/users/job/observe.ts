@@ -8,11 +8,11 @@ import {
   ResourceTypes,
   ScramMechanisms,
 } from "@platformatic/kafka";
-import type { Acl } from "../../kafka/access/acl.ts";
-import { ANY_CLIENT, OTHER_CLIENTS, QUOTAS, type UserQuotas } from "../../kafka/access/userFile.ts";
-import { chunks } from "../../kafka/client/chunks.ts";
-import type { Cluster } from "../../kafka/client/connection.ts";
-import { explainCode } from "../../kafka/client/retry.ts";
+import type { Acl } from "../../../kafka/access/acl.ts";
+import { ANY_CLIENT, OTHER_CLIENTS, QUOTAS, type UserQuotas } from "../../../kafka/access/userFile.ts";
+import { chunks } from "../../../kafka/client/chunks.ts";
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import { explainCode } from "../../../kafka/client/retry.ts";
 import { decode } from "./codes.ts";
 import { DISABLED_ITERATIONS } from "./disabledCredential.ts";
 import type { ActualAccess } from "./plan.ts";

@@ -1,11 +1,11 @@
 /** The part of the schema that describes who may log in, and what they may do then. */
 import * as z from "zod";
-import { sharedByNodes } from "../../components/shared/settings/sharedByNodes.ts";
-import { count, rate } from "../../components/shared/settings/values.ts";
 import { OPERATIONS, PATTERNS, PERMISSIONS, RESOURCES } from "../../kafka/access/acl.ts";
 import { ROLES } from "../../kafka/access/roles.ts";
 import { USER_STATES } from "../../kafka/access/userFile.ts";
-import { serviceAccounts, subjects } from "./schemaTokens.ts";
+import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
+import { count, rate } from "../shared/settings/values.ts";
+import { serviceAccounts, subjects } from "./tokenSettings.ts";
 
 const names = (description: string) => z.array(z.string().min(1)).optional().meta({ description });
 /** Kafka has no wildcard in a beginning: one would wait for names with an asterisk. */

@@ -14,7 +14,7 @@ import type { Labels } from "../shared/labels.ts";
 import { learned, type Text } from "../shared/learned.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { loginFiles, trustStoreFiles } from "./loginFiles.ts";
-import type { LoginPassword } from "./usersObjects.ts";
+import type { LoginPassword } from "./objects.ts";
 
 export interface PlatformLoginsArgs {
   readonly namespace: pulumi.Input<string>;

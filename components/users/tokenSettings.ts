@@ -1,6 +1,6 @@
 /** The part of the schema that describes logins by tokens. */
 import * as z from "zod";
-import { sharedByNodes } from "../../components/shared/settings/sharedByNodes.ts";
+import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
 
 /** No URL: those are what API servers take themselves. */
 const audience = z.string().regex(/^[A-Za-z0-9](?:[A-Za-z0-9._-]{0,251}[A-Za-z0-9])?$/, {

@@ -2,10 +2,10 @@
  * What must change so that users, their rights and their limits are as declared: a pure function of both. What belongs to
  * a declared user is put right, both ways, but for what somebody denied it by hand; what belongs to anybody else is left alone and listed.
  */
-import { type Acl, aclText, distinct } from "../../kafka/access/acl.ts";
-import { deniedByHand, LOCK, marksFirst, withMarks } from "../../kafka/access/denials.ts";
-import { namesGoingWith, namesOf } from "../../kafka/access/logins.ts";
-import { QUOTAS, type QuotaKey, type Quotas, type UserQuotas, type UserSpec } from "../../kafka/access/userFile.ts";
+import { type Acl, aclText, distinct } from "../../../kafka/access/acl.ts";
+import { deniedByHand, LOCK, marksFirst, withMarks } from "../../../kafka/access/denials.ts";
+import { namesGoingWith, namesOf } from "../../../kafka/access/logins.ts";
+import { QUOTAS, type QuotaKey, type Quotas, type UserQuotas, type UserSpec } from "../../../kafka/access/userFile.ts";
 
 /** What the cluster holds, by name to log in with. */
 export interface ActualAccess {

@@ -1,10 +1,10 @@
 /** KafkaClients for programs that use it alone. */
-export * from "./clientsObjects.ts";
+export * from "./objects.ts";
 
 import * as pulumi from "@pulumi/pulumi";
 import { component } from "../shared/component.ts";
 import type { Registered } from "../shared/register.ts";
-import { clientsObjects, type KafkaClientsArgs } from "./clientsObjects.ts";
+import { clientsObjects, type KafkaClientsArgs } from "./objects.ts";
 
 /** Client namespace → `namespace/name` of the object that each has. */
 const named = (

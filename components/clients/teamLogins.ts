@@ -2,9 +2,9 @@
 import { propertyLine } from "../../kafka/properties.ts";
 import { type Text, textOf } from "../shared/learned.ts";
 import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
-import type { ClientConnection } from "./clientFiles.ts";
-import { loginFiles, tokenProperties, type trustStoreFiles } from "./loginFiles.ts";
-import type { UserLogin } from "./usersObjects.ts";
+import { loginFiles, tokenProperties, type trustStoreFiles } from "../users/loginFiles.ts";
+import type { UserLogin } from "../users/objects.ts";
+import type { ClientConnection } from "./files.ts";
 
 /** For what the program that answers teams may have written before a team got a file again. */
 export const TAKEN_BACK = { annotations: { "pulumi.com/patchForce": "true" } } as const;

@@ -1,8 +1,8 @@
 /** Users with everything that follows from other settings filled in. */
 
-import type { ParsedSettings } from "../../components/schema.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
 import { resolveUser, type UserSettings } from "../../kafka/access/userSettings.ts";
+import type { ParsedSettings } from "../schema.ts";
 
 export type { UserSettings } from "../../kafka/access/userSettings.ts";
 

@@ -5,7 +5,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { Acl } from "../../kafka/access/acl.ts";
 import { type Credential, generations, loginOf } from "../../kafka/access/logins.ts";
-import { platformAcls } from "../../kafka/access/platformAcls.ts";
 import type { PlatformPasswords } from "../../kafka/access/platformLogins.ts";
 import { secretName, teamSecret } from "../../kafka/access/secrets.ts";
 import { renderUserFile, type UserQuotas, type UserState } from "../../kafka/access/userFile.ts";
@@ -16,6 +15,7 @@ import { shardTopics } from "../jobs/topicShards.ts";
 import type { Labels } from "../shared/labels.ts";
 import { learned, textOf } from "../shared/learned.ts";
 import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
+import { platformAcls } from "./platformAcls.ts";
 
 export interface KafkaUsersArgs {
   /** Namespace of the platform. */

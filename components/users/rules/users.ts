@@ -1,5 +1,15 @@
 /** Users: names that can be logged in with, roles that give something, and rights that are no wider than was meant. */
 
+import { namesOf, userOf } from "../../../kafka/access/logins.ts";
+import { ANONYMOUS, PLATFORM_USERS } from "../../../kafka/access/platformUsers.ts";
+import { internalPrefix, needless } from "../../../kafka/access/roles.ts";
+import { secretName } from "../../../kafka/access/secrets.ts";
+import { ANY_CLIENT, USER_NAME } from "../../../kafka/access/userFile.ts";
+import { metadataLevel } from "../../../kafka/features.ts";
+import { logsIn } from "../../../kafka/security/modes.ts";
+import { rotationText } from "../../../kafka/security/rotation.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
+import { versionFacts } from "../../../kafka/versions.ts";
 import {
   alike,
   ERROR,
@@ -11,20 +21,10 @@ import {
   userPath,
   usersOf,
   WARNING,
-} from "../../../components/rule.ts";
-import type { Settings } from "../../../components/settings.ts";
-import type { Finding } from "../../../components/shared/settings/problem.ts";
-import { SUBDOMAIN } from "../../../components/shared/settings/values.ts";
-import { namesOf, userOf } from "../../../kafka/access/logins.ts";
-import { ANONYMOUS, PLATFORM_USERS } from "../../../kafka/access/platformUsers.ts";
-import { internalPrefix, needless } from "../../../kafka/access/roles.ts";
-import { secretName } from "../../../kafka/access/secrets.ts";
-import { ANY_CLIENT, USER_NAME } from "../../../kafka/access/userFile.ts";
-import { metadataLevel } from "../../../kafka/features.ts";
-import { logsIn } from "../../../kafka/security/modes.ts";
-import { rotationText } from "../../../kafka/security/rotation.ts";
-import { nearest } from "../../../kafka/values/nearest.ts";
-import { versionFacts } from "../../../kafka/versions.ts";
+} from "../../rule.ts";
+import type { Settings } from "../../settings.ts";
+import type { Finding } from "../../shared/settings/problem.ts";
+import { SUBDOMAIN } from "../../shared/settings/values.ts";
 
 /** With it `share.version` is on. */
 const SHARE_GROUPS_FROM = "4.2-IV0";

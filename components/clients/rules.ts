@@ -1,13 +1,13 @@
 /** What is recommended to applications: their clients take it, and nobody reads a password in it. */
 
-import { type Rule, WARNING } from "../../../components/rule.ts";
-import type { Settings } from "../../../components/settings.ts";
-import { formatPath } from "../../../components/shared/settings/path.ts";
-import { type Finding, show } from "../../../components/shared/settings/problem.ts";
-import { type Client, clientKeys, clientsOf, linesOf } from "../../../kafka/catalogue/catalogue.ts";
-import { wrongClientValue } from "../../../kafka/catalogue/wrongValue.ts";
-import { editDistance } from "../../../kafka/values/nearest.ts";
-import { isReference, NOT_SHOWN, tellsSecret } from "../../../kafka/values/plainSecrets.ts";
+import { type Client, clientKeys, clientsOf, linesOf } from "../../kafka/catalogue/catalogue.ts";
+import { wrongClientValue } from "../../kafka/catalogue/wrongValue.ts";
+import { editDistance } from "../../kafka/values/nearest.ts";
+import { isReference, NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
+import { type Rule, WARNING } from "../rule.ts";
+import type { Settings } from "../settings.ts";
+import { formatPath } from "../shared/settings/path.ts";
+import { type Finding, show } from "../shared/settings/problem.ts";
 
 interface Advised {
   readonly client: Client;

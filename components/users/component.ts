@@ -1,10 +1,32 @@
-/** KafkaUsers for programs that use it alone. */
-export * from "./usersObjects.ts";
+/** KafkaPlatformLogins and KafkaUsers, for programs that use one alone. */
 
 import type * as pulumi from "@pulumi/pulumi";
+import { platformSecrets } from "../../kafka/access/secrets.ts";
 import { component } from "../shared/component.ts";
-import type * as described from "./usersObjects.ts";
-import { type KafkaUsersArgs, usersObjects } from "./usersObjects.ts";
+import type * as described from "./objects.ts";
+import { type KafkaUsersArgs, usersObjects } from "./objects.ts";
+import { type PlatformLoginsArgs, platformLoginsObjects } from "./platformLoginsObjects.ts";
+
+export * from "./platformLoginsObjects.ts";
+
+export class KafkaPlatformLogins extends component("KafkaPlatformLogins", (args: PlatformLoginsArgs, name: string) => {
+  const { objects, users } = platformLoginsObjects(args, name);
+  return {
+    ...{ place: args, objects },
+    outputs: ({ text }) => ({
+      /** Users that log in by SCRAM, with what opens for each, the newest first. */
+      users: Object.fromEntries(
+        Object.entries(users).map(([user, open]) => [
+          user,
+          open.map((login) => ({ ...login, password: text(login.password) })),
+        ]),
+      ),
+    }),
+    state: () => ({ secrets: platformSecrets(args.prefix) }),
+  };
+}) {}
+
+export * from "./objects.ts";
 
 /** A name to log in with, and its password. */
 export interface LoginPassword extends described.LoginPassword {

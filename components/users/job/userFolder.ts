@@ -1,7 +1,7 @@
 /** Declared users and their passwords, from mounted folders. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { openLogins, parseUserFile, type UserSpec } from "../../kafka/access/userFile.ts";
+import { openLogins, parseUserFile, type UserSpec } from "../../../kafka/access/userFile.ts";
 
 /** Entries of a mounted volume; those that begin with two dots are Kubernetes' own. */
 const filesOf = (folder: string): string[] =>

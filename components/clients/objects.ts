@@ -7,17 +7,11 @@ import type { TrustStore } from "../certificates/objects.ts";
 import { namespaceObjects } from "../namespace/objects.ts";
 import { inNamespace, type Text } from "../shared/learned.ts";
 import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
-import { clientAccess } from "./clientAccess.ts";
-import {
-  type ClientAdvice,
-  type ClientConnection,
-  clientConfigMap,
-  clientSecret,
-  topicConfigMaps,
-} from "./clientFiles.ts";
-import { endpointFiles, loginFiles, tokenProperties, trustStoreFiles } from "./loginFiles.ts";
+import { endpointFiles, loginFiles, tokenProperties, trustStoreFiles } from "../users/loginFiles.ts";
+import type { UserLogin } from "../users/objects.ts";
+import { clientAccess } from "./access.ts";
+import { type ClientAdvice, type ClientConnection, clientConfigMap, clientSecret, topicConfigMaps } from "./files.ts";
 import { teamLogins, withAddress } from "./teamLogins.ts";
-import type { UserLogin } from "./usersObjects.ts";
 
 interface Trust {
   /** Certificate of the brokers' authority, in PEM; default: connections are not encrypted. */

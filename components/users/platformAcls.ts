@@ -1,7 +1,15 @@
 /** What the platform's own users may do where an access control entry has to say it. */
-import { ROUND_TRIP_TOPIC, VERIFY_GROUP } from "../verifySpec.ts";
-import { type Acl, CLUSTER_NAME, distinct, type Operation, type Pattern, type Resource } from "./acl.ts";
-import { PLATFORM_USERS } from "./platformUsers.ts";
+
+import {
+  type Acl,
+  CLUSTER_NAME,
+  distinct,
+  type Operation,
+  type Pattern,
+  type Resource,
+} from "../../kafka/access/acl.ts";
+import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
+import { ROUND_TRIP_TOPIC, VERIFY_GROUP } from "../../kafka/verifySpec.ts";
 
 type Row = readonly [operations: readonly Operation[], resource: Resource, name: string, pattern?: Pattern];
 

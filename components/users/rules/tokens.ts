@@ -1,10 +1,10 @@
 /** Logins by tokens: brokers that can verify them, and nobody who gets in as somebody else. */
 
-import { alike, ERROR, type NamedUser, presentUsers, type Rule, userPath, WARNING } from "../../../components/rule.ts";
-import type { Settings } from "../../../components/settings.ts";
-import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { saslEndpoint } from "../../../kafka/clientEndpoints.ts";
 import { versionFacts } from "../../../kafka/versions.ts";
+import { alike, ERROR, type NamedUser, presentUsers, type Rule, userPath, WARNING } from "../../rule.ts";
+import type { Settings } from "../../settings.ts";
+import type { Finding } from "../../shared/settings/problem.ts";
 
 const usesTokens = ({ security: { tokens } }: Settings): boolean =>
   tokens?.client !== undefined || tokens?.external !== undefined;

@@ -9,7 +9,7 @@ import {
   ResourceTypes,
   type ResourceTypeValue,
 } from "@platformatic/kafka";
-import type { Acl, Operation, Pattern, Permission, Resource } from "../../kafka/access/acl.ts";
+import type { Acl, Operation, Pattern, Permission, Resource } from "../../../kafka/access/acl.ts";
 
 const RESOURCE_CODES: Readonly<Record<Resource, ResourceTypeValue>> = {
   topic: ResourceTypes.TOPIC,

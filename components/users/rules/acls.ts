@@ -1,10 +1,10 @@
 /** Access control entries that a stack file writes out: such as Kafka takes, and no wider than an application needs. */
 import { isIP } from "node:net";
-import { ERROR, type NamedUser, presentUsers, type Rule, STRICT, userPath } from "../../../components/rule.ts";
-import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { type Acl, aclText, CLUSTER_NAME, type Operation } from "../../../kafka/access/acl.ts";
 import { VALID_OPERATIONS } from "../../../kafka/access/valid.ts";
 import { versionFacts } from "../../../kafka/versions.ts";
+import { ERROR, type NamedUser, presentUsers, type Rule, STRICT, userPath } from "../../rule.ts";
+import type { Finding } from "../../shared/settings/problem.ts";
 
 /** What gives more than any one application needs. */
 function tooWide({ permission, operation, resource, name, pattern }: Acl): string | undefined {
