@@ -119,7 +119,7 @@ export function addBackupRoles(
         const [{ restore }, { open: read }, { readTopicFolder }, { readUserFolder }] = await Promise.all([
           import("./backup/restore.ts"),
           import("./backup/look.ts"),
-          import("./reconcile/topicFolder.ts"),
+          import("../components/topics/job/topicFolder.ts"),
           import("../components/users/job/userFolder.ts"),
         ]);
         const declared = {

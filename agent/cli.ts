@@ -4,7 +4,7 @@ import { Command, CommanderError, InvalidArgumentError, Option } from "commander
 import { EXIT, type ExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { type Output, openOutput, type Streams } from "../components/shared/runtime/output.ts";
-import { parseBrokerConfig } from "../kafka/brokerConfigFile.ts";
+import { parseBrokerConfig } from "../components/topics/brokerConfigFile.ts";
 import { type ClientSecurity, parseBrokers, parseClientConfig } from "../kafka/client/clientConfig.ts";
 import type { Cluster, ClusterOptions } from "../kafka/client/connection.ts";
 import { METADATA_LEVELS, metadataLevel } from "../kafka/features.ts";
@@ -115,8 +115,8 @@ export async function run(
         },
       ) => {
         code = await exitCodeOf(options, streams, async (out) => {
-          const { reconcile } = await import("./reconcile/reconcile.ts");
-          const { readTopicFolder } = await import("./reconcile/topicFolder.ts");
+          const { reconcile } = await import("../components/topics/job/reconcile.ts");
+          const { readTopicFolder } = await import("../components/topics/job/topicFolder.ts");
           const { brokers, brokerConfig: file, metadataVersion, check, unattended, wait, throttle } = options;
           const { clusterId, copies: internal, room, endCompaction: endOfCompaction } = options;
           const copies = internal === undefined ? undefined : { internal, throttle, room };
@@ -150,7 +150,7 @@ export async function run(
     .action(async (options: Common & { spec: string; topics?: string; roundTrip?: string; records: number }) => {
       code = await exitCodeOf(options, streams, async (out) => {
         const { verify } = await import("./verify/verify.ts");
-        const { readTopicFolder } = await import("./reconcile/topicFolder.ts");
+        const { readTopicFolder } = await import("../components/topics/job/topicFolder.ts");
         const { spec: file, topics: folder, roundTrip: topic, records } = options;
         const spec = readable(() => parseVerifySpec(file, readFileSync(file, "utf8")));
         const topics = folder === undefined ? undefined : readable(() => readTopicFolder(folder));

@@ -16,12 +16,12 @@ import { mirrorMaker } from "../stacks/settings/schemaMirrorMaker.ts";
 import { monitoring } from "../stacks/settings/schemaMonitoring.ts";
 import { schemaRegistry } from "../stacks/settings/schemaRegistry.ts";
 import { teams } from "../stacks/settings/schemaTeams.ts";
-import { clients, topics } from "../stacks/settings/schemaTopics.ts";
 import { ksqldb, ui } from "../stacks/settings/schemaUi.ts";
 import { controllers, kafka, listeners, zookeeper } from "./brokers/settings.ts";
 import { certificates } from "./certificates/settings.ts";
 import { sharedByNodes } from "./shared/settings/sharedByNodes.ts";
 import { className, cpu, existingSecret, image, labels, port, quantity, resources } from "./shared/settings/values.ts";
+import { clients, topics } from "./topics/settings.ts";
 import { users } from "./users/settings.ts";
 import { tokens } from "./users/tokenSettings.ts";
 

@@ -5,6 +5,7 @@
 
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { committed } from "../../kafka/client/committed.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { inParallel } from "../../kafka/client/parallel.ts";
@@ -12,7 +13,6 @@ import { recordsOf } from "../../kafka/client/recordBatch.ts";
 import { explain, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import { humanBytes } from "../../kafka/values/units.ts";
 import type { Store } from "../backup/store.ts";
-import { count } from "../reconcile/format.ts";
 import { type Partition, topicOf } from "./bounds.ts";
 import { type Log, openLog } from "./log.ts";
 import { type BucketLocation, type Gap, keyOf, type Range, unarchived } from "./objects.ts";

@@ -1,9 +1,9 @@
 /** What a topic that is there refuses of its own former records: they are older than its producers may write, or came in smaller batches. */
 import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
+import { describeTopics } from "../../components/topics/job/observe.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import { check } from "../backup/groups.ts";
-import { describeTopics } from "../reconcile/observe.ts";
 
 export const LARGEST_BATCH = "max.message.bytes";
 const TIMES = ["message.timestamp.before.max.ms", "message.timestamp.after.max.ms"];

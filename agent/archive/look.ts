@@ -2,9 +2,9 @@
 
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { humanBytes } from "../../kafka/values/units.ts";
 import type { Store } from "../backup/store.ts";
-import { count } from "../reconcile/format.ts";
 import { archived, folderOf } from "./objects.ts";
 
 /** A partition of an archived topic. */

@@ -2,6 +2,8 @@
 
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
+import { describeTopics } from "../../components/topics/job/observe.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { inParallel } from "../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
@@ -9,8 +11,6 @@ import { humanBytes } from "../../kafka/values/units.ts";
 import type { GroupEntry } from "../backup/format.ts";
 import { commitOffsets, readGroups } from "../backup/groups.ts";
 import type { Store } from "../backup/store.ts";
-import { count } from "../reconcile/format.ts";
-import { describeTopics } from "../reconcile/observe.ts";
 import type { RegistryContents } from "../registry/contents.ts";
 import { unreadable } from "../registry/records.ts";
 import { type Topic, topicOf } from "./bounds.ts";

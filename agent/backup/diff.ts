@@ -1,7 +1,8 @@
 /** What differs between a backup and the cluster, as people read it: a line a topic, principal, user, limit or group. */
+
+import { count } from "../../components/topics/job/format.ts";
+import { sameValue } from "../../components/topics/job/plan.ts";
 import { shownText } from "../../kafka/values/plainSecrets.ts";
-import { count } from "../reconcile/format.ts";
-import { sameValue } from "../reconcile/plan.ts";
 import type { Kind, QuotaEntry, Snapshot } from "./format.ts";
 
 /** One thing that a backup knows, with what is known of it. */

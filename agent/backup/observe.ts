@@ -1,12 +1,12 @@
 /** What a backup holds, as the cluster has it now. */
 import { ScramMechanisms } from "@platformatic/kafka";
+import { observe } from "../../components/topics/job/observe.ts";
 import { DISABLED_ITERATIONS } from "../../components/users/job/disabledCredential.ts";
 import { aclsByPrincipal } from "../../components/users/job/observe.ts";
 import { aclText } from "../../kafka/access/acl.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { explainCode } from "../../kafka/client/retry.ts";
 import { OWN_TOPICS } from "../../kafka/ownTopics.ts";
-import { observe } from "../reconcile/observe.ts";
 import type { QuotaEntry, RightsEntry, Snapshot, TopicEntry, UserEntry } from "./format.ts";
 import { readGroups } from "./groups.ts";
 

@@ -3,11 +3,11 @@
  * right away that came since, and lowers no retention. What it leaves undone is said, a line each.
  */
 
+import { formatAction } from "../../components/topics/job/format.ts";
+import { type ActualTopic, type Plan, planTopics, type TopicAction } from "../../components/topics/job/plan.ts";
+import { takesRecords } from "../../components/topics/job/recordsTaken.ts";
 import { USER } from "../../components/users/job/observe.ts";
 import { type Acl, aclText, parseAcl } from "../../kafka/access/acl.ts";
-import { formatAction } from "../reconcile/format.ts";
-import { type ActualTopic, type Plan, planTopics, type TopicAction } from "../reconcile/plan.ts";
-import { takesRecords } from "../reconcile/recordsTaken.ts";
 import { changedIds, changedText } from "../registry/compare.ts";
 import { entityText } from "./diff.ts";
 import type { CommittedOffset, GroupEntry, Kind, QuotaEntry, SchemaEntry, Snapshot, TopicEntry } from "./format.ts";

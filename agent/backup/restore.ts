@@ -2,13 +2,13 @@
 import type { ClientQuotaEntityTypeValue, ClientQuotaKeyValue } from "@platformatic/kafka";
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { apply, type Failure, rehearse } from "../../components/topics/job/apply.ts";
+import { count } from "../../components/topics/job/format.ts";
+import { awaitLeaders } from "../../components/topics/job/leaders.ts";
+import { observe } from "../../components/topics/job/observe.ts";
 import { applyAccess } from "../../components/users/job/apply.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { explain, explainCode, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
-import { apply, type Failure, rehearse } from "../reconcile/apply.ts";
-import { count } from "../reconcile/format.ts";
-import { awaitLeaders } from "../reconcile/leaders.ts";
-import { observe } from "../reconcile/observe.ts";
 import { BEGIN_ANEW, bringBack, standing } from "../registry/bringBack.ts";
 import type { RegistryContents } from "../registry/contents.ts";
 import type { Kind, QuotaEntry, Snapshot } from "./format.ts";

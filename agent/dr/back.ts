@@ -5,12 +5,12 @@
  */
 
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { inParallel } from "../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import type { Connector } from "../../kafka/connect/connector.ts";
 import { exactly, joined } from "../../kafka/connect/mirrorFilters.ts";
 import type { SourceOffset } from "../connectors/rest.ts";
-import { count } from "../reconcile/format.ts";
 import { AT_A_TIME, arrival, some } from "./arrival.ts";
 import { changeOver, fences, letIn, obstacles } from "./changeOver.ts";
 import {

@@ -4,8 +4,8 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { explain } from "../../kafka/client/retry.ts";
-import { count } from "../reconcile/format.ts";
 import { type Ends, some, untilWhole } from "./arrival.ts";
 import {
   addEntries,

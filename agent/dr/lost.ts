@@ -1,8 +1,8 @@
 /** Changing over when the source is gone: with what is there, and with what is known to be missing. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { askVersions, type Cluster } from "../../kafka/client/connection.ts";
-import { count } from "../reconcile/format.ts";
 import { type Ends, type Logs, some } from "./arrival.ts";
 import { type KnownEnds, readKnownEnds } from "./knownEnds.ts";
 import { openLogs } from "./partition.ts";

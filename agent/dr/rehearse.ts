@@ -1,8 +1,8 @@
 /** Compares records with their copies, as many of the last ones as are asked for; nothing is written. */
 import { createHash } from "node:crypto";
+import { count } from "../../components/topics/job/format.ts";
 import { inParallel } from "../../kafka/client/parallel.ts";
 import { readVarint } from "../../kafka/client/recordBatch.ts";
-import { count } from "../reconcile/format.ts";
 import type { Ends } from "./arrival.ts";
 import { openLogs, type PartitionLog, type Seen } from "./partition.ts";
 import { firstOf, placeNear, placeOf } from "./search.ts";

@@ -1,6 +1,7 @@
 /** How far each copy is, topic by topic. */
+
+import { count } from "../../components/topics/job/format.ts";
 import { inParallel } from "../../kafka/client/parallel.ts";
-import { count } from "../reconcile/format.ts";
 import { AT_A_TIME, arrival, type Ends, notedOf } from "./arrival.ts";
 import type { Flow, Stay } from "./flow.ts";
 import { openLogs } from "./partition.ts";

@@ -1,9 +1,9 @@
 /** The role `dr-switch`: clients change over to the stack's own cluster, planned or after the loss of the other one; or stay after all. */
 
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { inParallel } from "../../kafka/client/parallel.ts";
 import { exactly } from "../../kafka/connect/mirrorFilters.ts";
-import { count } from "../reconcile/format.ts";
 import { AT_A_TIME, some } from "./arrival.ts";
 import { changeOver, fences, letIn, obstacles } from "./changeOver.ts";
 import {

@@ -1,6 +1,6 @@
 /** The roles that change nothing: `dr-status` and `dr-rehearse`. */
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
-import { count } from "../reconcile/format.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { connectorsNow, copyProblem, hasSwitched } from "./copying.ts";
 import { renewEnded } from "./ended.ts";
 import { lessKept } from "./keeping.ts";

@@ -5,13 +5,13 @@
 
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { explain, type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
 import { humanBytes } from "../../kafka/values/units.ts";
 import { topicOf } from "../archive/bounds.ts";
 import { type Gap, padded, partitionFolder } from "../archive/objects.ts";
 import type { Store } from "../backup/store.ts";
-import { count } from "../reconcile/format.ts";
 import { type Inventory, placeOf, takeInventory } from "./inventory.ts";
 import { type Note, readNote, writeNote } from "./note.ts";
 import { openRestore, type Restore } from "./restoreObject.ts";

@@ -4,8 +4,8 @@
  */
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
-import { count } from "../reconcile/format.ts";
 import { nextStep, type Wanted } from "./claims.ts";
 import type { Claims } from "./kubernetes.ts";
 

@@ -5,13 +5,13 @@
  */
 import { UnsupportedApiError } from "@platformatic/kafka";
 import { QUORUM_LAG } from "../../components/brokers/sidecar/rules.ts";
+import { count } from "../../components/topics/job/format.ts";
+import { describeTopics } from "../../components/topics/job/observe.ts";
 import { type Cluster } from "../../kafka/client/connection.ts";
 import { describeQuorum, lateVoters } from "../../kafka/client/quorum.ts";
 import { explainCode } from "../../kafka/client/retry.ts";
 import { majority } from "../../kafka/quorum.ts";
 import { type ClusterState, observeCluster, type PartitionState, partitionName, some } from "../reassign/state.ts";
-import { count } from "../reconcile/format.ts";
-import { describeTopics } from "../reconcile/observe.ts";
 
 export interface HealthOptions {
   /** Brokers with this id or a higher one are about to go: what they lack is no problem. */

@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { backOff, explain, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { removeVoters } from "../../kafka/client/voters.ts";
@@ -13,7 +14,6 @@ import { cordon, uncordon } from "../reassign/cordon.ts";
 import { drain, ImpossibleError } from "../reassign/reassign.ts";
 import { observeCluster, some } from "../reassign/state.ts";
 import { throttleRunning, unthrottle } from "../reassign/throttle.ts";
-import { count } from "../reconcile/format.ts";
 import { absentBrokers } from "./absent.ts";
 import { type ClusterIdentity, clusterMismatch } from "./clusterIdentity.ts";
 import { needsAnswer, wrongStart } from "./coordination.ts";

@@ -3,11 +3,11 @@
  * `up` that failed may have raised the metadata version already, and nodes of an older release would not start any more.
  */
 import { ConfigSources } from "@platformatic/kafka";
+import { count } from "../../components/topics/job/format.ts";
+import { describeTopics } from "../../components/topics/job/observe.ts";
 import { askVersions, type Cluster } from "../../kafka/client/connection.ts";
 import { featureLevelText, finalisedFeatures, METADATA_VERSION, metadataLevel } from "../../kafka/features.ts";
 import { observeCluster, some } from "../reassign/state.ts";
-import { count } from "../reconcile/format.ts";
-import { describeTopics } from "../reconcile/observe.ts";
 
 /** KIP-1030: the first release whose brokers end at their start over a topic that states less. */
 const SEGMENTS = { key: "segment.bytes", least: 1_048_576, since: metadataLevel("4.1-IV0") ?? 0 };

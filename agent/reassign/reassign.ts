@@ -3,11 +3,11 @@
  * itself keeps what was begun (KIP-455); what is still to begin follows from where replicas are.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import { count } from "../../components/topics/job/format.ts";
 import { weighed } from "../../kafka/client/chunks.ts";
 import { CHANGE_TIMEOUT, type Cluster } from "../../kafka/client/connection.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { humanBytes } from "../../kafka/values/units.ts";
-import { count } from "../reconcile/format.ts";
 import type { Move, Placement } from "./layout.ts";
 import { planDrain, planSpread } from "./plan.ts";
 import { withoutRoom } from "./room.ts";

@@ -1,7 +1,8 @@
 /** Another number of copies of a topic: whether the brokers can hold them, and bringing them there. */
+
+import { count } from "../../components/topics/job/format.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { TransientError } from "../../kafka/client/retry.ts";
-import { count } from "../reconcile/format.ts";
 import { type BoundedPlan, planReplicationFactors } from "./plan.ts";
 import { carryOut, type ReassignOptions } from "./reassign.ts";
 import { withoutRoom } from "./room.ts";

@@ -2,9 +2,9 @@
 
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
-import { count } from "../reconcile/format.ts";
 import type { Move } from "./layout.ts";
 import { planDrain, planSpread } from "./plan.ts";
 import { drain, ImpossibleError, spread } from "./reassign.ts";

@@ -3,8 +3,8 @@
  * in sync are never slowed down. What an interrupted run left behind is found and taken away.
  */
 import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
+import { describeTopics } from "../../components/topics/job/observe.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
-import { describeTopics } from "../reconcile/observe.ts";
 import { alter, type Change, onBrokers } from "./configs.ts";
 import type { Move } from "./layout.ts";
 import type { ClusterState } from "./state.ts";

@@ -4,9 +4,9 @@
  */
 
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { explain, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { newestSchemas, type Store } from "../backup/store.ts";
-import { count } from "../reconcile/format.ts";
 import { BEGIN_ANEW, bringBack, standing } from "./bringBack.ts";
 import type { RegistryContents } from "./contents.ts";
 

@@ -6,8 +6,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import { retryUntil } from "../../kafka/client/retry.ts";
-import { count } from "../reconcile/format.ts";
 import type { Nodes } from "./kubernetes.ts";
 import { type Findings, findings, type Holder, nextStep, type Timing, type Wanted } from "./nodes.ts";
 

@@ -5,13 +5,13 @@
 
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
+import { count } from "../../components/topics/job/format.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
 import { addVoters, removeVoters, type WantedVoters } from "../../kafka/client/voters.ts";
 import { uncordon } from "../reassign/cordon.ts";
 import { awaitRunning, drain, spread } from "../reassign/reassign.ts";
 import { type ClusterState, observeCluster, partitionName, some, targets } from "../reassign/state.ts";
-import { count } from "../reconcile/format.ts";
 import { electPreferred } from "./leaders.ts";
 import { prepareQuorum } from "./prepareQuorum.ts";
 import { unregister } from "./unregister.ts";

@@ -11,10 +11,10 @@ import { renderUserFile, type UserQuotas, type UserState } from "../../kafka/acc
 import { tokenNames } from "../../kafka/security/tokens.ts";
 import { teamPassword } from "../../kafka/teams/password.ts";
 import { KEY_FILE, teamKeySecret } from "../../kafka/teams/serving.ts";
-import { shardTopics } from "../jobs/topicShards.ts";
 import type { Labels } from "../shared/labels.ts";
 import { learned, textOf } from "../shared/learned.ts";
 import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
+import { shardTopics } from "../topics/shards.ts";
 import { platformAcls } from "./platformAcls.ts";
 
 export interface KafkaUsersArgs {

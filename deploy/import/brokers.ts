@@ -1,7 +1,7 @@
 /** Another Kafka as its brokers tell of it, of any distribution from 2.8 on. Nothing is written to it. */
 import { readFileSync } from "node:fs";
 import { ClientQuotaEntityTypes } from "@platformatic/kafka";
-import { observe } from "../../agent/reconcile/observe.ts";
+import { observe } from "../../components/topics/job/observe.ts";
 import { observeAccess, USER } from "../../components/users/job/observe.ts";
 import { USER_NAME } from "../../kafka/access/userFile.ts";
 import { parseClientConfig } from "../../kafka/client/clientConfig.ts";

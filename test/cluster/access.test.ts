@@ -1,6 +1,6 @@
 /** The agent's bundle, as its Job runs it, against a real broker that authenticates and authorises. */
 import assert from "node:assert/strict";
-import type { ReconcileReport } from "../../agent/reconcile/reconcile.ts";
+import type { ReconcileReport } from "../../components/topics/job/reconcile.ts";
 import { aclsByPrincipal } from "../../components/users/job/observe.ts";
 import { ANY_CLIENT, type QuotaKey } from "../../kafka/access/userFile.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";

@@ -13,7 +13,7 @@ import { bundleAgent } from "../../agent/bundle.ts";
 import { CHECKS } from "../../agent/verify/checks.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
 import { kafkaHome } from "../../bench/tools.ts";
-import { renderBrokerConfig } from "../../kafka/brokerConfigFile.ts";
+import { renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
 import { renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
 import { renderVerifySpec } from "../../kafka/verifySpec.ts";
 

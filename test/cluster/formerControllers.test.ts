@@ -4,13 +4,13 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { changesOfFeatures, raiseFeatures } from "../../agent/reconcile/features.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
 import { kafkaHome, SMALL_LOGS } from "../../bench/tools.ts";
 import { openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
 import { watchFormerControllers } from "../../components/brokers/sidecar/formerControllers.ts";
 import { readNode } from "../../components/brokers/sidecar/node.ts";
 import { features, registerController } from "../../components/brokers/sidecar/protocol/featureRequests.ts";
+import { changesOfFeatures, raiseFeatures } from "../../components/topics/job/features.ts";
 import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
 import { finalisedFeatures, METADATA_VERSION } from "../../kafka/features.ts";
 

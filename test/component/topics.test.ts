@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { shardTopics } from "../../components/jobs/topicShards.ts";
-import { KafkaTopics, type KafkaTopicsArgs } from "../../components/jobs/topics.ts";
 import { labels } from "../../components/shared/labels.ts";
+import { KafkaTopics, type KafkaTopicsArgs } from "../../components/topics/component.ts";
+import { shardTopics } from "../../components/topics/shards.ts";
 import { identity, runtime, topic } from "../support/fixtures.ts";
 import { at, type RecordedResource, valueOf, world } from "../support/world.ts";
 

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { isThreadCount, nextStep, planBrokerConfig } from "../../agent/reconcile/brokerConfig.ts";
-import { reconcile } from "../../agent/reconcile/reconcile.ts";
 import { prepareQuorum } from "../../agent/settle/prepareQuorum.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
-import { parseBrokerConfig, renderBrokerConfig } from "../../kafka/brokerConfigFile.ts";
+import { parseBrokerConfig, renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
+import { isThreadCount, nextStep, planBrokerConfig } from "../../components/topics/job/brokerConfig.ts";
+import { reconcile } from "../../components/topics/job/reconcile.ts";
 import { knownKeys } from "../../kafka/catalogue/catalogue.ts";
 import { defaultMetadataVersion, finalisedFeatures, metadataLevel } from "../../kafka/features.ts";
 import { VERSION_LINES } from "../../kafka/versions.ts";

@@ -1,6 +1,6 @@
 /** Other numbers of copies, by the role `reconcile`: in an order in which no partition ever asks for more copies than are in sync. */
 import assert from "node:assert/strict";
-import { type ReconcileOptions, reconcile } from "../../agent/reconcile/reconcile.ts";
+import { type ReconcileOptions, reconcile } from "../../components/topics/job/reconcile.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { layoutOf, runRole } from "../support/agentRole.ts";

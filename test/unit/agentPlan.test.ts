@@ -1,7 +1,13 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { formatAction, formatSummary } from "../../agent/reconcile/format.ts";
-import { type ActualTopic, type Allowed, planTopics, sameValue, type TopicAction } from "../../agent/reconcile/plan.ts";
+import { formatAction, formatSummary } from "../../components/topics/job/format.ts";
+import {
+  type ActualTopic,
+  type Allowed,
+  planTopics,
+  sameValue,
+  type TopicAction,
+} from "../../components/topics/job/plan.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { topicConfig, topicSpec } from "../support/topicSpecs.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { NetworkError, ScramMechanisms } from "@platformatic/kafka";
-import { type Desired, type ReconcileOptions, reconcile } from "../../agent/reconcile/reconcile.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
+import { type Desired, type ReconcileOptions, reconcile } from "../../components/topics/job/reconcile.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { fakeBrokers } from "../support/fakeBrokers.ts";
 import { type FakeKafka, type FakeTopic, fakeKafka } from "../support/fakeKafka.ts";

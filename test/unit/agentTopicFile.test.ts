@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
-import { readTopicFolder } from "../../agent/reconcile/topicFolder.ts";
+import { readTopicFolder } from "../../components/topics/job/topicFolder.ts";
 import { parseTopicFile, renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
 import { topicSpec } from "../support/topicSpecs.ts";
 

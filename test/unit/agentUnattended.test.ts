@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import type { ConfigChange } from "../../agent/reconcile/configChange.ts";
-import type { Action } from "../../agent/reconcile/plan.ts";
-import { share } from "../../agent/reconcile/unattended.ts";
+import type { ConfigChange } from "../../components/topics/job/configChange.ts";
+import type { Action } from "../../components/topics/job/plan.ts";
+import { share } from "../../components/topics/job/unattended.ts";
 
 describe("a run that nobody looks at", () => {
   it("leaves a topic that somebody else made as it is, where that one keeps more", () => {

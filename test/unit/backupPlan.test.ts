@@ -3,7 +3,7 @@ import { contents, differences } from "../../agent/backup/diff.ts";
 import { KINDS, type Kind, type Snapshot, type TopicEntry } from "../../agent/backup/format.ts";
 import { type Found, formatRestore, planRestore } from "../../agent/backup/plan.ts";
 import { type Declared, targetOf } from "../../agent/backup/target.ts";
-import type { ActualTopic } from "../../agent/reconcile/plan.ts";
+import type { ActualTopic } from "../../components/topics/job/plan.ts";
 import { parseUserFile } from "../../kafka/access/userFile.ts";
 import { parseTopicFile } from "../../kafka/topicFile.ts";
 

@@ -1,9 +1,9 @@
 /** A secret that somebody typed is in nothing that people are shown, whichever mapping it stands in and whatever form it has. */
 import assert from "node:assert/strict";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
-import { formatAction } from "../../agent/reconcile/format.ts";
 import type { Tree } from "../../components/shared/settings/path.ts";
 import { formatProblem } from "../../components/shared/settings/problem.ts";
+import { formatAction } from "../../components/topics/job/format.ts";
 import { plannedResources } from "../../deploy/fingerprint.ts";
 import { stackFileOf } from "../../deploy/import/stackFile.ts";
 import { readStrimzi } from "../../deploy/import/strimzi.ts";

@@ -2,13 +2,13 @@
 import { pbkdf2, randomBytes } from "node:crypto";
 import { promisify } from "node:util";
 import { ClientQuotaEntityTypes, protocolErrors, protocolErrorsCodesById, ScramMechanisms } from "@platformatic/kafka";
-import type { Failure, Outcome } from "../../../agent/reconcile/apply.ts";
-import type { Plan } from "../../../agent/reconcile/plan.ts";
 import type { Acl } from "../../../kafka/access/acl.ts";
 import { ANY_CLIENT, OTHER_CLIENTS } from "../../../kafka/access/userFile.ts";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import type { Failure, Outcome } from "../../topics/job/apply.ts";
+import type { Plan } from "../../topics/job/plan.ts";
 import type { DesiredAccess } from "./changes.ts";
 import { encode } from "./codes.ts";
 import { DISABLED_ITERATIONS, ITERATIONS } from "./disabledCredential.ts";

@@ -1,8 +1,8 @@
 /** A login that was just made opens at one broker before it does at another: each reads the metadata at its own pace. */
 
-import type { Plan } from "../../../agent/reconcile/plan.ts";
 import type { ClusterOptions } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import type { Plan } from "../../topics/job/plan.ts";
 import { canAuthenticate, type DesiredAccess } from "./changes.ts";
 
 const PACE = { first: 50, longest: 1_000 };

@@ -3,7 +3,7 @@
  * Pure. Keys that nobody declares are reset, as with topics.
  */
 
-import { NOT_SHOWN } from "../../kafka/values/plainSecrets.ts";
+import { NOT_SHOWN } from "../../../kafka/values/plainSecrets.ts";
 import type { ConfigChange } from "./configChange.ts";
 import { sameValue } from "./plan.ts";
 

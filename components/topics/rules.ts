@@ -1,11 +1,11 @@
 /** Topics: names that Kafka accepts, numbers that it can make, and configs that say what was meant. */
 
-import { alike, ERROR, presentTopics, type Rule, topicPath, WARNING } from "../../../components/rule.ts";
-import type { Settings, TopicSettings } from "../../../components/settings.ts";
-import { formatPath } from "../../../components/shared/settings/path.ts";
-import { show } from "../../../components/shared/settings/problem.ts";
-import { historyTopic } from "../../../kafka/connect/debezium.ts";
-import { OWN_TOPICS } from "../../../kafka/ownTopics.ts";
+import { historyTopic } from "../../kafka/connect/debezium.ts";
+import { OWN_TOPICS } from "../../kafka/ownTopics.ts";
+import { alike, ERROR, presentTopics, type Rule, topicPath, WARNING } from "../rule.ts";
+import type { Settings, TopicSettings } from "../settings.ts";
+import { formatPath } from "../shared/settings/path.ts";
+import { show } from "../shared/settings/problem.ts";
 
 const CLEANER = "log.cleaner.enable";
 

@@ -5,7 +5,6 @@
  */
 import type * as pulumi from "@pulumi/pulumi";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
-import { BROKER_CONFIG_FILE, renderBrokerConfig } from "../../kafka/brokerConfigFile.ts";
 import { renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
 import { seconds } from "../shared/availability.ts";
 import { shortDigest } from "../shared/digest.ts";
@@ -16,7 +15,8 @@ import { JOB_OVERHEAD_MS, movingOptions, type Rebalance } from "../shared/jobs/r
 import { CLUSTER_ID, learned } from "../shared/learned.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { UserSources } from "../users/objects.ts";
-import { shardTopics } from "./topicShards.ts";
+import { BROKER_CONFIG_FILE, renderBrokerConfig } from "./brokerConfigFile.ts";
+import { shardTopics } from "./shards.ts";
 
 export interface KafkaTopicsArgs {
   readonly namespace: pulumi.Input<string>;

@@ -6,9 +6,9 @@ import {
   protocolErrors,
   protocolErrorsCodesById,
 } from "@platformatic/kafka";
-import type { Cluster, Target } from "../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
-import { shownText } from "../../kafka/values/plainSecrets.ts";
+import type { Cluster, Target } from "../../../kafka/client/connection.ts";
+import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { shownText } from "../../../kafka/values/plainSecrets.ts";
 import type { Outcome } from "./apply.ts";
 import { type BrokerValue, isThreadCount, nextStep, planBrokerConfig, settleResets } from "./brokerConfig.ts";
 import type { ConfigChange } from "./configChange.ts";

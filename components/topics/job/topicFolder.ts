@@ -1,7 +1,7 @@
 /** The desired topics: one file a topic in a mounted ConfigMap. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
+import { parseTopicFile, type TopicSpec } from "../../../kafka/topicFile.ts";
 
 /**
  * Reads every topic of a folder. Entries such as `..data`, which the kubelet makes to swap a ConfigMap at once, are not

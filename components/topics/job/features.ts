@@ -1,8 +1,8 @@
 /** Finalised features of the cluster: raised to what is declared, never lowered. */
 import { FeatureUpgradeTypes, protocolErrors, protocolErrorsCodesById } from "@platformatic/kafka";
-import { askVersions, CHANGE_TIMEOUT, type Cluster } from "../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
-import { finalisedFeatures, METADATA_VERSION } from "../../kafka/features.ts";
+import { askVersions, CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
+import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { finalisedFeatures, METADATA_VERSION } from "../../../kafka/features.ts";
 import type { Outcome } from "./apply.ts";
 import type { FeatureChange } from "./plan.ts";
 

@@ -1,8 +1,8 @@
 /** KafkaTopics for programs that use it alone. */
-export * from "./topicsObjects.ts";
+export * from "./objects.ts";
 
 import { component } from "../shared/component.ts";
-import { type KafkaTopicsArgs, topicsObjects } from "./topicsObjects.ts";
+import { type KafkaTopicsArgs, topicsObjects } from "./objects.ts";
 
 export class KafkaTopics extends component("KafkaTopics", (args: KafkaTopicsArgs) => {
   const { objects, files, digest } = topicsObjects(args);

@@ -10,9 +10,9 @@ import {
   protocolErrors,
   protocolErrorsCodesById,
 } from "@platformatic/kafka";
-import { weighed } from "../../kafka/client/chunks.ts";
-import { CHANGE_TIMEOUT, type Cluster } from "../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
+import { weighed } from "../../../kafka/client/chunks.ts";
+import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
+import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import type { ConfigChange } from "./configChange.ts";
 import { count } from "./format.ts";
 import type { Plan, TopicAction } from "./plan.ts";

@@ -1,7 +1,7 @@
 /** The part of the schema that describes what the cluster is used for: topics and the applications that connect. */
 import * as z from "zod";
-import { kafka } from "../../components/brokers/settings.ts";
-import { labels, propertyMap, retention, retentionBytes } from "../../components/shared/settings/values.ts";
+import { kafka } from "../brokers/settings.ts";
+import { labels, propertyMap, retention, retentionBytes } from "../shared/settings/values.ts";
 
 const topic = z.strictObject({
   partitions: z.int().optional().meta({ description: "Default kafka.defaultPartitions; may grow, never shrink" }),

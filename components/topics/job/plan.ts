@@ -3,10 +3,10 @@
  * recreates without the opt-in of that topic, and it leaves topics that nobody declared alone.
  */
 
-import type { AccessAction } from "../../components/users/job/plan.ts";
-import { losesLastRecords } from "../../kafka/cleanupPolicy.ts";
-import { OWN_TOPICS } from "../../kafka/ownTopics.ts";
-import type { TopicSpec } from "../../kafka/topicFile.ts";
+import { losesLastRecords } from "../../../kafka/cleanupPolicy.ts";
+import { OWN_TOPICS } from "../../../kafka/ownTopics.ts";
+import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import type { AccessAction } from "../../users/job/plan.ts";
 import type { ConfigChange } from "./configChange.ts";
 import { isTakenOver, takesRecords } from "./recordsTaken.ts";
 

@@ -3,7 +3,7 @@
  * fewer copies are in sync than min.insync.replicas asks for: that is raised once more copies are there, and lowered before
  * some go.
  */
-import type { TopicSpec } from "../../kafka/topicFile.ts";
+import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { Action, ActualTopic } from "./plan.ts";
 

@@ -2,7 +2,7 @@
  * The cluster-wide configuration of the brokers as text: the program writes it, the agent reads it, and a review of the
  * ConfigMap shows which value changes. A JSON object of texts by Kafka's keys.
  */
-import { show } from "./values/plainSecrets.ts";
+import { show } from "../../kafka/values/plainSecrets.ts";
 
 /** Name of the file. */
 export const BROKER_CONFIG_FILE = "broker-config.json";

@@ -1,10 +1,10 @@
 /** A plan as people read it: like a diff, one line an action. */
 
-import type { AccessAction } from "../../components/users/job/plan.ts";
-import { aclText } from "../../kafka/access/acl.ts";
-import { ANY_CLIENT } from "../../kafka/access/userFile.ts";
-import { featureLevelText } from "../../kafka/features.ts";
-import { shownText } from "../../kafka/values/plainSecrets.ts";
+import { aclText } from "../../../kafka/access/acl.ts";
+import { ANY_CLIENT } from "../../../kafka/access/userFile.ts";
+import { featureLevelText } from "../../../kafka/features.ts";
+import { shownText } from "../../../kafka/values/plainSecrets.ts";
+import type { AccessAction } from "../../users/job/plan.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { Action, FeatureChange, Plan } from "./plan.ts";
 
