@@ -1,12 +1,12 @@
 /** Command line of the roles around records in the bucket: `archive`, `drill`, `restore-records`. */
 import { type Command, InvalidArgumentError } from "commander";
+import { each, type RoleContext, time } from "../components/rollout/job.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import type { Output } from "../components/shared/runtime/output.ts";
 import type { RetryOptions } from "../kafka/client/retry.ts";
 import { quantityBytes } from "../kafka/values/units.ts";
 import type { RestoreRecordsOptions } from "./archive/restore.ts";
 import type { Store } from "./backup/store.ts";
-import { each, type RoleContext, time } from "./growthRoles.ts";
 import { type BucketSource, openRegistry } from "./places.ts";
 
 interface Help extends Pick<RoleContext, "runAction" | "connected" | "env"> {

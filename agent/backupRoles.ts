@@ -1,11 +1,11 @@
 /** Command line of the roles around backups: `backup`, `backup-list`, `backup-show`, `backup-diff`, `restore`. */
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { type RoleContext, time } from "../components/rollout/job.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import type { Output } from "../components/shared/runtime/output.ts";
 import type { RetryOptions } from "../kafka/client/retry.ts";
 import { addArchiveRoles } from "./archiveRoles.ts";
 import { isId, KIND_NAMES, KINDS, type Kind, REASONS, type Reason } from "./backup/format.ts";
-import { type RoleContext, time } from "./growthRoles.ts";
 import { type BucketSource, openRegistry, openStore, toldBy } from "./places.ts";
 
 interface Chosen extends BucketSource {

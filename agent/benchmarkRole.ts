@@ -1,11 +1,11 @@
 /** Command line of the role that measures whether the brokers keep up: `benchmark`. */
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { type RoleContext, time } from "../components/rollout/job.ts";
 import { EXIT } from "../components/shared/runtime/exit.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { COMPRESSIONS, type Compression } from "../kafka/compressions.ts";
 import { quantityBytes } from "../kafka/values/units.ts";
 import { THREAD } from "./benchmark/names.ts";
-import { type RoleContext, time } from "./growthRoles.ts";
 
 interface Benchmark extends Common {
   readonly like: string;

@@ -1,6 +1,8 @@
 /** The command line of the in-cluster program: one role a run. Roles load what they need when they run, so that `--help` costs nothing. */
 import { readFileSync } from "node:fs";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
+import { addGrowthRoles, rate } from "../components/rollout/job.ts";
+import { addRenewRole } from "../components/rollout/renewals/job.ts";
 import { EXIT, type ExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { type Output, openOutput, type Streams } from "../components/shared/runtime/output.ts";
@@ -15,9 +17,7 @@ import { addBenchmarkRole } from "./benchmarkRole.ts";
 import { addConnectorRole } from "./connectorRole.ts";
 import { addDrRoles } from "./drRoles.ts";
 import { addExportRole } from "./exportRole.ts";
-import { addGrowthRoles, rate } from "./growthRoles.ts";
 import { addRegistryRoles } from "./registryRoles.ts";
-import { addRenewRole } from "./renewRole.ts";
 import { addRequestsRole } from "./requestsRole.ts";
 
 const EXIT_CODES = `

@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
+import type { RoleContext } from "../components/rollout/job.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { parseConnector } from "../kafka/connect/connector.ts";
-import type { RoleContext } from "./growthRoles.ts";
 
 export function addConnectorRole(
   role: (name: string, timeout: number) => Command,

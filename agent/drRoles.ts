@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
+import { type RoleContext, time } from "../components/rollout/job.ts";
 import { EXIT, type ExitCode } from "../components/shared/runtime/exit.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { type Connector, parseConnector } from "../kafka/connect/connector.ts";
 import type { Scene } from "./dr/scene.ts";
-import { type RoleContext, time } from "./growthRoles.ts";
 
 interface Copy extends Common {
   readonly connectors: string;

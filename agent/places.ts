@@ -66,7 +66,7 @@ export async function openRegistry(place: RegistryPlace): Promise<RegistryConten
   if (url === undefined) return undefined;
   const [{ openContents }, { exists }, { readFileSync }] = await Promise.all([
     import("./registry/contents.ts"),
-    import("./preflight/domain.ts"),
+    import("../components/rollout/preflight/domain.ts"),
     import("node:fs"),
   ]);
   if (!(await exists(new URL(url).hostname))) return undefined;

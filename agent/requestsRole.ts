@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
+import { type RoleContext, time } from "../components/rollout/job.ts";
 import { EXIT } from "../components/shared/runtime/exit.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { KEY_FILE, RULES_FILE, SERVING_PATHS, type ServedPlatform } from "../kafka/teams/serving.ts";
-import { type RoleContext, time } from "./growthRoles.ts";
 
 interface Requests extends Common {
   readonly rules: string;

@@ -3,13 +3,13 @@
  * annotation, which the `up` shows as a warning.
  */
 
+import { exists } from "../../components/rollout/preflight/domain.ts";
 import { type ApiServer, acceptedOrNone } from "../../components/shared/runtime/apiServer.ts";
 import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
 import { ownJob, tellProblem } from "../../components/shared/runtime/jobProblem.ts";
 import type { Output } from "../../components/shared/runtime/output.ts";
 import { isAuthenticationFailure } from "../../components/users/job/changes.ts";
 import { explain, retryUntil } from "../../kafka/client/retry.ts";
-import { exists } from "../preflight/domain.ts";
 import { NotLent } from "./login.ts";
 
 export interface BeforeChangeOptions {

@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ReassignReport } from "../../agent/reassign/role.ts";
-import { observeCluster } from "../../agent/reassign/state.ts";
+import type { ReassignReport } from "../../components/rollout/reassign/role.ts";
+import { observeCluster } from "../../components/rollout/reassign/state.ts";
 import { openCluster } from "../../kafka/client/connection.ts";
 import { withAdmin } from "../../test/support/kafkaFacts.ts";
 import { startBrokers } from "../brokers.ts";

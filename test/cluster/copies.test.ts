@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ProduceAcks, Producer } from "@platformatic/kafka";
-import { observeCluster } from "../../agent/reassign/state.ts";
+import { observeCluster } from "../../components/rollout/reassign/state.ts";
 import { renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
 import type { ReconcileReport } from "../../components/topics/job/reconcile.ts";
 import { openCluster } from "../../kafka/client/connection.ts";

@@ -4,10 +4,10 @@
  */
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import type { PreflightReport } from "../../agent/preflight/preflight.ts";
-import type { ReassignReport } from "../../agent/reassign/role.ts";
-import type { SettleReport } from "../../agent/settle/settle.ts";
 import type { Brokers } from "../../bench/brokers.ts";
+import type { PreflightReport } from "../../components/rollout/preflight/preflight.ts";
+import type { ReassignReport } from "../../components/rollout/reassign/role.ts";
+import type { SettleReport } from "../../components/rollout/settle/settle.ts";
 import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { brokerSettings, topicFacts, withAdmin } from "../support/kafkaFacts.ts";

@@ -1,8 +1,13 @@
 /** The Jobs before and after a change of the nodes, and what makes them run. */
 import assert from "node:assert/strict";
-import { KafkaPreflight, type KafkaPreflightArgs } from "../../components/jobs/preflight.ts";
-import { KafkaSettle, type KafkaSettleArgs } from "../../components/jobs/settle.ts";
-import { KafkaVolumes, type KafkaVolumesArgs } from "../../components/jobs/volumes.ts";
+import {
+  KafkaPreflight,
+  type KafkaPreflightArgs,
+  KafkaSettle,
+  type KafkaSettleArgs,
+  KafkaVolumes,
+  type KafkaVolumesArgs,
+} from "../../components/rollout/component.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { labels } from "../../components/shared/labels.ts";
 import type { RolloutRecord } from "../../stacks/lastUp/read.ts";

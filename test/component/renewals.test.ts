@@ -1,7 +1,7 @@
 /** The CronJob that restarts nodes over renewed certificates: what it may do, and which stacks have it. */
 import assert from "node:assert/strict";
 import { run } from "../../agent/cli.ts";
-import { KafkaRenewals, type KafkaRenewalsArgs } from "../../components/jobs/renewals.ts";
+import { KafkaRenewals, type KafkaRenewalsArgs } from "../../components/rollout/component.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { labels } from "../../components/shared/labels.ts";
 import { platform } from "../../stacks/platform.ts";

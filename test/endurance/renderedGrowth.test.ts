@@ -3,7 +3,7 @@
  * lines of its Jobs, on processes on loopback.
  */
 import assert from "node:assert/strict";
-import { observeCluster } from "../../agent/reassign/state.ts";
+import { observeCluster } from "../../components/rollout/reassign/state.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { openCluster } from "../../kafka/client/connection.ts";
 import { defaultVersion } from "../../kafka/versions.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Producer } from "@platformatic/kafka";
-import { observeCluster } from "../../agent/reassign/state.ts";
+import { observeCluster } from "../../components/rollout/reassign/state.ts";
 import { CancelledError } from "../../deploy/index.ts";
 import { openCluster } from "../../kafka/client/connection.ts";
 import { assertUnharmed } from "../support/judge.ts";

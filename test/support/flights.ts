@@ -1,7 +1,7 @@
 /** Runs the preflight against an in-memory cluster. */
 import { once } from "node:events";
 import { createServer, type Server } from "node:net";
-import { type PreflightOptions, preflight } from "../../agent/preflight/preflight.ts";
+import { type PreflightOptions, preflight } from "../../components/rollout/preflight/preflight.ts";
 import { runRole } from "./agentRole.ts";
 import type { FakeBrokers } from "./fakeBrokers.ts";
 

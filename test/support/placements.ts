@@ -1,6 +1,6 @@
 /** Clusters whose partitions lie anywhere, and what to ask of where they lie. */
 import fc from "fast-check";
-import type { BrokerPlace, Move, Placement } from "../../agent/reassign/plan.ts";
+import type { BrokerPlace, Move, Placement } from "../../components/rollout/reassign/plan.ts";
 
 export const brokersOf = (count: number, racks: number): BrokerPlace[] =>
   Array.from({ length: count }, (_, id) => ({ id, rack: racks === 0 ? null : `zone-${id % racks}` }));

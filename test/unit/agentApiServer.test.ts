@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ownClaims } from "../../agent/grow/kubernetes.ts";
+import { ownClaims } from "../../components/rollout/volumes/kubernetes.ts";
 import { accepted, acceptedOrNone, ownApi } from "../../components/shared/runtime/apiServer.ts";
 import { TransientError } from "../../kafka/client/retry.ts";
 import { type Answer, type Asked, startTlsApi, type TlsApi } from "../support/tlsApi.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { prepareQuorum } from "../../agent/settle/prepareQuorum.ts";
+import { prepareQuorum } from "../../components/rollout/settle/prepareQuorum.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
 import { parseBrokerConfig, renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
 import { isThreadCount, nextStep, planBrokerConfig } from "../../components/topics/job/brokerConfig.ts";

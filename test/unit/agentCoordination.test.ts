@@ -1,6 +1,6 @@
 /** Whether brokers are where a phase may begin, by what each of them says of itself. */
 import assert from "node:assert/strict";
-import { wrongStart } from "../../agent/preflight/coordination.ts";
+import { wrongStart } from "../../components/rollout/preflight/coordination.ts";
 import type { Phase } from "../../kafka/coordination.ts";
 import { fakeBrokers } from "../support/fakeBrokers.ts";
 

@@ -1,6 +1,6 @@
 /** Whether a stack's addresses can lead anywhere in the Kubernetes cluster that the agent runs in. */
 import assert from "node:assert/strict";
-import { foreignName } from "../../agent/preflight/domain.ts";
+import { foreignName } from "../../components/rollout/preflight/domain.ts";
 
 const SERVICE = "kafka-headless.kafka.svc.cluster.local";
 const resolver = (search: string) => `search ${search}\nnameserver 10.96.0.10\noptions ndots:5\n`;

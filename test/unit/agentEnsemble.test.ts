@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer, type Server } from "node:net";
-import { ensembleProblems, growthObstacle } from "../../agent/preflight/ensemble.ts";
+import { ensembleProblems, growthObstacle } from "../../components/rollout/preflight/ensemble.ts";
 
 /** What a member answers to `mntr`: one that has no majority beside it, one that serves, with its list of so many. */
 const ALONE = "This ZooKeeper instance is not currently serving requests\n";

@@ -1,9 +1,9 @@
 /** Growth of volume claims, against an API server in memory. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { type Claim, nextStep, parseWanted } from "../../agent/grow/claims.ts";
-import { grow } from "../../agent/grow/grow.ts";
-import type { Claims } from "../../agent/grow/kubernetes.ts";
+import { type Claim, nextStep, parseWanted } from "../../components/rollout/volumes/claims.ts";
+import { grow } from "../../components/rollout/volumes/grow.ts";
+import type { Claims } from "../../components/rollout/volumes/kubernetes.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
 import { quantityBytes } from "../../kafka/values/units.ts";
 

@@ -1,7 +1,7 @@
 /** Whether the cluster that answers is the stack's own, and keeps its voters. */
 import assert from "node:assert/strict";
 import { UnsupportedApiError } from "@platformatic/kafka";
-import { type ClusterIdentity, clusterMismatch } from "../../agent/preflight/clusterIdentity.ts";
+import { type ClusterIdentity, clusterMismatch } from "../../components/rollout/preflight/clusterIdentity.ts";
 import { fakeBrokers } from "../support/fakeBrokers.ts";
 
 const OWN: ClusterIdentity = { clusterId: fakeBrokers(1, {}).clusterId, voters: [102, 100, 101] };

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { UnsupportedApiError } from "@platformatic/kafka";
-import type { PreflightOptions } from "../../agent/preflight/preflight.ts";
+import type { PreflightOptions } from "../../components/rollout/preflight/preflight.ts";
 import { TransientError } from "../../kafka/client/retry.ts";
 import { type FakeBrokers, fakeBrokers } from "../support/fakeBrokers.ts";
 import { flights } from "../support/flights.ts";

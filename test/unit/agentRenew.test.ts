@@ -1,6 +1,6 @@
 /** Restarts over renewed certificates: which nodes are due, and what is asked of an API server for it. */
 import assert from "node:assert/strict";
-import { type Nodes, ownNodes } from "../../agent/renew/kubernetes.ts";
+import { type Nodes, ownNodes } from "../../components/rollout/renewals/kubernetes.ts";
 import {
   type Certificate,
   type FoundSet,
@@ -9,8 +9,8 @@ import {
   type Pod,
   parseWanted,
   type Timing,
-} from "../../agent/renew/nodes.ts";
-import { type RenewReport, renew } from "../../agent/renew/renew.ts";
+} from "../../components/rollout/renewals/nodes.ts";
+import { type RenewReport, renew } from "../../components/rollout/renewals/renew.ts";
 import { ownApi } from "../../components/shared/runtime/apiServer.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
 import { type Asked, startTlsApi, type TlsApi } from "../support/tlsApi.ts";

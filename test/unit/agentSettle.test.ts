@@ -1,9 +1,9 @@
 /** What the agent does once brokers have changed, and moving partitions by hand, against an in-memory cluster. */
 import assert from "node:assert/strict";
 import { UnsupportedApiError } from "@platformatic/kafka";
-import { reassign } from "../../agent/reassign/role.ts";
-import { observeCluster } from "../../agent/reassign/state.ts";
-import { newcomers, type SettleOptions, settle } from "../../agent/settle/settle.ts";
+import { reassign } from "../../components/rollout/reassign/role.ts";
+import { observeCluster } from "../../components/rollout/reassign/state.ts";
+import { newcomers, type SettleOptions, settle } from "../../components/rollout/settle/settle.ts";
 import { layoutOf, leftOver, runRole } from "../support/agentRole.ts";
 import { type FakeBrokers, fakeBrokers } from "../support/fakeBrokers.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { holdingSets, renewalSchedule, renewalTimes } from "../../kafka/renewals.ts";
+import { holdingSets, renewalSchedule, renewalTimes } from "../../components/rollout/renewals/restarts.ts";
 import type { SecurityInput } from "../../kafka/security/modes.ts";
 
 const HOUR = 3_600_000;

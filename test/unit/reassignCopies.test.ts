@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { type Held, type Placement, planReplicationFactors } from "../../agent/reassign/plan.ts";
+import { type Held, type Placement, planReplicationFactors } from "../../components/rollout/reassign/plan.ts";
 import { after, brokersOf, clusters, copied, loads, name, racksOf } from "../support/placements.ts";
 
 /** Clusters of which a seed says who is in sync, and how many copies each topic is to have. */

@@ -1,6 +1,12 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { type BrokerPlace, type Move, type Placement, planDrain, planSpread } from "../../agent/reassign/plan.ts";
+import {
+  type BrokerPlace,
+  type Move,
+  type Placement,
+  planDrain,
+  planSpread,
+} from "../../components/rollout/reassign/plan.ts";
 import { after, brokersOf, clusters, copied, gap, loads, name, racksOf } from "../support/placements.ts";
 
 /** What holds of every plan: the same partitions, the same replication factor, known brokers, none twice. */

@@ -1,9 +1,9 @@
 /** What the cluster holds: all topics in one request, and the configs set on those that are declared. */
 import { ConfigResourceTypes, ConfigSources } from "@platformatic/kafka";
-import { type ClusterState, observeCluster } from "../../../agent/reassign/state.ts";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Answer, Cluster } from "../../../kafka/client/connection.ts";
 import { explainCode } from "../../../kafka/client/retry.ts";
+import { type ClusterState, observeCluster } from "../../rollout/reassign/state.ts";
 import type { ActualTopic } from "./plan.ts";
 
 export interface Observation {

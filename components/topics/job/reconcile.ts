@@ -1,11 +1,11 @@
 /** The role `reconcile`: looks, plans, rehearses, applies, and looks again where somebody else changed things meanwhile. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { clusterMismatch } from "../../../agent/preflight/clusterIdentity.ts";
-import { bring, obstacle } from "../../../agent/reassign/replicationFactor.ts";
 import { namesOf } from "../../../kafka/access/logins.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { backOff, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { clusterMismatch } from "../../rollout/preflight/clusterIdentity.ts";
+import { bring, obstacle } from "../../rollout/reassign/replicationFactor.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { applyAccess } from "../../users/job/apply.ts";
