@@ -1,19 +1,19 @@
 /** The command line of the in-cluster program: one role a run. Roles load what they need when they run, so that `--help` costs nothing. */
 import { readFileSync } from "node:fs";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
+import { addBenchmarkRole } from "../components/benchmark/job.ts";
 import { addGrowthRoles, rate } from "../components/rollout/job.ts";
 import { addRenewRole } from "../components/rollout/renewals/job.ts";
 import { EXIT, type ExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { type Output, openOutput, type Streams } from "../components/shared/runtime/output.ts";
 import { parseBrokerConfig } from "../components/topics/brokerConfigFile.ts";
+import { parseVerifySpec } from "../components/verify/spec.ts";
 import { type ClientSecurity, parseBrokers, parseClientConfig } from "../kafka/client/clientConfig.ts";
 import type { Cluster, ClusterOptions } from "../kafka/client/connection.ts";
 import { METADATA_LEVELS, metadataLevel } from "../kafka/features.ts";
 import { durationMs } from "../kafka/values/units.ts";
-import { parseVerifySpec } from "../kafka/verifySpec.ts";
 import { addBackupRoles } from "./backupRoles.ts";
-import { addBenchmarkRole } from "./benchmarkRole.ts";
 import { addConnectorRole } from "./connectorRole.ts";
 import { addDrRoles } from "./drRoles.ts";
 import { addExportRole } from "./exportRole.ts";
@@ -149,7 +149,7 @@ export async function run(
     .option("--records <n>", "how many records", positiveInteger, 10)
     .action(async (options: Common & { spec: string; topics?: string; roundTrip?: string; records: number }) => {
       code = await exitCodeOf(options, streams, async (out) => {
-        const { verify } = await import("./verify/verify.ts");
+        const { verify } = await import("../components/verify/job/verify.ts");
         const { readTopicFolder } = await import("../components/topics/job/topicFolder.ts");
         const { spec: file, topics: folder, roundTrip: topic, records } = options;
         const spec = readable(() => parseVerifySpec(file, readFileSync(file, "utf8")));

@@ -8,7 +8,7 @@ import "./lightSdk.ts";
 import { resolve } from "node:path";
 import { Command } from "commander";
 import { Listr, type ListrTask } from "listr2";
-import { ROUND_TRIP_TOPIC } from "../kafka/verifySpec.ts";
+import { ROUND_TRIP_TOPIC } from "../components/verify/spec.ts";
 import { beginOwnCluster, type Engine, ensureOwnCluster, type OwnCluster } from "../local/index.ts";
 import { count } from "./arguments.ts";
 import { illPods } from "./cluster.ts";

@@ -9,7 +9,7 @@ import {
   type Resource,
 } from "../../kafka/access/acl.ts";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
-import { ROUND_TRIP_TOPIC, VERIFY_GROUP } from "../../kafka/verifySpec.ts";
+import { ROUND_TRIP_TOPIC, VERIFY_GROUP } from "../verify/spec.ts";
 
 type Row = readonly [operations: readonly Operation[], resource: Resource, name: string, pattern?: Pattern];
 

@@ -10,12 +10,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { bundleAgent } from "../../agent/bundle.ts";
-import { CHECKS } from "../../agent/verify/checks.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
 import { kafkaHome } from "../../bench/tools.ts";
 import { renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
+import { CHECKS } from "../../components/verify/job/checks.ts";
+import { renderVerifySpec } from "../../components/verify/spec.ts";
 import { renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
-import { renderVerifySpec } from "../../kafka/verifySpec.ts";
 
 const PREFIX = `agent-test-${process.pid}-${Date.now()}`;
 

@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Report } from "../../agent/benchmark/benchmark.ts";
+import type { Report } from "../../components/benchmark/job/benchmark.ts";
 import { observeAccess } from "../../components/users/job/observe.ts";
 import { openCluster } from "../../kafka/client/connection.ts";
 import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";

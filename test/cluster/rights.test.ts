@@ -1,16 +1,16 @@
 /** What roles may do beside topics, what limits do, and names of every kind, by a real broker's own word. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { verify } from "../../agent/verify/verify.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
 import { observeAccess } from "../../components/users/job/observe.ts";
 import { platformAcls } from "../../components/users/platformAcls.ts";
+import { verify } from "../../components/verify/job/verify.ts";
+import { ROUND_TRIP_TOPIC, VERIFY_GROUP, type VerifySpec } from "../../components/verify/spec.ts";
 import { type Acl, aclText } from "../../kafka/access/acl.ts";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import type { Grant } from "../../kafka/access/roles.ts";
 import { ANY_CLIENT } from "../../kafka/access/userFile.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
-import { ROUND_TRIP_TOPIC, VERIFY_GROUP, type VerifySpec } from "../../kafka/verifySpec.ts";
 import { ATTEMPTS, type Call, mayDo, operationsOn } from "../support/attempts.ts";
 import { topic } from "../support/fixtures.ts";
 import { ADMIN, GuardedBroker, user } from "../support/guardedBroker.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { KafkaVerify, type KafkaVerifyArgs } from "../../components/jobs/verify.ts";
 import { labels } from "../../components/shared/labels.ts";
-import { parseVerifySpec } from "../../kafka/verifySpec.ts";
+import { KafkaVerify, type KafkaVerifyArgs } from "../../components/verify/component.ts";
+import { parseVerifySpec } from "../../components/verify/spec.ts";
 import { identity, runtime } from "../support/fixtures.ts";
 import { at, world } from "../support/world.ts";
 

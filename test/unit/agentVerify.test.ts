@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { CHECKS, type Check, type Context } from "../../agent/verify/checks.ts";
-import { verify } from "../../agent/verify/verify.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
+import { CHECKS, type Check, type Context } from "../../components/verify/job/checks.ts";
+import { verify } from "../../components/verify/job/verify.ts";
+import { parseVerifySpec, renderVerifySpec, type VerifySpec } from "../../components/verify/spec.ts";
 import { TransientError } from "../../kafka/client/retry.ts";
-import { parseVerifySpec, renderVerifySpec, type VerifySpec } from "../../kafka/verifySpec.ts";
 import { type FakeKafka, fakeKafka } from "../support/fakeKafka.ts";
 
 const SPEC: VerifySpec = {

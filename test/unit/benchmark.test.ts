@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { type Figures, judge } from "../../agent/benchmark/judge.ts";
-import { LatencyCount } from "../../agent/benchmark/latencies.ts";
-import { values } from "../../agent/benchmark/payload.ts";
-import { Lane, shares } from "../../agent/benchmark/schedule.ts";
+import { type Figures, judge } from "../../components/benchmark/job/judge.ts";
+import { LatencyCount } from "../../components/benchmark/job/latencies.ts";
+import { values } from "../../components/benchmark/job/payload.ts";
+import { Lane, shares } from "../../components/benchmark/job/schedule.ts";
 import { benchmarkRun, toBenchmark } from "../../deploy/benchmarkRun.ts";
 import { built } from "../support/settings.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
-import { CHECKS } from "../../../agent/verify/checks.ts";
+import { CHECKS } from "../../../components/verify/job/checks.ts";
 import { readBrokers } from "../../../deploy/import/brokers.ts";
 import { stackFileOf } from "../../../deploy/import/stackFile.ts";
 import { zone } from "../../../local/layout.ts";

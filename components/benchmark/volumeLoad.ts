@@ -1,5 +1,5 @@
 /** What a write load asks of the brokers' volumes: each copy of each record is written once. */
-import { humanBytes } from "./values/units.ts";
+import { humanBytes } from "../../kafka/values/units.ts";
 
 export interface VolumeLoad {
   /** Records a second, of the whole cluster. */

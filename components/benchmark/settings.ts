@@ -1,7 +1,7 @@
 /** The part of the schema that says what the brokers are to keep up with, and how that is measured. */
 import * as z from "zod";
-import { count, duration, quantity, resources } from "../../components/shared/settings/values.ts";
 import { COMPRESSIONS } from "../../kafka/compressions.ts";
+import { count, duration, quantity, resources } from "../shared/settings/values.ts";
 
 export const benchmark = z.strictObject({
   target: z

@@ -3,11 +3,11 @@
  * reads records. It runs whenever something that it proves has changed, and fails the `up` with what is wrong.
  */
 import type * as pulumi from "@pulumi/pulumi";
-import { renderVerifySpec, type VerifySpec } from "../../kafka/verifySpec.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
 import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
+import { renderVerifySpec, type VerifySpec } from "./spec.ts";
 
 export interface KafkaVerifyArgs {
   readonly namespace: pulumi.Input<string>;

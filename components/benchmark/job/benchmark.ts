@@ -1,11 +1,11 @@
 /** A benchmark: threads that write on a schedule and threads that read along, and what the figures say about the stack's target. */
 import { EventEmitter, once } from "node:events";
 import { Worker } from "node:worker_threads";
-import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
-import type { Output } from "../../components/shared/runtime/output.ts";
-import type { Cluster, ClusterOptions } from "../../kafka/client/connection.ts";
-import type { Compression } from "../../kafka/compressions.ts";
-import { volumeSum } from "../../kafka/volumeLoad.ts";
+import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
+import type { Compression } from "../../../kafka/compressions.ts";
+import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
+import type { Output } from "../../shared/runtime/output.ts";
+import { volumeSum } from "../volumeLoad.ts";
 import { type Answer, type Figures, judge, type Target } from "./judge.ts";
 import { LatencyCount } from "./latencies.ts";
 import { READY, THREAD } from "./names.ts";

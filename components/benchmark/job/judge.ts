@@ -1,6 +1,6 @@
 /** What the figures of a run say about the target of the stack: met, missed, or that this run could not tell, with the reason. */
-import { humanBytes } from "../../kafka/values/units.ts";
-import { type VolumeLoad, volumeNeed, volumeSum } from "../../kafka/volumeLoad.ts";
+import { humanBytes } from "../../../kafka/values/units.ts";
+import { type VolumeLoad, volumeNeed, volumeSum } from "../volumeLoad.ts";
 import type { Latencies } from "./latencies.ts";
 
 export interface Target {

@@ -1,6 +1,6 @@
 /** Who leads the partitions of a topic. */
-import type { Cluster } from "../../kafka/client/connection.ts";
-import { explainCode, TransientError } from "../../kafka/client/retry.ts";
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import { explainCode, TransientError } from "../../../kafka/client/retry.ts";
 
 export type Leaders = readonly { readonly topicId: string; readonly partition: number; readonly leader: number }[];
 

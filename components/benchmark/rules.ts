@@ -1,8 +1,8 @@
 /** What the brokers are to keep up with, against what their volumes take. */
 
-import { bytes, type Rule, WARNING } from "../../../components/rule.ts";
-import { humanBytes } from "../../../kafka/values/units.ts";
-import { volumeNeed, volumeSum } from "../../../kafka/volumeLoad.ts";
+import { humanBytes } from "../../kafka/values/units.ts";
+import { bytes, type Rule, WARNING } from "../rule.ts";
+import { volumeNeed, volumeSum } from "./volumeLoad.ts";
 
 export const BENCHMARK_RULES: readonly Rule[] = [
   {

@@ -1,8 +1,8 @@
 /** KafkaVerify for programs that use it alone. */
-export * from "./verifyObjects.ts";
+export * from "./objects.ts";
 
 import { component } from "../shared/component.ts";
-import { type KafkaVerifyArgs, verifyObjects } from "./verifyObjects.ts";
+import { type KafkaVerifyArgs, verifyObjects } from "./objects.ts";
 
 export class KafkaVerify extends component("KafkaVerify", (args: KafkaVerifyArgs) => ({
   place: args,

@@ -1,13 +1,13 @@
 /** What a benchmark stands on, and takes away again: a topic like the real ones, and a user that may do nothing but use it. */
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { credential } from "../../components/users/job/apply.ts";
-import { canAuthenticate } from "../../components/users/job/changes.ts";
-import { encode } from "../../components/users/job/codes.ts";
-import { USER } from "../../components/users/job/observe.ts";
-import type { Acl, Operation } from "../../kafka/access/acl.ts";
-import { CHANGE_TIMEOUT, type Cluster, type ClusterOptions } from "../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
+import type { Acl, Operation } from "../../../kafka/access/acl.ts";
+import { CHANGE_TIMEOUT, type Cluster, type ClusterOptions } from "../../../kafka/client/connection.ts";
+import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { credential } from "../../users/job/apply.ts";
+import { canAuthenticate } from "../../users/job/changes.ts";
+import { encode } from "../../users/job/codes.ts";
+import { USER } from "../../users/job/observe.ts";
 import { type Leaders, leadersOf } from "./leaders.ts";
 
 const PREFIX = "_kafka-platform-benchmark-";

@@ -1,17 +1,17 @@
 /** The checks as data: what each asks, when it does not apply, and how it is answered. */
 import { once } from "node:events";
 import { connect } from "node:net";
-import { SERVICES } from "../../components/shared/services.ts";
-import { count, formatAction } from "../../components/topics/job/format.ts";
-import { describeTopics, observe } from "../../components/topics/job/observe.ts";
-import { planTopics } from "../../components/topics/job/plan.ts";
-import type { Cluster, ClusterOptions } from "../../kafka/client/connection.ts";
-import { describeQuorum, lateVoters } from "../../kafka/client/quorum.ts";
-import { explainCode, type RetryOptions, TransientError } from "../../kafka/client/retry.ts";
-import type { TopicSpec } from "../../kafka/topicFile.ts";
-import type { VerifySpec } from "../../kafka/verifySpec.ts";
-import { ConnectApi } from "../connectors/rest.ts";
-import { RegistryApi } from "../registry/api.ts";
+import { ConnectApi } from "../../../agent/connectors/rest.ts";
+import { RegistryApi } from "../../../agent/registry/api.ts";
+import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
+import { describeQuorum, lateVoters } from "../../../kafka/client/quorum.ts";
+import { explainCode, type RetryOptions, TransientError } from "../../../kafka/client/retry.ts";
+import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { SERVICES } from "../../shared/services.ts";
+import { count, formatAction } from "../../topics/job/format.ts";
+import { describeTopics, observe } from "../../topics/job/observe.ts";
+import { planTopics } from "../../topics/job/plan.ts";
+import type { VerifySpec } from "../spec.ts";
 import { roundTrip } from "./roundTrip.ts";
 import { ensureTopic, groupCoordinator } from "./setup.ts";
 

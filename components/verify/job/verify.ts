@@ -1,7 +1,8 @@
 /** The role `verify`: every check once, in order, one line each, and the exit code of the worst. */
-import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
-import type { Output } from "../../components/shared/runtime/output.ts";
-import { explain, retryUntil } from "../../kafka/client/retry.ts";
+
+import { explain, retryUntil } from "../../../kafka/client/retry.ts";
+import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
+import type { Output } from "../../shared/runtime/output.ts";
 import { CHECKS, type Check, type Context } from "./checks.ts";
 import { roundTrip } from "./roundTrip.ts";
 

@@ -1,11 +1,11 @@
 /** Command line of the role that measures whether the brokers keep up: `benchmark`. */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { type RoleContext, time } from "../components/rollout/job.ts";
-import { EXIT } from "../components/shared/runtime/exit.ts";
-import type { Common } from "../components/shared/runtime/options.ts";
-import { COMPRESSIONS, type Compression } from "../kafka/compressions.ts";
-import { quantityBytes } from "../kafka/values/units.ts";
-import { THREAD } from "./benchmark/names.ts";
+import { COMPRESSIONS, type Compression } from "../../kafka/compressions.ts";
+import { quantityBytes } from "../../kafka/values/units.ts";
+import { type RoleContext, time } from "../rollout/job.ts";
+import { EXIT } from "../shared/runtime/exit.ts";
+import type { Common } from "../shared/runtime/options.ts";
+import { THREAD } from "./job/names.ts";
 
 interface Benchmark extends Common {
   readonly like: string;
@@ -43,7 +43,7 @@ export function addBenchmarkRole(
     .option("--volume-throughput <size>", "what each broker's volume takes a second, such as 125Mi", bytes)
     .action((options: Benchmark) =>
       runAction(options, async (out) => {
-        const { benchmark } = await import("./benchmark/benchmark.ts");
+        const { benchmark } = await import("./job/benchmark.ts");
         const { rate, duration, acks, targetRate, targetP99, volumeThroughput: throughput } = options;
         const stop = new AbortController();
         process.once("SIGTERM", () => {
@@ -64,7 +64,7 @@ export function addBenchmarkRole(
     .description("One thread of a benchmark, which starts it itself")
     .action((options: Common) =>
       runAction(options, async () => {
-        const { runThread } = await import("./benchmark/thread.ts");
+        const { runThread } = await import("./job/thread.ts");
         await runThread();
         return EXIT.ok;
       }),
