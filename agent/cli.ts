@@ -7,6 +7,7 @@ import { addRenewRole } from "../components/rollout/renewals/job.ts";
 import { EXIT, type ExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { type Output, openOutput, type Streams } from "../components/shared/runtime/output.ts";
+import { addRequestsRole } from "../components/teams/job.ts";
 import { parseBrokerConfig } from "../components/topics/brokerConfigFile.ts";
 import { parseVerifySpec } from "../components/verify/spec.ts";
 import { type ClientSecurity, parseBrokers, parseClientConfig } from "../kafka/client/clientConfig.ts";
@@ -18,7 +19,6 @@ import { addConnectorRole } from "./connectorRole.ts";
 import { addDrRoles } from "./drRoles.ts";
 import { addExportRole } from "./exportRole.ts";
 import { addRegistryRoles } from "./registryRoles.ts";
-import { addRequestsRole } from "./requestsRole.ts";
 
 const EXIT_CODES = `
 Exit codes:

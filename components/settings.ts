@@ -4,9 +4,9 @@
  */
 import type { Tokens } from "../kafka/security/tokens.ts";
 import type { TopicSettings } from "../kafka/topicSettings.ts";
-import type { TeamsSettings } from "../stacks/settings/resolveTeams.ts";
 import type { ParsedSettings } from "./schema.ts";
 import type { Tree } from "./shared/settings/path.ts";
+import type { TeamsSettings } from "./teams/resolve.ts";
 import type { UserSettings } from "./users/resolve.ts";
 
 export type { TopicSettings } from "../kafka/topicSettings.ts";

@@ -1,6 +1,6 @@
 /** The texts that a file has for `request check`: its own, or those of the ConfigMaps in it, as a team applies them. */
 import { isScalar, LineCounter, parseAllDocuments } from "yaml";
-import { REQUEST_KEY } from "../kafka/teams/kubernetesObject.ts";
+import { REQUEST_KEY } from "../components/teams/request/kubernetesObject.ts";
 
 export interface RequestText {
   readonly text: string;

@@ -1,7 +1,7 @@
 /** Catalogues of a stack's teams. */
 
 import type { Settings } from "../components/settings.ts";
-import type { Catalogue } from "../kafka/teams/catalogue.ts";
+import type { Catalogue } from "../components/teams/request/catalogue.ts";
 
 export function catalogues({ teams, schemaRegistry, users }: Settings): Catalogue[] {
   const subjects = schemaRegistry.enabled ? Object.keys(schemaRegistry.schemas) : [];

@@ -1,9 +1,9 @@
 /** What teams say of their topics, a ConfigMap a team: for those who look for one. */
 import type * as pulumi from "@pulumi/pulumi";
-import { type Catalogue, catalogueFile, catalogueName } from "../../kafka/teams/catalogue.ts";
 import { TAKEN_BACK } from "../clients/teamLogins.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
+import { type Catalogue, catalogueFile, catalogueName } from "./request/catalogue.ts";
 
 export interface KafkaCataloguesArgs {
   readonly namespace: pulumi.Input<string>;

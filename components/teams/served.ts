@@ -1,10 +1,10 @@
 /** What the program that answers teams is told of the stack: pure. */
 import { generations, loginOf } from "../../kafka/access/logins.ts";
 import { tokenNames } from "../../kafka/security/tokens.ts";
-import { declared } from "../../kafka/teams/owner.ts";
-import type { SharedTopic } from "../../kafka/teams/rule.ts";
-import type { ServedPlatform } from "../../kafka/teams/serving.ts";
 import { askingTeams, type TeamsStack } from "./part.ts";
+import { declared } from "./request/owner.ts";
+import type { SharedTopic } from "./request/rule.ts";
+import type { ServedPlatform } from "./request/serving.ts";
 
 /** Of the brokers' configuration, what decides about defaults of topics. */
 const OF_TOPICS = ["log.roll.ms", "log.roll.hours"];

@@ -9,11 +9,11 @@ import type { PlatformPasswords } from "../../kafka/access/platformLogins.ts";
 import { secretName, teamSecret } from "../../kafka/access/secrets.ts";
 import { renderUserFile, type UserQuotas, type UserState } from "../../kafka/access/userFile.ts";
 import { tokenNames } from "../../kafka/security/tokens.ts";
-import { teamPassword } from "../../kafka/teams/password.ts";
-import { KEY_FILE, teamKeySecret } from "../../kafka/teams/serving.ts";
 import type { Labels } from "../shared/labels.ts";
 import { learned, textOf } from "../shared/learned.ts";
 import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
+import { teamPassword } from "../teams/request/password.ts";
+import { KEY_FILE, teamKeySecret } from "../teams/request/serving.ts";
 import { shardTopics } from "../topics/shards.ts";
 import { platformAcls } from "./platformAcls.ts";
 

@@ -3,16 +3,16 @@
 import { resolveClients } from "../../components/clients/resolve.ts";
 import type { ParsedSettings } from "../../components/schema.ts";
 import type { Settings, TopicSettings } from "../../components/settings.ts";
+import { ownersOf } from "../../components/teams/request/owner.ts";
+import { type Declared, NOTHING_DECLARED, resolveTeams } from "../../components/teams/resolve.ts";
 import { resolveUsers } from "../../components/users/resolve.ts";
 import { zookeeperImage } from "../../components/zookeeper/zookeeper.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { defaultHeap } from "../../kafka/sizing.ts";
-import { ownersOf } from "../../kafka/teams/owner.ts";
 import { defaultMinInSync, resolveTopic } from "../../kafka/topicSettings.ts";
 import { uiImage } from "../../kafka/ui.ts";
 import { quantityBytes } from "../../kafka/values/units.ts";
 import { defaultImage, defaultVersion, versionFacts } from "../../kafka/versions.ts";
-import { type Declared, NOTHING_DECLARED, resolveTeams } from "./resolveTeams.ts";
 import { schemaText } from "./schemaFiles.ts";
 
 /** On KRaft there is nothing left of the way from ZooKeeper. */

@@ -3,7 +3,7 @@
 import type { Settings } from "../../components/settings.ts";
 import { formatPath } from "../../components/shared/settings/path.ts";
 import type { Problem } from "../../components/shared/settings/problem.ts";
-import { ownersOf, type Team } from "../../kafka/teams/owner.ts";
+import { ownersOf, type Team } from "../../components/teams/request/owner.ts";
 
 /** `topics.items["shop.orders"].retention`, or `topics.items.old_orders.retention`. */
 const ITEM = /^(topics|users)\.items(?:\[("(?:[^"\\]|\\.)*")\]|\.([\w-]+))(.*)$/;

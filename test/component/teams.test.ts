@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { KafkaClients } from "../../components/clients/component.ts";
 import { labels } from "../../components/shared/labels.ts";
+import type { Catalogue } from "../../components/teams/request/catalogue.ts";
+import { teamPassword } from "../../components/teams/request/password.ts";
 import { KafkaUsers, type UserArgs } from "../../components/users/component.ts";
-import type { Catalogue } from "../../kafka/teams/catalogue.ts";
-import { teamPassword } from "../../kafka/teams/password.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";

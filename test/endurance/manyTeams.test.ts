@@ -18,14 +18,14 @@ import {
   type V1Secret,
   type V1ServiceAccount,
 } from "@kubernetes/client-node";
-import { teamObjects } from "../../agent/requests/objects.ts";
-import { serveTeams } from "../../agent/requests/serve.ts";
 import { ownApi } from "../../components/shared/runtime/apiServer.ts";
+import { teamObjects } from "../../components/teams/job/objects.ts";
+import { serveTeams } from "../../components/teams/job/serve.ts";
+import { catalogueName } from "../../components/teams/request/catalogue.ts";
+import { REQUEST_KEY } from "../../components/teams/request/kubernetesObject.ts";
+import { answerName, REQUEST_LABEL, type ServedPlatform } from "../../components/teams/request/serving.ts";
 import { teamSecret } from "../../kafka/access/secrets.ts";
 import { inParallel } from "../../kafka/client/parallel.ts";
-import { catalogueName } from "../../kafka/teams/catalogue.ts";
-import { REQUEST_KEY } from "../../kafka/teams/kubernetesObject.ts";
-import { answerName, REQUEST_LABEL, type ServedPlatform } from "../../kafka/teams/serving.ts";
 import { ensureCluster } from "../../local/index.ts";
 import { ADMIN, GuardedBroker } from "../support/guardedBroker.ts";
 import { until } from "../support/kube.ts";

@@ -1,8 +1,8 @@
 /** Each rule: a bad input is refused by exactly that rule, and the nearest good one passes. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
-import { LIMIT_RULES } from "../../kafka/teams/limits.ts";
-import { REQUEST_RULES } from "../../kafka/teams/rules.ts";
+import { LIMIT_RULES } from "../../components/teams/request/limits.ts";
+import { REQUEST_RULES } from "../../components/teams/request/rules.ts";
 import { READING_PROBLEMS, RULES } from "../../stacks/settings/rules/index.ts";
 import { problemsOf, rulesBehind, rulesOf } from "../support/settings.ts";
 import { BACKUP } from "./settingsRules/backup.ts";

@@ -4,7 +4,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { formatPath } from "../../../components/shared/settings/path.ts";
 import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { askingTeams } from "../../../components/teams/part.ts";
-import { REQUEST_LABEL } from "../../../kafka/teams/serving.ts";
+import { REQUEST_LABEL } from "../../../components/teams/request/serving.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { CHANGE, type ChangeRule, ERROR, usersOf } from "./rule.ts";
 

@@ -4,11 +4,11 @@ import { ERROR, type Rule, WARNING } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { formatPath } from "../../../components/shared/settings/path.ts";
 import type { Finding } from "../../../components/shared/settings/problem.ts";
+import { LIMIT_RULES, limitProblems } from "../../../components/teams/request/limits.ts";
+import { type Clash, clashes } from "../../../components/teams/request/owner.ts";
+import { ALL } from "../../../components/teams/request/rule.ts";
 import { ownedTopicKey } from "../../../kafka/ownedKeys.ts";
 import { logsIn } from "../../../kafka/security/modes.ts";
-import { LIMIT_RULES, limitProblems } from "../../../kafka/teams/limits.ts";
-import { type Clash, clashes } from "../../../kafka/teams/owner.ts";
-import { ALL } from "../../../kafka/teams/rule.ts";
 
 const teamsOf = ({ teams }: Settings) => Object.values(teams?.items ?? {});
 const teamPath = (name: string, ...rest: string[]): string => formatPath(["teams", "items", name, ...rest]);

@@ -1,7 +1,7 @@
 /** Objects of teams' namespaces, as API servers answer. */
 import assert from "node:assert/strict";
-import { teamObjects } from "../../../agent/requests/objects.ts";
 import type { Answer, ObjectRef } from "../../../components/shared/runtime/apiServer.ts";
+import { teamObjects } from "../../../components/teams/job/objects.ts";
 
 describe("requests in a namespace", () => {
   it("are none where the API server answers with null, as it does for an empty list of metadata", async () => {

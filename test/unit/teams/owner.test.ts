@@ -1,10 +1,10 @@
 /** No name ever has two owners, and no right reaches what is another team's. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { userItem } from "../../../components/teams/request/items.ts";
+import { clashes, ownersOf, type Team } from "../../../components/teams/request/owner.ts";
+import { judge } from "../../../components/teams/request/rules.ts";
 import { deriveAcls, type Grant, NOTHING } from "../../../kafka/access/roles.ts";
-import { userItem } from "../../../kafka/teams/items.ts";
-import { clashes, ownersOf, type Team } from "../../../kafka/teams/owner.ts";
-import { judge } from "../../../kafka/teams/rules.ts";
 import { around, team } from "./support.ts";
 
 /** Few letters, so that names meet. */

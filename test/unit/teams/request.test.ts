@@ -1,8 +1,8 @@
 /** What a team types: read whole, or refused with line, key and remedy, whatever the text is. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { mergeRequests, parseRequest } from "../../../kafka/teams/request.ts";
-import { valueProblems } from "../../../kafka/teams/valueRules.ts";
+import { mergeRequests, parseRequest } from "../../../components/teams/request/request.ts";
+import { valueProblems } from "../../../components/teams/request/valueRules.ts";
 import { anyCharacter } from "../../support/anyCharacter.ts";
 import { request } from "./support.ts";
 

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { rulesFor } from "../../../kafka/teams/rulesFile.ts";
+import { rulesFor } from "../../../components/teams/request/rulesFile.ts";
 import { around, request, team } from "./support.ts";
 
 const COMMAND = join(import.meta.dirname, "..", "..", "..", "deploy", "command.mjs");

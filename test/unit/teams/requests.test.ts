@@ -1,18 +1,18 @@
 /** What becomes of requests in teams' namespaces: decisions and answers, without Kafka and without an API server. */
 import assert from "node:assert/strict";
-import { answerTo } from "../../../agent/requests/answer.ts";
-import { type Decision, decide } from "../../../agent/requests/decide.ts";
-import type { Asked, Heard } from "../../../agent/requests/draft.ts";
-import { loginChanges, loginKeys, passwordsOf } from "../../../agent/requests/logins.ts";
-import { type Memory, ofFile } from "../../../agent/requests/memory.ts";
-import { settled } from "../../../agent/requests/serve.ts";
+import { answerTo } from "../../../components/teams/job/answer.ts";
+import { type Decision, decide } from "../../../components/teams/job/decide.ts";
+import type { Asked, Heard } from "../../../components/teams/job/draft.ts";
+import { loginChanges, loginKeys, passwordsOf } from "../../../components/teams/job/logins.ts";
+import { type Memory, ofFile } from "../../../components/teams/job/memory.ts";
+import { settled } from "../../../components/teams/job/serve.ts";
+import { refusal } from "../../../components/teams/request/problem.ts";
+import { parseRequest } from "../../../components/teams/request/request.ts";
+import type { ServedPlatform } from "../../../components/teams/request/serving.ts";
 import { planAccess } from "../../../components/users/job/plan.ts";
 import { type Acl, aclText } from "../../../kafka/access/acl.ts";
 import { parseUserFile, renderUserFile } from "../../../kafka/access/userFile.ts";
 import { javaTrustStore } from "../../../kafka/security/trustStore.ts";
-import { refusal } from "../../../kafka/teams/problem.ts";
-import { parseRequest } from "../../../kafka/teams/request.ts";
-import type { ServedPlatform } from "../../../kafka/teams/serving.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import { CA_CERTIFICATE } from "../../support/caCertificate.ts";
 import { TODAY } from "../../support/settings.ts";

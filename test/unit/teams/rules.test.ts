@@ -1,9 +1,9 @@
 /** Each rule on what teams ask for: a bad request is refused by it, with a remedy, and the rest of the request stands. */
 import assert from "node:assert/strict";
-import { userItem } from "../../../kafka/teams/items.ts";
-import { limitProblems } from "../../../kafka/teams/limits.ts";
-import { parseRequest } from "../../../kafka/teams/request.ts";
-import { judge } from "../../../kafka/teams/rules.ts";
+import { userItem } from "../../../components/teams/request/items.ts";
+import { limitProblems } from "../../../components/teams/request/limits.ts";
+import { parseRequest } from "../../../components/teams/request/request.ts";
+import { judge } from "../../../components/teams/request/rules.ts";
 import { around, request, team } from "./support.ts";
 
 const SHOP = team("shop", { names: ["old_orders"], configs: ["segment.ms"] });

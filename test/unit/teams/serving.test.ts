@@ -1,13 +1,13 @@
 /** The program that answers teams, round after round, with namespaces in memory and a Kafka that takes what it is given. */
 import assert from "node:assert/strict";
 import { mock } from "node:test";
-import type { Applied, Wanted } from "../../../agent/requests/apply.ts";
-import type { Memory } from "../../../agent/requests/memory.ts";
-import type { DataPatch, EventOf, TeamObjects } from "../../../agent/requests/objects.ts";
-import { TeamServer } from "../../../agent/requests/serve.ts";
+import type { Applied, Wanted } from "../../../components/teams/job/apply.ts";
+import type { Memory } from "../../../components/teams/job/memory.ts";
+import type { DataPatch, EventOf, TeamObjects } from "../../../components/teams/job/objects.ts";
+import { TeamServer } from "../../../components/teams/job/serve.ts";
+import { refusal } from "../../../components/teams/request/problem.ts";
+import type { ServedPlatform } from "../../../components/teams/request/serving.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
-import { refusal } from "../../../kafka/teams/problem.ts";
-import type { ServedPlatform } from "../../../kafka/teams/serving.ts";
 import { team } from "./support.ts";
 
 const PLATFORM: ServedPlatform = {

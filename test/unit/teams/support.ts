@@ -1,8 +1,8 @@
 /** Teams and what they ask for, for tests. */
-import type { Team } from "../../../kafka/teams/owner.ts";
-import { parseRequest, type TeamRequest } from "../../../kafka/teams/request.ts";
-import type { Surroundings } from "../../../kafka/teams/rule.ts";
-import { sharedTopics } from "../../../kafka/teams/rules.ts";
+import type { Team } from "../../../components/teams/request/owner.ts";
+import { parseRequest, type TeamRequest } from "../../../components/teams/request/request.ts";
+import type { Surroundings } from "../../../components/teams/request/rule.ts";
+import { sharedTopics } from "../../../components/teams/request/rules.ts";
 
 export const team = (name: string, more: Partial<Team> = {}): Team => ({
   name,

@@ -9,7 +9,7 @@ import { readCatalogues } from "../../../agent/exporter/catalogues.ts";
 import { exporterServer } from "../../../agent/exporter/serve.ts";
 import { teamFamilies, topicList } from "../../../agent/exporter/topicList.ts";
 import { topicsPage } from "../../../agent/exporter/topicsPage.ts";
-import type { Catalogue } from "../../../kafka/teams/catalogue.ts";
+import type { Catalogue } from "../../../components/teams/request/catalogue.ts";
 import { team } from "./support.ts";
 
 const SHOP: Catalogue = {

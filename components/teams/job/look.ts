@@ -1,13 +1,13 @@
 /** Reads what teams ask for: names each time, and texts where they have changed. */
 import { createHash } from "node:crypto";
-import { inParallel } from "../../kafka/client/parallel.ts";
-import { explain } from "../../kafka/client/retry.ts";
-import { REQUEST_KEY } from "../../kafka/teams/kubernetesObject.ts";
-import type { Team } from "../../kafka/teams/owner.ts";
-import { refusal } from "../../kafka/teams/problem.ts";
-import { NO_REQUEST, type ParsedRequest, parseRequest } from "../../kafka/teams/request.ts";
-import { answerName, type ServedPlatform } from "../../kafka/teams/serving.ts";
-import { valueProblems } from "../../kafka/teams/valueRules.ts";
+import { inParallel } from "../../../kafka/client/parallel.ts";
+import { explain } from "../../../kafka/client/retry.ts";
+import { REQUEST_KEY } from "../request/kubernetesObject.ts";
+import type { Team } from "../request/owner.ts";
+import { refusal } from "../request/problem.ts";
+import { NO_REQUEST, type ParsedRequest, parseRequest } from "../request/request.ts";
+import { answerName, type ServedPlatform } from "../request/serving.ts";
+import { valueProblems } from "../request/valueRules.ts";
 import type { Asked, Heard } from "./draft.ts";
 import type { Metadata, TeamObjects } from "./objects.ts";
 

@@ -1,9 +1,9 @@
 /** Values of a request that Kafka refuses, or takes for something else than is meant: as stack files are told of theirs. */
-import { propertyRemedy } from "../catalogue/propertyRemedy.ts";
-import { wrongTopicValue } from "../catalogue/wrongValue.ts";
-import { keptTooShort, retentionMs, tooFewBytes, withoutUnit } from "../values/magnitudes.ts";
-import { show } from "../values/plainSecrets.ts";
-import { formatPath } from "../values/settingPath.ts";
+import { propertyRemedy } from "../../../kafka/catalogue/propertyRemedy.ts";
+import { wrongTopicValue } from "../../../kafka/catalogue/wrongValue.ts";
+import { keptTooShort, retentionMs, tooFewBytes, withoutUnit } from "../../../kafka/values/magnitudes.ts";
+import { show } from "../../../kafka/values/plainSecrets.ts";
+import { formatPath } from "../../../kafka/values/settingPath.ts";
 import { type RequestProblem, refusal } from "./problem.ts";
 import type { RequestTopic, RequestUser, TeamRequest } from "./request.ts";
 

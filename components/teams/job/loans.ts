@@ -3,15 +3,15 @@
  * topic, who is heard here.
  */
 
-import type { Failure } from "../../components/topics/job/apply.ts";
-import { applyAccess } from "../../components/users/job/apply.ts";
-import { aclsByPrincipal, USER } from "../../components/users/job/observe.ts";
-import { type Acl, aclText } from "../../kafka/access/acl.ts";
-import type { Cluster } from "../../kafka/client/connection.ts";
-import type { RetryOptions } from "../../kafka/client/retry.ts";
-import type { TeamRequest } from "../../kafka/teams/request.ts";
-import { allows, type SharedTopic } from "../../kafka/teams/rule.ts";
-import type { Loan } from "../../kafka/teams/serving.ts";
+import { type Acl, aclText } from "../../../kafka/access/acl.ts";
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import type { RetryOptions } from "../../../kafka/client/retry.ts";
+import type { Failure } from "../../topics/job/apply.ts";
+import { applyAccess } from "../../users/job/apply.ts";
+import { aclsByPrincipal, USER } from "../../users/job/observe.ts";
+import type { TeamRequest } from "../request/request.ts";
+import { allows, type SharedTopic } from "../request/rule.ts";
+import type { Loan } from "../request/serving.ts";
 
 /** An entry on a topic of the team, and whether its owner wants it to be there. */
 export interface Lent {

@@ -1,8 +1,8 @@
 /** What a team's topics may not be. */
 
-import { ownedTopicKey } from "../ownedKeys.ts";
-import { isTopicName } from "../topicFile.ts";
-import { nearest } from "../values/nearest.ts";
+import { ownedTopicKey } from "../../../kafka/ownedKeys.ts";
+import { isTopicName } from "../../../kafka/topicFile.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
 import type { RequestTopic } from "./request.ts";
 import { ALL, askOwner, askTeam, beginnings, type Finding, NAME_OUTSIDE, type Row } from "./rule.ts";
 

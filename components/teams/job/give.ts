@@ -1,9 +1,9 @@
 /** What a team gets in each of its namespaces: its logins, and answers to its requests. */
-import { teamSecret } from "../../kafka/access/secrets.ts";
-import { TransientError } from "../../kafka/client/retry.ts";
-import { userName } from "../../kafka/teams/items.ts";
-import { rulesFor } from "../../kafka/teams/rulesFile.ts";
-import { answerName, type ServedPlatform } from "../../kafka/teams/serving.ts";
+import { teamSecret } from "../../../kafka/access/secrets.ts";
+import { TransientError } from "../../../kafka/client/retry.ts";
+import { userName } from "../request/items.ts";
+import { rulesFor } from "../request/rulesFile.ts";
+import { answerName, type ServedPlatform } from "../request/serving.ts";
 import { answerTo, type Outcome, verdictOf } from "./answer.ts";
 import type { Decision } from "./decide.ts";
 import { loginChanges } from "./logins.ts";

@@ -1,7 +1,7 @@
 /** What a team's users may not be; their rights on topics are in {@link ./rights.ts}. */
-import { namesOf, userOf } from "../access/logins.ts";
-import { USER_NAME } from "../access/userFile.ts";
-import { TRUST_STORE_PASSWORD } from "../security/tls.ts";
+import { namesOf, userOf } from "../../../kafka/access/logins.ts";
+import { USER_NAME } from "../../../kafka/access/userFile.ts";
+import { TRUST_STORE_PASSWORD } from "../../../kafka/security/tls.ts";
 import { userName } from "./items.ts";
 import { ownsPrefix } from "./owner.ts";
 import type { RequestUser } from "./request.ts";

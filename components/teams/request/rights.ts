@@ -1,5 +1,5 @@
 /** To read or write another team's topic takes both: its owner lists the team, and the team lists the topic. */
-import { nearest } from "../values/nearest.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
 import { ownersOf, type Team } from "./owner.ts";
 import { type RequestProblem, refusal } from "./problem.ts";
 import type { RequestTopic } from "./request.ts";

@@ -1,16 +1,16 @@
 /** From what teams ask for to what Kafka is to hold of each, and why not the rest: a pure function of requests, rules, memory and time. */
 import { createHash } from "node:crypto";
-import type { UserSpec } from "../../kafka/access/userFile.ts";
-import { SERVICE_ACCOUNTS, tokenNames } from "../../kafka/security/tokens.ts";
-import { accountsOf, userName } from "../../kafka/teams/items.ts";
-import { limitProblems } from "../../kafka/teams/limits.ts";
-import { ownersOf, type Team } from "../../kafka/teams/owner.ts";
-import type { RequestProblem } from "../../kafka/teams/problem.ts";
-import type { RequestUser } from "../../kafka/teams/request.ts";
-import type { Surroundings } from "../../kafka/teams/rule.ts";
-import { judge, sharedTopics } from "../../kafka/teams/rules.ts";
-import type { ServedPlatform } from "../../kafka/teams/serving.ts";
-import type { TopicSpec } from "../../kafka/topicFile.ts";
+import type { UserSpec } from "../../../kafka/access/userFile.ts";
+import { SERVICE_ACCOUNTS, tokenNames } from "../../../kafka/security/tokens.ts";
+import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { accountsOf, userName } from "../request/items.ts";
+import { limitProblems } from "../request/limits.ts";
+import { ownersOf, type Team } from "../request/owner.ts";
+import type { RequestProblem } from "../request/problem.ts";
+import type { RequestUser } from "../request/request.ts";
+import type { Surroundings } from "../request/rule.ts";
+import { judge, sharedTopics } from "../request/rules.ts";
+import type { ServedPlatform } from "../request/serving.ts";
 import { type Asked, type Draft, draft, type Heard } from "./draft.ts";
 import { type Lent, lentBy, withLoans } from "./loans.ts";
 import { asTaken, counted, type KnownTopic, limited, type Memory, NO_MEMORY } from "./memory.ts";

@@ -1,7 +1,7 @@
 /** Topics and users of a team in the words of a stack file: entries of `topics.items` and `users.items`. */
-import type { UserState } from "../access/userFile.ts";
-import type { StatedTopic } from "../topicSettings.ts";
-import { durationMs, quantityBytes } from "../values/units.ts";
+import type { UserState } from "../../../kafka/access/userFile.ts";
+import type { StatedTopic } from "../../../kafka/topicSettings.ts";
+import { durationMs, quantityBytes } from "../../../kafka/values/units.ts";
 import { groupNames, type Team } from "./owner.ts";
 import type { RequestTopic, RequestUser } from "./request.ts";
 

@@ -1,6 +1,6 @@
 /** Objects of Kubernetes where the text of a request belongs: what to write in their place. */
-import { ownedTopicKey } from "../ownedKeys.ts";
-import { humanDuration } from "../values/units.ts";
+import { ownedTopicKey } from "../../../kafka/ownedKeys.ts";
+import { humanDuration } from "../../../kafka/values/units.ts";
 import { type RequestProblem, refusal } from "./problem.ts";
 import { inFlow } from "./values.ts";
 

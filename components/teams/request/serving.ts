@@ -2,8 +2,8 @@
  * Requests of teams from their own namespaces: names of the objects, and what an `up` tells the program that answers them, as one JSON
  * file.
  */
-import type { Acl } from "../access/acl.ts";
-import type { InheritedByTopics } from "../topicSettings.ts";
+import type { Acl } from "../../../kafka/access/acl.ts";
+import type { InheritedByTopics } from "../../../kafka/topicSettings.ts";
 import type { Team } from "./owner.ts";
 import type { SharedTopic } from "./rule.ts";
 

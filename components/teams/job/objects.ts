@@ -1,7 +1,7 @@
 /** The objects of teams' namespaces that requests come from, and that answers and logins go to. */
 
-import { type ApiServer, accepted, acceptedOrNone } from "../../components/shared/runtime/apiServer.ts";
-import { REQUEST_LABEL } from "../../kafka/teams/serving.ts";
+import { type ApiServer, accepted, acceptedOrNone } from "../../shared/runtime/apiServer.ts";
+import { REQUEST_LABEL } from "../request/serving.ts";
 
 export interface Metadata {
   readonly name: string;

@@ -2,8 +2,8 @@
  * Whether a team has more than it may. Only growth is refused: whoever was within an older, higher limit may go on as it is, so that a
  * lower one stops nobody's next change.
  */
-import type { TopicSpec } from "../topicFile.ts";
-import { humanBytes, humanDuration, quantityBytes } from "../values/units.ts";
+import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { humanBytes, humanDuration, quantityBytes } from "../../../kafka/values/units.ts";
 import type { Team } from "./owner.ts";
 import { type RequestProblem, refusal } from "./problem.ts";
 

@@ -1,15 +1,15 @@
 /** Topics and users of a request in Kafka's words, with all that they have from platform and team. */
-import { generations, loginOf } from "../../kafka/access/logins.ts";
-import type { UserSpec } from "../../kafka/access/userFile.ts";
-import { resolveUser } from "../../kafka/access/userSettings.ts";
-import { tokenNames } from "../../kafka/security/tokens.ts";
-import { statedTopic, userItem, userName } from "../../kafka/teams/items.ts";
-import type { Team } from "../../kafka/teams/owner.ts";
-import { type RequestProblem, refusal } from "../../kafka/teams/problem.ts";
-import type { RequestTopic, RequestUser } from "../../kafka/teams/request.ts";
-import type { ServedPlatform } from "../../kafka/teams/serving.ts";
-import type { TopicSpec } from "../../kafka/topicFile.ts";
-import { resolveTopic } from "../../kafka/topicSettings.ts";
+import { generations, loginOf } from "../../../kafka/access/logins.ts";
+import type { UserSpec } from "../../../kafka/access/userFile.ts";
+import { resolveUser } from "../../../kafka/access/userSettings.ts";
+import { tokenNames } from "../../../kafka/security/tokens.ts";
+import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { resolveTopic } from "../../../kafka/topicSettings.ts";
+import { statedTopic, userItem, userName } from "../request/items.ts";
+import type { Team } from "../request/owner.ts";
+import { type RequestProblem, refusal } from "../request/problem.ts";
+import type { RequestTopic, RequestUser } from "../request/request.ts";
+import type { ServedPlatform } from "../request/serving.ts";
 
 /** A name to log in with, whose password follows from it and its generation. */
 export interface Login {

@@ -1,13 +1,6 @@
 /** The part of the schema that describes teams, which declare topics and users by themselves. */
 import * as z from "zod";
-import {
-  count,
-  duration,
-  namespaces,
-  rate,
-  retention,
-  retentionBytes,
-} from "../../components/shared/settings/values.ts";
+import { count, duration, namespaces, rate, retention, retentionBytes } from "../shared/settings/values.ts";
 
 const contact = z
   .string()

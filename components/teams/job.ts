@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
-import { type RoleContext, time } from "../components/rollout/job.ts";
-import { EXIT } from "../components/shared/runtime/exit.ts";
-import type { Common } from "../components/shared/runtime/options.ts";
-import { KEY_FILE, RULES_FILE, SERVING_PATHS, type ServedPlatform } from "../kafka/teams/serving.ts";
+import { type RoleContext, time } from "../rollout/job.ts";
+import { EXIT } from "../shared/runtime/exit.ts";
+import type { Common } from "../shared/runtime/options.ts";
+import { KEY_FILE, RULES_FILE, SERVING_PATHS, type ServedPlatform } from "./request/serving.ts";
 
 interface Requests extends Common {
   readonly rules: string;
@@ -29,9 +29,9 @@ export function addRequestsRole(
     .action((options: Requests) =>
       runAction(options, async (out) => {
         const [{ serveTeams }, { teamObjects }, { ownApi }] = await Promise.all([
-          import("./requests/serve.ts"),
-          import("./requests/objects.ts"),
-          import("../components/shared/runtime/apiServer.ts"),
+          import("./job/serve.ts"),
+          import("./job/objects.ts"),
+          import("../shared/runtime/apiServer.ts"),
         ]);
         const { clientConfig: file, clusterId, interval } = options;
         const platform = () => JSON.parse(readFileSync(join(options.rules, RULES_FILE), "utf8")) as ServedPlatform;

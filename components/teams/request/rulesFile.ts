@@ -3,7 +3,7 @@
  * is YAML too.
  */
 
-import { resolveTopic } from "../topicSettings.ts";
+import { resolveTopic } from "../../../kafka/topicSettings.ts";
 import { statedTopic } from "./items.ts";
 import { type LimitDefaults, type LimitedTopic, limitProblems } from "./limits.ts";
 import { ownersOf, type Team } from "./owner.ts";

@@ -1,11 +1,11 @@
 /** The Secret by which applications of a team log in: pure. */
-import { loginProperties, passwordLogin } from "../../kafka/access/loginProperties.ts";
-import type { ClusterOptions } from "../../kafka/client/connection.ts";
-import { propertyLine } from "../../kafka/properties.ts";
-import { TLS_FILES, TRUST_STORE, TRUST_STORE_PASSWORD } from "../../kafka/security/tls.ts";
-import { tokenLogin } from "../../kafka/security/tokens.ts";
-import { javaTrustStore } from "../../kafka/security/trustStore.ts";
-import { teamPassword } from "../../kafka/teams/password.ts";
+import { loginProperties, passwordLogin } from "../../../kafka/access/loginProperties.ts";
+import type { ClusterOptions } from "../../../kafka/client/connection.ts";
+import { propertyLine } from "../../../kafka/properties.ts";
+import { TLS_FILES, TRUST_STORE, TRUST_STORE_PASSWORD } from "../../../kafka/security/tls.ts";
+import { tokenLogin } from "../../../kafka/security/tokens.ts";
+import { javaTrustStore } from "../../../kafka/security/trustStore.ts";
+import { teamPassword } from "../request/password.ts";
 import type { Login } from "./specs.ts";
 
 /** Keys of single users; whatever else is in the Secret is for all of them. */

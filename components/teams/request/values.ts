@@ -1,8 +1,8 @@
 /** Forms that values of a request have. No schema library: the program in the cluster reads requests, too. */
-import { nearest } from "../values/nearest.ts";
-import { withoutSecrets } from "../values/plainSecrets.ts";
-import { plainText, scalarReadings } from "../values/scalarReadings.ts";
-import { QUANTITY, quantityBytes, TIME } from "../values/units.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
+import { withoutSecrets } from "../../../kafka/values/plainSecrets.ts";
+import { plainText, scalarReadings } from "../../../kafka/values/scalarReadings.ts";
+import { QUANTITY, quantityBytes, TIME } from "../../../kafka/values/units.ts";
 
 export interface Form<T> {
   /** As messages say it. */

@@ -1,8 +1,8 @@
 /** Teams with every default filled in, and what they say of their topics. */
 
-import type { ParsedSettings } from "../../components/schema.ts";
-import type { TopicDescription } from "../../kafka/teams/items.ts";
-import type { Team } from "../../kafka/teams/owner.ts";
+import type { ParsedSettings } from "../schema.ts";
+import type { TopicDescription } from "./request/items.ts";
+import type { Team } from "./request/owner.ts";
 
 /** Which topics and users teams have declared, as opposed to the stack file. */
 export interface Declared {

@@ -1,7 +1,7 @@
 /** All that a team asks for, from every request of its namespaces and from what it asked before: a pure function of both. */
-import type { Team } from "../../kafka/teams/owner.ts";
-import { type RequestProblem, refusal } from "../../kafka/teams/problem.ts";
-import type { ParsedRequest, RequestTopic, RequestUser, TeamRequest } from "../../kafka/teams/request.ts";
+import type { Team } from "../request/owner.ts";
+import { type RequestProblem, refusal } from "../request/problem.ts";
+import type { ParsedRequest, RequestTopic, RequestUser, TeamRequest } from "../request/request.ts";
 import type { Memory } from "./memory.ts";
 
 /** A ConfigMap that asks. */

@@ -1,17 +1,17 @@
 /** Brings Kafka to what was decided for a team, item by item: what brokers refuse is left as it is, and the rest goes on. */
 
-import type { Output } from "../../components/shared/runtime/output.ts";
-import { formatAction } from "../../components/topics/job/format.ts";
-import type { TopicAction } from "../../components/topics/job/plan.ts";
-import { type ReconcileReport, reconcile } from "../../components/topics/job/reconcile.ts";
-import { userOf } from "../../kafka/access/logins.ts";
-import type { UserSpec } from "../../kafka/access/userFile.ts";
-import type { Cluster, ClusterOptions } from "../../kafka/client/connection.ts";
-import { explain } from "../../kafka/client/retry.ts";
-import type { Team } from "../../kafka/teams/owner.ts";
-import { type RequestProblem, refusal } from "../../kafka/teams/problem.ts";
-import type { TopicSpec } from "../../kafka/topicFile.ts";
-import { defaultMinInSync } from "../../kafka/topicSettings.ts";
+import { userOf } from "../../../kafka/access/logins.ts";
+import type { UserSpec } from "../../../kafka/access/userFile.ts";
+import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
+import { explain } from "../../../kafka/client/retry.ts";
+import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { defaultMinInSync } from "../../../kafka/topicSettings.ts";
+import type { Output } from "../../shared/runtime/output.ts";
+import { formatAction } from "../../topics/job/format.ts";
+import type { TopicAction } from "../../topics/job/plan.ts";
+import { type ReconcileReport, reconcile } from "../../topics/job/reconcile.ts";
+import type { Team } from "../request/owner.ts";
+import { type RequestProblem, refusal } from "../request/problem.ts";
 import type { Outcome } from "./answer.ts";
 import type { OwnAccounts } from "./decide.ts";
 import { type Lent, lend } from "./loans.ts";

@@ -1,8 +1,8 @@
 /** Answers requests of teams until it is stopped: looks at all, decides, and carries out what has changed, a team after the other. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Cluster, ClusterOptions } from "../../kafka/client/connection.ts";
-import { explain, TransientError } from "../../kafka/client/retry.ts";
-import type { ServedPlatform } from "../../kafka/teams/serving.ts";
+import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
+import { explain, TransientError } from "../../../kafka/client/retry.ts";
+import type { ServedPlatform } from "../request/serving.ts";
 import { type Applied, applyTo } from "./apply.ts";
 import { Memories } from "./catalogue.ts";
 import { type Decision, decide } from "./decide.ts";

@@ -7,12 +7,12 @@
  *     users:
  *       checkout: { writes: [shop.orders] }
  */
-import { USER_STATES } from "../access/userFile.ts";
-import { TOPIC_COMPRESSIONS } from "../compressions.ts";
-import { isTopicName } from "../topicFile.ts";
-import { nearest } from "../values/nearest.ts";
-import { show } from "../values/plainSecrets.ts";
-import { formatPath } from "../values/settingPath.ts";
+import { USER_STATES } from "../../../kafka/access/userFile.ts";
+import { TOPIC_COMPRESSIONS } from "../../../kafka/compressions.ts";
+import { isTopicName } from "../../../kafka/topicFile.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
+import { show } from "../../../kafka/values/plainSecrets.ts";
+import { formatPath } from "../../../kafka/values/settingPath.ts";
 import { kubernetesObject } from "./kubernetesObject.ts";
 import { readYaml } from "./plainYaml.ts";
 import { type RequestProblem, refusal } from "./problem.ts";

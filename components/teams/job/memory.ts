@@ -2,10 +2,11 @@
  * What a team has asked for so far. It stands in the team's catalogue, in the platform's namespace: Kafka doesn't tell who asked, nor since
  * when nobody does.
  */
-import type { Catalogue } from "../../kafka/teams/catalogue.ts";
-import { type LimitedTopic, storageOf } from "../../kafka/teams/limits.ts";
-import type { RequestTopic, RequestUser, TeamRequest } from "../../kafka/teams/request.ts";
-import type { TopicSpec } from "../../kafka/topicFile.ts";
+
+import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import type { Catalogue } from "../request/catalogue.ts";
+import { type LimitedTopic, storageOf } from "../request/limits.ts";
+import type { RequestTopic, RequestUser, TeamRequest } from "../request/request.ts";
 
 interface Remembered<T> {
   /** As it was asked for last; of a topic as brokers have taken it last, by which others may use it. */

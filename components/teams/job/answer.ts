@@ -1,8 +1,8 @@
 /** What a team reads of its requests: pure. */
 
-import type { RequestProblem } from "../../kafka/teams/problem.ts";
-import { NOT_SHARED } from "../../kafka/teams/rights.ts";
-import { formatPath } from "../../kafka/values/settingPath.ts";
+import { formatPath } from "../../../kafka/values/settingPath.ts";
+import type { RequestProblem } from "../request/problem.ts";
+import { NOT_SHARED } from "../request/rights.ts";
 import type { Decision } from "./decide.ts";
 import type { Asked } from "./draft.ts";
 

@@ -1,8 +1,8 @@
 /** Memory of teams, kept in their catalogues: ConfigMaps in the platform's namespace, which people who look for a topic read as well. */
-import { type Catalogue, catalogueFile, catalogueName } from "../../kafka/teams/catalogue.ts";
-import { topicDescription } from "../../kafka/teams/items.ts";
-import type { Team } from "../../kafka/teams/owner.ts";
-import type { ServedPlatform } from "../../kafka/teams/serving.ts";
+import { type Catalogue, catalogueFile, catalogueName } from "../request/catalogue.ts";
+import { topicDescription } from "../request/items.ts";
+import type { Team } from "../request/owner.ts";
+import type { ServedPlatform } from "../request/serving.ts";
 import { type Memory, NO_MEMORY, ofFile } from "./memory.ts";
 import type { TeamObjects } from "./objects.ts";
 
