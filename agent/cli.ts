@@ -1,6 +1,7 @@
 /** The command line of the in-cluster program: one role a run. Roles load what they need when they run, so that `--help` costs nothing. */
 import { readFileSync } from "node:fs";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
+import { addBackupRoles } from "../components/backup/job.ts";
 import { addBenchmarkRole } from "../components/benchmark/job.ts";
 import { addGrowthRoles, rate } from "../components/rollout/job.ts";
 import { addRenewRole } from "../components/rollout/renewals/job.ts";
@@ -14,7 +15,6 @@ import { type ClientSecurity, parseBrokers, parseClientConfig } from "../kafka/c
 import type { Cluster, ClusterOptions } from "../kafka/client/connection.ts";
 import { METADATA_LEVELS, metadataLevel } from "../kafka/features.ts";
 import { durationMs } from "../kafka/values/units.ts";
-import { addBackupRoles } from "./backupRoles.ts";
 import { addConnectorRole } from "./connectorRole.ts";
 import { addDrRoles } from "./drRoles.ts";
 import { addExportRole } from "./exportRole.ts";

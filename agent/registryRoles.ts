@@ -2,12 +2,12 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type Command, Option } from "commander";
+import { type BucketPlace, openStore, toldBy } from "../components/backup/variables.ts";
 import type { RoleContext } from "../components/rollout/job.ts";
 import { EXIT } from "../components/shared/runtime/exit.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { SERVICES } from "../components/shared/services.ts";
 import { REGISTRIES, type RegistryKind } from "../kafka/schemaRegistry.ts";
-import { type BucketPlace, openStore, toldBy } from "./places.ts";
 
 interface Schemas extends Common, Partial<BucketPlace> {
   readonly schemas: string;

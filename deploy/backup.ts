@@ -4,8 +4,8 @@
  * cluster, like that of the nightly CronJob, so that neither brokers nor bucket have to be reached from here.
  */
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
-import { spanOf } from "../agent/archive/day.ts";
-import { isId } from "../agent/backup/format.ts";
+import { spanOf } from "../components/backup/archive/day.ts";
+import { isId } from "../components/backup/metadata/format.ts";
 import { runBackupRole } from "./backupRole.ts";
 import { scheduledPodsOf } from "./cluster.ts";
 import { accessOf, type ClusterFlags, withClusterFlags } from "./clusterFlags.ts";

@@ -3,8 +3,8 @@
  * topics by itself comes last: groups with members take no offsets, and topics with other records take none from the archive.
  */
 
+import { archivedTopics } from "../components/backup/location.ts";
 import type { Settings } from "../components/settings.ts";
-import { archivedTopics } from "../kafka/backup.ts";
 
 export type RecoveryStep =
   | { readonly kind: "up"; readonly without: readonly string[] }

@@ -3,9 +3,9 @@
  * only their own pods can see, such as a Secret or a bucket that refuses.
  */
 import type { V1PodSpec } from "@kubernetes/client-node";
+import { missingKey } from "../components/backup/location.ts";
 import { receiverSecrets } from "../components/monitoring/alerts/alert.ts";
 import type { Settings } from "../components/settings.ts";
-import { missingKey } from "../kafka/backup.ts";
 import { hasSecretKey, type PodRun, runOnce, scheduledPodsOf } from "./cluster.ts";
 import type { EngineOptions } from "./engine.ts";
 import type { ClusterAccess } from "./kubeconfig.ts";

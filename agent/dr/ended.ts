@@ -3,10 +3,10 @@
  * The records can't always tell, as each cluster deletes and compacts its own.
  */
 
+import type { GroupEntry } from "../../components/backup/metadata/format.ts";
+import { commitOffsets, readGroups } from "../../components/backup/metadata/groups.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
-import type { GroupEntry } from "../backup/format.ts";
-import { commitOffsets, readGroups } from "../backup/groups.ts";
 import { groupOfEnds } from "./knownEnds.ts";
 import type { Shared } from "./search.ts";
 

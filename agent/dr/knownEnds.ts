@@ -3,10 +3,10 @@
  * takes over. Nobody consumes in that group, and Kafka's own tools show it.
  */
 
+import type { GroupEntry } from "../../components/backup/metadata/format.ts";
+import { commitOffsets, readGroups } from "../../components/backup/metadata/groups.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
-import type { GroupEntry } from "../backup/format.ts";
-import { commitOffsets, readGroups } from "../backup/groups.ts";
 import type { Logs } from "./arrival.ts";
 
 export const groupOfEnds = (from: string): string => `kafka-platform-dr.${from}`;

@@ -1,10 +1,10 @@
 /** Partitions as a consumer sees them that reads what is committed, on whichever cluster they are. */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
+import { check } from "../../components/backup/metadata/groups.ts";
 import { committed } from "../../kafka/client/committed.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { isAppended, recordsOf } from "../../kafka/client/recordBatch.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
-import { check } from "../backup/groups.ts";
 
 export interface Seen {
   readonly offset: number;

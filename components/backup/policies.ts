@@ -1,5 +1,5 @@
 /** What AWS lets the backups' role do, and what it refuses everybody. */
-import { OIDC_PROVIDER } from "../../kafka/backup.ts";
+import { OIDC_PROVIDER } from "./location.ts";
 
 interface Statement {
   readonly Sid?: string;

@@ -2,7 +2,7 @@
 import { Role } from "@pulumi/aws/iam/role.js";
 import { RolePolicy } from "@pulumi/aws/iam/rolePolicy.js";
 import * as pulumi from "@pulumi/pulumi";
-import { OIDC_PROVIDER } from "../../kafka/backup.ts";
+import { OIDC_PROVIDER } from "./location.ts";
 import { oneAccount, ownBackups } from "./policies.ts";
 
 export interface BackupRoleArgs {

@@ -1,9 +1,9 @@
 /** Records of topics in a bucket and back, by the agent's bundle as its Jobs run it: a real broker, S3 server, and Kafka's own clients. */
 import assert from "node:assert/strict";
-import type { ArchiveReport } from "../../agent/archive/archive.ts";
-import type { RestoreRecordsReport } from "../../agent/archive/restore.ts";
-import { openBucket } from "../../agent/backup/bucket.ts";
-import type { DrillReport } from "../../agent/drill/drill.ts";
+import type { ArchiveReport } from "../../components/backup/archive/archive.ts";
+import type { RestoreRecordsReport } from "../../components/backup/archive/restore.ts";
+import type { DrillReport } from "../../components/backup/drill/drill.ts";
+import { openBucket } from "../../components/backup/metadata/bucket.ts";
 import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
 import { type Moment, type Relay, startRelay } from "../support/httpRelay.ts";
 import { javaRecords } from "../support/javaRecords.ts";

@@ -1,8 +1,8 @@
 /** Backups and restores by the agent's bundle, as its Jobs run it: a real broker and a real S3 server, both on loopback. */
 import assert from "node:assert/strict";
 import { ClientQuotaEntityTypes, ClientQuotaKeys, Producer } from "@platformatic/kafka";
-import type { Manifest, Snapshot } from "../../agent/backup/format.ts";
-import type { RestoreReport } from "../../agent/backup/restore.ts";
+import type { Manifest, Snapshot } from "../../components/backup/metadata/format.ts";
+import type { RestoreReport } from "../../components/backup/metadata/restore.ts";
 import { credential } from "../../components/users/job/apply.ts";
 import { encode } from "../../components/users/job/codes.ts";
 import type { Acl } from "../../kafka/access/acl.ts";

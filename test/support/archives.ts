@@ -1,7 +1,7 @@
 /** An archive of the topic `orders`, whose brokers and bucket are in memory. */
-import { archive } from "../../agent/archive/archive.ts";
-import { restoreRecords } from "../../agent/archive/restore.ts";
-import { type Store, writeBackup } from "../../agent/backup/store.ts";
+import { archive } from "../../components/backup/archive/archive.ts";
+import { restoreRecords } from "../../components/backup/archive/restore.ts";
+import { type Store, writeBackup } from "../../components/backup/metadata/store.ts";
 import { batchesOf, recordsOf } from "../../kafka/client/recordBatch.ts";
 import { runRole } from "./agentRole.ts";
 import { fakeLog, memoryBucket, valueOf } from "./fakeLog.ts";

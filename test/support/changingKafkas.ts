@@ -1,9 +1,9 @@
 /** Two clusters and a copy between them, in memory: what the steps by which clients change over ask and change. */
 import { crc32c } from "@platformatic/kafka";
-import { BatchWriter } from "../../agent/archive/batchWriter.ts";
 import type { ConnectApi, ConnectorInfo, SourceOffset } from "../../agent/connectors/rest.ts";
 import { flowsOf } from "../../agent/dr/flow.ts";
 import type { Scene } from "../../agent/dr/scene.ts";
+import { BatchWriter } from "../../components/backup/archive/batchWriter.ts";
 import { connectorsOf } from "../../components/mirrorMaker/copies.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { AT } from "../../kafka/client/recordBatch.ts";

@@ -1,7 +1,7 @@
 /** Topics as brokers hold them, batch by batch, and a bucket, both in memory. */
 import { crc32c } from "@platformatic/kafka";
-import { BatchWriter } from "../../agent/archive/batchWriter.ts";
-import type { Bucket } from "../../agent/backup/bucket.ts";
+import { BatchWriter } from "../../components/backup/archive/batchWriter.ts";
+import type { Bucket } from "../../components/backup/metadata/bucket.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import type { LogRecord } from "../../kafka/client/recordBatch.ts";
 import { AT } from "../../kafka/client/recordBatch.ts";

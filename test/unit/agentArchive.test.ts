@@ -1,7 +1,7 @@
 /** What of a topic is in the bucket, wherever runs of the archive began and ended. */
 import assert from "node:assert/strict";
 import { crc32c } from "@platformatic/kafka";
-import { archivedPartitions } from "../../agent/archive/look.ts";
+import { archivedPartitions } from "../../components/backup/archive/look.ts";
 import { AT } from "../../kafka/client/recordBatch.ts";
 import { type Archive, emptyArchive } from "../support/archives.ts";
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { spanOf } from "../../agent/archive/day.ts";
+import { spanOf } from "../../components/backup/archive/day.ts";
 
 const HOUR = 3_600_000;
 

@@ -1,6 +1,6 @@
 /** Which topic comes back, of several that had one name. */
 import assert from "node:assert/strict";
-import { archivedPartitions } from "../../agent/archive/look.ts";
+import { archivedPartitions } from "../../components/backup/archive/look.ts";
 import { type Archive, DAY, emptyArchive } from "../support/archives.ts";
 
 describe("the archive of records", () => {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { beforeChange } from "../../agent/backup/beforeChange.ts";
+import { beforeChange } from "../../components/backup/metadata/beforeChange.ts";
 import { newProblem } from "../../components/shared/jobs/jobProblem.ts";
 import { JOB_PROBLEM } from "../../components/shared/jobs/problemAnnotation.ts";
 import { EXIT } from "../../components/shared/runtime/exit.ts";

@@ -1,7 +1,7 @@
 /** A backup before a change: what is told of one that could not be made. */
 import assert from "node:assert/strict";
-import { beforeChange } from "../../agent/backup/beforeChange.ts";
-import { findKeys } from "../../agent/backup/login.ts";
+import { beforeChange } from "../../components/backup/metadata/beforeChange.ts";
+import { findKeys } from "../../components/backup/metadata/login.ts";
 import { JOB_PROBLEM } from "../../components/shared/jobs/problemAnnotation.ts";
 import { ownApi } from "../../components/shared/runtime/apiServer.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";

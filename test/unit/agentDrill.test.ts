@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { archive } from "../../agent/archive/archive.ts";
-import { type DrillReport, drill } from "../../agent/drill/drill.ts";
-import { merged, missing, uncovered } from "../../agent/drill/spans.ts";
+import { archive } from "../../components/backup/archive/archive.ts";
+import { type DrillReport, drill } from "../../components/backup/drill/drill.ts";
+import { merged, missing, uncovered } from "../../components/backup/drill/spans.ts";
 import { AT } from "../../kafka/client/recordBatch.ts";
 import { runRole } from "../support/agentRole.ts";
 import { type FakeLog, fakeLog, memoryBucket } from "../support/fakeLog.ts";

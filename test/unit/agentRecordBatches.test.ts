@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { BatchWriter } from "../../agent/archive/batchWriter.ts";
+import { BatchWriter } from "../../components/backup/archive/batchWriter.ts";
 import { AT, batchesOf, recordsOf } from "../../kafka/client/recordBatch.ts";
 
 describe("record batches", () => {

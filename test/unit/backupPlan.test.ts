@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { contents, differences } from "../../agent/backup/diff.ts";
-import { KINDS, type Kind, type Snapshot, type TopicEntry } from "../../agent/backup/format.ts";
-import { type Found, formatRestore, planRestore } from "../../agent/backup/plan.ts";
-import { type Declared, targetOf } from "../../agent/backup/target.ts";
+import { contents, differences } from "../../components/backup/metadata/diff.ts";
+import { KINDS, type Kind, type Snapshot, type TopicEntry } from "../../components/backup/metadata/format.ts";
+import { type Found, formatRestore, planRestore } from "../../components/backup/metadata/plan.ts";
+import { type Declared, targetOf } from "../../components/backup/metadata/target.ts";
 import type { ActualTopic } from "../../components/topics/job/plan.ts";
 import { parseUserFile } from "../../kafka/access/userFile.ts";
 import { parseTopicFile } from "../../kafka/topicFile.ts";

@@ -6,12 +6,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { mock } from "node:test";
-import { openBucket } from "../../agent/backup/bucket.ts";
-import { FORMER_CLUSTER, isId, newId, type Snapshot, timeOf } from "../../agent/backup/format.ts";
-import { findKeys } from "../../agent/backup/login.ts";
-import { list as listTo } from "../../agent/backup/look.ts";
-import { listBackups, prune, readBackup, type Store, writeBackup } from "../../agent/backup/store.ts";
 import { run } from "../../agent/cli.ts";
+import { openBucket } from "../../components/backup/metadata/bucket.ts";
+import { FORMER_CLUSTER, isId, newId, type Snapshot, timeOf } from "../../components/backup/metadata/format.ts";
+import { findKeys } from "../../components/backup/metadata/login.ts";
+import { list as listTo } from "../../components/backup/metadata/look.ts";
+import { listBackups, prune, readBackup, type Store, writeBackup } from "../../components/backup/metadata/store.ts";
 import { type FakeS3, startS3 } from "../support/fakeS3.ts";
 
 const DAY = 24 * 3_600_000;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { FORMER_CLUSTER } from "../../agent/backup/format.ts";
+import { FORMER_CLUSTER } from "../../components/backup/metadata/format.ts";
 import { recover } from "../../deploy/recover.ts";
 import { type FakeJobs, startJobs } from "../support/fakeJobs.ts";
 

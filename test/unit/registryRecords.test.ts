@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { archive } from "../../agent/archive/archive.ts";
-import { restoreRecords } from "../../agent/archive/restore.ts";
-import type { SchemaEntry } from "../../agent/backup/format.ts";
-import { type Store, writeBackup } from "../../agent/backup/store.ts";
 import type { RegistryContents } from "../../agent/registry/contents.ts";
+import { archive } from "../../components/backup/archive/archive.ts";
+import { restoreRecords } from "../../components/backup/archive/restore.ts";
+import type { SchemaEntry } from "../../components/backup/metadata/format.ts";
+import { type Store, writeBackup } from "../../components/backup/metadata/store.ts";
 import { runRole } from "../support/agentRole.ts";
 import { fakeLog, memoryBucket } from "../support/fakeLog.ts";
 

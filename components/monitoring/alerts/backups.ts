@@ -1,7 +1,8 @@
 /** Alerts on backups: whether they are made, and whether they can be restored. */
-import { archivedTopics } from "../../../kafka/backup.ts";
+
 import { longestGap } from "../../../kafka/values/schedule.ts";
 import { durationMs } from "../../../kafka/values/units.ts";
+import { archivedTopics } from "../../backup/location.ts";
 import { backupNames } from "../../backup/part.ts";
 import type { Alert, AlertStack, Query } from "./alert.ts";
 
