@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { addBackupRoles } from "../components/backup/job.ts";
 import { addBenchmarkRole } from "../components/benchmark/job.ts";
+import { addExportRole } from "../components/monitoring/job.ts";
 import { addGrowthRoles, rate } from "../components/rollout/job.ts";
 import { addRenewRole } from "../components/rollout/renewals/job.ts";
 import { EXIT, type ExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
@@ -17,7 +18,6 @@ import { METADATA_LEVELS, metadataLevel } from "../kafka/features.ts";
 import { durationMs } from "../kafka/values/units.ts";
 import { addConnectorRole } from "./connectorRole.ts";
 import { addDrRoles } from "./drRoles.ts";
-import { addExportRole } from "./exportRole.ts";
 import { addRegistryRoles } from "./registryRoles.ts";
 
 const EXIT_CODES = `

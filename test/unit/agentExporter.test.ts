@@ -5,11 +5,11 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { UnsupportedApiError } from "@platformatic/kafka";
-import { Exporter } from "../../agent/exporter/exporter.ts";
-import { excluded } from "../../agent/exporter/groupChoice.ts";
-import { EndHistory } from "../../agent/exporter/history.ts";
-import { provenRestores } from "../../agent/exporter/provenRestores.ts";
-import { exporterServer, serve } from "../../agent/exporter/serve.ts";
+import { Exporter } from "../../components/monitoring/exporter/exporter.ts";
+import { excluded } from "../../components/monitoring/exporter/groupChoice.ts";
+import { EndHistory } from "../../components/monitoring/exporter/history.ts";
+import { provenRestores } from "../../components/monitoring/exporter/provenRestores.ts";
+import { exporterServer, serve } from "../../components/monitoring/exporter/serve.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 

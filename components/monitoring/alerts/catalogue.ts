@@ -1,8 +1,8 @@
 /** All alerts, by the name that people on call see. */
 import type { Alert } from "./alert.ts";
-import { INFRASTRUCTURE } from "./around.ts";
 import { CLUSTER } from "./cluster.ts";
 import { CONNECTORS } from "./connectors.ts";
+import { INFRASTRUCTURE } from "./infrastructure.ts";
 import { LOAD } from "./load.ts";
 
 export const ALERTS = { ...CLUSTER, ...LOAD, ...CONNECTORS, ...INFRASTRUCTURE } satisfies Readonly<

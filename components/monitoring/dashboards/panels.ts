@@ -1,8 +1,8 @@
 /** What dashboards show, each panel once: several dashboards share most of them. */
 import type { AlertStack } from "../alerts/alert.ts";
-import { hasEnsemble } from "../alerts/around.ts";
 import type { AlertName } from "../alerts/catalogue.ts";
 import { copies, runsConnectors, WORKERS } from "../alerts/connectors.ts";
+import { hasEnsemble } from "../alerts/infrastructure.ts";
 
 export interface Panel {
   readonly title: string;

@@ -1,7 +1,7 @@
 /** Clients of three brokers in plaintext: in their pods, beside them, in a namespace of their own and outside. */
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
-import { observe } from "../../../agent/exporter/observe.ts";
+import { observe } from "../../../components/monitoring/exporter/observe.ts";
 import { benchmarkRun, runBenchmark } from "../../../deploy/benchmarkRun.ts";
 import { openCluster } from "../../../kafka/client/connection.ts";
 import { defaultImage, defaultVersion } from "../../../kafka/versions.ts";

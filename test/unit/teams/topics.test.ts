@@ -5,10 +5,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { readCatalogues } from "../../../agent/exporter/catalogues.ts";
-import { exporterServer } from "../../../agent/exporter/serve.ts";
-import { teamFamilies, topicList } from "../../../agent/exporter/topicList.ts";
-import { topicsPage } from "../../../agent/exporter/topicsPage.ts";
+import { readCatalogues } from "../../../components/monitoring/exporter/catalogues.ts";
+import { exporterServer } from "../../../components/monitoring/exporter/serve.ts";
+import { teamFamilies, topicList } from "../../../components/monitoring/exporter/topicList.ts";
+import { topicsPage } from "../../../components/monitoring/exporter/topicsPage.ts";
 import type { Catalogue } from "../../../components/teams/request/catalogue.ts";
 import { team } from "./support.ts";
 

@@ -1,5 +1,5 @@
 /** The list of topics as a page without scripts: whatever teams have typed is text in it. */
-import { humanBytes } from "../../kafka/values/units.ts";
+import { humanBytes } from "../../../kafka/values/units.ts";
 import type { ListedTopic } from "./topicList.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = {

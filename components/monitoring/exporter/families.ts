@@ -1,5 +1,5 @@
 /** What is exported, from one look and what is remembered of earlier ones. */
-import { partitionName } from "../../components/rollout/reassign/state.ts";
+import { partitionName } from "../../rollout/reassign/state.ts";
 import type { EndHistory } from "./history.ts";
 import type { GroupState, Observation } from "./observe.ts";
 import type { Family, Sample } from "./text.ts";

@@ -1,9 +1,9 @@
 /** One look at what brokers know of topics and consumer groups: a handful of requests a broker, whatever their number. */
 import { UnsupportedApiError } from "@platformatic/kafka";
-import { partitionName } from "../../components/rollout/reassign/state.ts";
-import { chunks } from "../../kafka/client/chunks.ts";
-import type { Cluster } from "../../kafka/client/connection.ts";
-import { explainCode, TransientError } from "../../kafka/client/retry.ts";
+import { chunks } from "../../../kafka/client/chunks.ts";
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import { explainCode, TransientError } from "../../../kafka/client/retry.ts";
+import { partitionName } from "../../rollout/reassign/state.ts";
 import { isLeft } from "./groupChoice.ts";
 
 export interface Committed {

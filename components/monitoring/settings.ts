@@ -1,6 +1,6 @@
 /** The part of the schema that says how Prometheus learns of the platform. */
 import * as z from "zod";
-import { duration, image, labels, resources } from "../../components/shared/settings/values.ts";
+import { duration, image, labels, resources } from "../shared/settings/values.ts";
 
 const pattern = (example: string) =>
   z.string().refine((text) => isPattern(text), { error: `expected a regular expression such as "${example}"` });

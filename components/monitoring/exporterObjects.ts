@@ -1,11 +1,11 @@
 /** The pod of the exporter: the agent in a role that runs until it is stopped. */
 import type { types } from "@pulumi/kubernetes";
-import { EXPORTER } from "../../kafka/exporter.ts";
 import { METRICS_PORT } from "../../kafka/metrics.ts";
 import { quantityBytes } from "../../kafka/values/units.ts";
 import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
 import { type Labels, selector } from "../shared/labels.ts";
 import { CATALOGUES } from "../teams/request/catalogue.ts";
+import { EXPORTER } from "./exporter/endpoint.ts";
 import { EXPORTER_APP } from "./part.ts";
 
 export interface ExporterArgs {

@@ -1,8 +1,8 @@
 /** What the exporter knows: the last look at the cluster, and where partitions ended before. */
 
-import type { Catalogue } from "../../components/teams/request/catalogue.ts";
-import type { Cluster } from "../../kafka/client/connection.ts";
-import { explain } from "../../kafka/client/retry.ts";
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import { explain } from "../../../kafka/client/retry.ts";
+import type { Catalogue } from "../../teams/request/catalogue.ts";
 import { families } from "./families.ts";
 import { EndHistory } from "./history.ts";
 import { type Observation, observe } from "./observe.ts";

@@ -2,10 +2,10 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Output } from "../../components/shared/runtime/output.ts";
-import type { Cluster } from "../../kafka/client/connection.ts";
-import { EXPORTER } from "../../kafka/exporter.ts";
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import type { Output } from "../../shared/runtime/output.ts";
 import { readCatalogues } from "./catalogues.ts";
+import { EXPORTER } from "./endpoint.ts";
 import { Exporter } from "./exporter.ts";
 import { excluded } from "./groupChoice.ts";
 import { provenRestores } from "./provenRestores.ts";

@@ -1,7 +1,7 @@
 /** Catalogues of teams, as files that a change of their ConfigMaps changes too. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Catalogue } from "../../components/teams/request/catalogue.ts";
+import type { Catalogue } from "../../teams/request/catalogue.ts";
 
 /** @param folder undefined where the stack has no teams */
 export function readCatalogues(folder: string | undefined, say: (line: string) => void): Catalogue[] {

@@ -1,10 +1,10 @@
 /** Command line of the role that tells Prometheus about consumer groups and topics: `export`. */
 import { readFileSync } from "node:fs";
 import type { Command } from "commander";
-import { type RoleContext, time } from "../components/rollout/job.ts";
-import { EXIT } from "../components/shared/runtime/exit.ts";
-import type { Common } from "../components/shared/runtime/options.ts";
-import { EXPORTER } from "../kafka/exporter.ts";
+import { type RoleContext, time } from "../rollout/job.ts";
+import { EXIT } from "../shared/runtime/exit.ts";
+import type { Common } from "../shared/runtime/options.ts";
+import { EXPORTER } from "./exporter/endpoint.ts";
 
 interface Export extends Common {
   readonly port: number;

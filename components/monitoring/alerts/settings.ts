@@ -1,10 +1,10 @@
 /** The part of the schema that says which alerts there are, when they fire, and what Grafana shows. */
 import * as z from "zod";
-import { ALERT_SEVERITIES } from "../../components/monitoring/alerts/alert.ts";
-import { ALERTS } from "../../components/monitoring/alerts/catalogue.ts";
-import { nearestAlert } from "../../components/monitoring/alerts/nearestAlert.ts";
-import { DASHBOARD_KEYS } from "../../components/monitoring/dashboards/dashboards.ts";
-import { duration, existingSecret } from "../../components/shared/settings/values.ts";
+import { duration, existingSecret } from "../../shared/settings/values.ts";
+import { DASHBOARD_KEYS } from "../dashboards/dashboards.ts";
+import { ALERT_SEVERITIES } from "./alert.ts";
+import { ALERTS } from "./catalogue.ts";
+import { nearestAlert } from "./nearestAlert.ts";
 
 const NAMES = Object.keys(ALERTS);
 

@@ -3,10 +3,10 @@
  * own it would be let in and never ask, or ask in vain.
  */
 
-import type { PartPods } from "../components/networkPolicies/flows.ts";
-import { activeFlows, type PortsInput, partFlows } from "../components/networkPolicies/flows.ts";
-import { ownPods, selector } from "../components/shared/labels.ts";
-import { METRICS_PORT } from "./metrics.ts";
+import { METRICS_PORT } from "../../kafka/metrics.ts";
+import type { PartPods } from "../networkPolicies/flows.ts";
+import { activeFlows, type PortsInput, partFlows } from "../networkPolicies/flows.ts";
+import { ownPods, selector } from "../shared/labels.ts";
 
 export interface ScrapeTarget {
   /** Value of its pods' label `app`. */
