@@ -6,6 +6,7 @@ import { addBenchmarkRole } from "../components/benchmark/job.ts";
 import { addExportRole } from "../components/monitoring/job.ts";
 import { addGrowthRoles, rate } from "../components/rollout/job.ts";
 import { addRenewRole } from "../components/rollout/renewals/job.ts";
+import { addRegistryRoles } from "../components/schemaRegistry/job.ts";
 import { EXIT, type ExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
 import type { Common } from "../components/shared/runtime/options.ts";
 import { type Output, openOutput, type Streams } from "../components/shared/runtime/output.ts";
@@ -18,7 +19,6 @@ import { METADATA_LEVELS, metadataLevel } from "../kafka/features.ts";
 import { durationMs } from "../kafka/values/units.ts";
 import { addConnectorRole } from "./connectorRole.ts";
 import { addDrRoles } from "./drRoles.ts";
-import { addRegistryRoles } from "./registryRoles.ts";
 
 const EXIT_CODES = `
 Exit codes:

@@ -10,7 +10,6 @@ import { PHASES } from "../kafka/coordination.ts";
 import { QUORUM_KINDS } from "../kafka/quorum.ts";
 import { connect } from "../stacks/settings/schemaConnect.ts";
 import { mirrorMaker } from "../stacks/settings/schemaMirrorMaker.ts";
-import { schemaRegistry } from "../stacks/settings/schemaRegistry.ts";
 import { ksqldb, ui } from "../stacks/settings/schemaUi.ts";
 import { backup } from "./backup/settings.ts";
 import { benchmark } from "./benchmark/settings.ts";
@@ -18,6 +17,7 @@ import { controllers, kafka, listeners, zookeeper } from "./brokers/settings.ts"
 import { certificates } from "./certificates/settings.ts";
 import { alerts } from "./monitoring/alerts/settings.ts";
 import { monitoring } from "./monitoring/settings.ts";
+import { schemaRegistry } from "./schemaRegistry/settings.ts";
 import { sharedByNodes } from "./shared/settings/sharedByNodes.ts";
 import { className, cpu, existingSecret, image, labels, port, quantity, resources } from "./shared/settings/values.ts";
 import { teams } from "./teams/settings.ts";

@@ -1,8 +1,8 @@
 /** What the roles around backups are told by the same variables of their pods: the bucket, and the schema registry. */
 import { type Command, Option } from "commander";
-import type { RegistryContents } from "../../agent/registry/contents.ts";
 import type { RetryOptions } from "../../kafka/client/retry.ts";
-import { REGISTRIES, type RegistryKind } from "../../kafka/schemaRegistry.ts";
+import { REGISTRIES, type RegistryKind } from "../schemaRegistry/distributions.ts";
+import type { RegistryContents } from "../schemaRegistry/job/contents.ts";
 import type { Common } from "../shared/runtime/options.ts";
 import type { Store } from "./metadata/store.ts";
 
@@ -65,7 +65,7 @@ export async function openRegistry(place: RegistryPlace): Promise<RegistryConten
   const { registry: url, registryKind: kind = "apicurio", registryKey } = place;
   if (url === undefined) return undefined;
   const [{ openContents }, { exists }, { readFileSync }] = await Promise.all([
-    import("../../agent/registry/contents.ts"),
+    import("../schemaRegistry/job/contents.ts"),
     import("../rollout/preflight/domain.ts"),
     import("node:fs"),
   ]);

@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
-import { bringBack } from "../../agent/registry/bringBack.ts";
-import { confluent } from "../../agent/registry/confluent.ts";
-import { openContents, type RegistryContents } from "../../agent/registry/contents.ts";
 import type { SchemaEntry } from "../../components/backup/metadata/format.ts";
+import { bringBack } from "../../components/schemaRegistry/job/bringBack.ts";
+import { confluent } from "../../components/schemaRegistry/job/confluent.ts";
+import { openContents, type RegistryContents } from "../../components/schemaRegistry/job/contents.ts";
 
 interface Stored {
   readonly subject: string;

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
-import { registryProxy } from "../../agent/registry/proxy.ts";
+import { registryProxy } from "../../components/schemaRegistry/job/proxy.ts";
 
 const KEY = "k".repeat(32);
 const JSON_TYPE = "application/vnd.schemaregistry.v1+json";

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import type { RegistryContents } from "../../agent/registry/contents.ts";
 import { archive } from "../../components/backup/archive/archive.ts";
 import { restoreRecords } from "../../components/backup/archive/restore.ts";
 import type { SchemaEntry } from "../../components/backup/metadata/format.ts";
 import { type Store, writeBackup } from "../../components/backup/metadata/store.ts";
+import type { RegistryContents } from "../../components/schemaRegistry/job/contents.ts";
 import { runRole } from "../support/agentRole.ts";
 import { fakeLog, memoryBucket } from "../support/fakeLog.ts";
 

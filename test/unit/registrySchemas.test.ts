@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import type { RegistryApi } from "../../agent/registry/api.ts";
-import { reconcileSchemas, type SchemasAsked } from "../../agent/registry/schemas.ts";
+import type { RegistryApi } from "../../components/schemaRegistry/job/api.ts";
+import { reconcileSchemas, type SchemasAsked } from "../../components/schemaRegistry/job/schemas.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
 
 /** A registry that takes for compatible whatever does not begin with `bad`. */

@@ -1,11 +1,11 @@
 /** The role `restore-records`: one day of an archived topic into a new topic, in the partitions and the order that its records had. */
 
-import type { RegistryContents } from "../../../agent/registry/contents.ts";
-import { unreadable } from "../../../agent/registry/records.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { inParallel } from "../../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
+import type { RegistryContents } from "../../schemaRegistry/job/contents.ts";
+import { unreadable } from "../../schemaRegistry/job/records.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { count } from "../../topics/job/format.ts";

@@ -1,9 +1,9 @@
 /** The roles that only look: which backups there are, what one holds, and how the cluster differs from it. */
 
-import { allSchemas } from "../../../agent/registry/bringBack.ts";
-import type { RegistryContents } from "../../../agent/registry/contents.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
+import { allSchemas } from "../../schemaRegistry/job/bringBack.ts";
+import type { RegistryContents } from "../../schemaRegistry/job/contents.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { count } from "../../topics/job/format.ts";

@@ -1,9 +1,9 @@
 /** The role `backup`: reads the cluster, writes what it holds, and deletes backups that are old. */
 
-import type { RegistryContents } from "../../../agent/registry/contents.ts";
-import { schemasToBackUp } from "../../../agent/registry/toBackUp.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explain, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
+import type { RegistryContents } from "../../schemaRegistry/job/contents.ts";
+import { schemasToBackUp } from "../../schemaRegistry/job/toBackUp.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { count } from "../../topics/job/format.ts";

@@ -3,8 +3,8 @@
  * right away that came since, and lowers no retention. What it leaves undone is said, a line each.
  */
 
-import { changedIds, changedText } from "../../../agent/registry/compare.ts";
 import { type Acl, aclText, parseAcl } from "../../../kafka/access/acl.ts";
+import { changedIds, changedText } from "../../schemaRegistry/job/compare.ts";
 import { formatAction } from "../../topics/job/format.ts";
 import { type ActualTopic, type Plan, planTopics, type TopicAction } from "../../topics/job/plan.ts";
 import { takesRecords } from "../../topics/job/recordsTaken.ts";

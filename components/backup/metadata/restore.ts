@@ -1,9 +1,9 @@
 /** The role `restore`: shows what it would bring back, and does it once that is confirmed. */
 import type { ClientQuotaEntityTypeValue, ClientQuotaKeyValue } from "@platformatic/kafka";
-import { BEGIN_ANEW, bringBack, standing } from "../../../agent/registry/bringBack.ts";
-import type { RegistryContents } from "../../../agent/registry/contents.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explain, explainCode, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
+import { BEGIN_ANEW, bringBack, standing } from "../../schemaRegistry/job/bringBack.ts";
+import type { RegistryContents } from "../../schemaRegistry/job/contents.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { apply, type Failure, rehearse } from "../../topics/job/apply.ts";

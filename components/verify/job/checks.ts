@@ -2,11 +2,11 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { ConnectApi } from "../../../agent/connectors/rest.ts";
-import { RegistryApi } from "../../../agent/registry/api.ts";
 import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
 import { describeQuorum, lateVoters } from "../../../kafka/client/quorum.ts";
 import { explainCode, type RetryOptions, TransientError } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { RegistryApi } from "../../schemaRegistry/job/api.ts";
 import { SERVICES } from "../../shared/services.ts";
 import { count, formatAction } from "../../topics/job/format.ts";
 import { describeTopics, observe } from "../../topics/job/observe.ts";

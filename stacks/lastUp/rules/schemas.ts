@@ -1,9 +1,9 @@
 /** Schemas: a new version is compared with the one that was applied last, before any registry is asked. */
 
+import { incompatibilities, schemaProblem } from "../../../components/schemaRegistry/avro.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { formatPath } from "../../../components/shared/settings/path.ts";
 import type { Finding } from "../../../components/shared/settings/problem.ts";
-import { incompatibilities, schemaProblem } from "../../../kafka/avro.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { CHANGE, type ChangeRule, ERROR, insteadOf, keep } from "./rule.ts";
 

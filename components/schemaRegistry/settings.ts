@@ -1,7 +1,7 @@
 /** The part of the schema that describes the schema registry. */
 import * as z from "zod";
-import { count, image, resources } from "../../components/shared/settings/values.ts";
-import { COMPATIBILITY_LEVELS, REGISTRIES } from "../../kafka/schemaRegistry.ts";
+import { count, image, resources } from "../shared/settings/values.ts";
+import { COMPATIBILITY_LEVELS, REGISTRIES } from "./distributions.ts";
 
 export const schemaRegistry = {
   distribution: z.enum(REGISTRIES).meta({

@@ -1,5 +1,5 @@
 /** All that Confluent's registry holds, by its API, which takes ids in the mode IMPORT. */
-import type { SchemaEntry, SchemaReference, SchemaVersion } from "../../components/backup/metadata/format.ts";
+import type { SchemaEntry, SchemaReference, SchemaVersion } from "../../backup/metadata/format.ts";
 import type { Ask } from "./http.ts";
 import type { Transfer } from "./transfer.ts";
 

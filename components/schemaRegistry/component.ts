@@ -1,10 +1,10 @@
-/** KafkaSchemaRegistry for programs that use it alone. */
-
+/** KafkaSchemaRegistry and KafkaSchemas, for programs that use one alone. */
 import { component } from "../shared/component.ts";
 import type { PartContext } from "../shared/part.ts";
 import { serviceUrl } from "../shared/services.ts";
 import { registryObjects } from "./objects.ts";
 import { hasSchemasJob, type RegistryStack } from "./part.ts";
+import { schemasObjects } from "./schemasObjects.ts";
 
 export class KafkaSchemaRegistry extends component("KafkaSchemaRegistry", (context: PartContext<RegistryStack>) => ({
   place: context,
@@ -16,4 +16,14 @@ export class KafkaSchemaRegistry extends component("KafkaSchemaRegistry", (conte
     ready: resource(hasSchemasJob(context.stack) ? "schemas/register" : "pods"),
   }),
   state: ({ url }) => ({ url }),
+})) {}
+
+export class KafkaSchemas extends component("KafkaSchemas", (context: PartContext<RegistryStack>) => ({
+  place: context,
+  objects: schemasObjects(context),
+  outputs: ({ one }) => ({
+    /** The Job that registered the current ones. */
+    job: one("Job", "register"),
+  }),
+  state: ({ job }) => ({ job: job.metadata.name }),
 })) {}

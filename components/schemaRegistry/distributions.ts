@@ -2,12 +2,12 @@
  * The two registries that a stack may have, both with Confluent's API: where they keep schemas, what they may do on the brokers, and by
  * which variables they are set up.
  */
-import type { Acl } from "./access/acl.ts";
-import { may, stateTopic } from "./connect/workers.ts";
-import type { SecurityProtocol } from "./listeners.ts";
-import { TLS_FILES } from "./security/tls.ts";
-import type { TopicSpec } from "./topicFile.ts";
-import { requireVersion } from "./versions.ts";
+import type { Acl } from "../../kafka/access/acl.ts";
+import { may, stateTopic } from "../../kafka/connect/workers.ts";
+import type { SecurityProtocol } from "../../kafka/listeners.ts";
+import { TLS_FILES } from "../../kafka/security/tls.ts";
+import type { TopicSpec } from "../../kafka/topicFile.ts";
+import { requireVersion } from "../../kafka/versions.ts";
 
 export const REGISTRIES = ["apicurio", "confluent"] as const;
 export type RegistryKind = (typeof REGISTRIES)[number];

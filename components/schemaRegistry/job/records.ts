@@ -1,11 +1,11 @@
 /** Whether archived records can be read once they are back: they name their schemas by ids, which a registry that began anew gives to others. */
 
-import type { Span } from "../../components/backup/archive/day.ts";
-import { type Generation, type Kept, recordsOfSpan } from "../../components/backup/archive/select.ts";
-import type { SchemaEntry } from "../../components/backup/metadata/format.ts";
-import { listBackups, readBackup, type Store } from "../../components/backup/metadata/store.ts";
-import { readVarint } from "../../kafka/client/recordBatch.ts";
-import type { RetryOptions } from "../../kafka/client/retry.ts";
+import { readVarint } from "../../../kafka/client/recordBatch.ts";
+import type { RetryOptions } from "../../../kafka/client/retry.ts";
+import type { Span } from "../../backup/archive/day.ts";
+import { type Generation, type Kept, recordsOfSpan } from "../../backup/archive/select.ts";
+import type { SchemaEntry } from "../../backup/metadata/format.ts";
+import { listBackups, readBackup, type Store } from "../../backup/metadata/store.ts";
 import { allSchemas, BEGIN_ANEW } from "./bringBack.ts";
 import { type Changed, changedIds, changedText } from "./compare.ts";
 import type { RegistryContents } from "./contents.ts";

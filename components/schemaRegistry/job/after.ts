@@ -1,11 +1,11 @@
 /** A backup once schemas were registered: until the next one by schedule nobody else would know their ids. */
 
-import { backup } from "../../components/backup/metadata/make.ts";
-import type { Store } from "../../components/backup/metadata/store.ts";
-import type { ExitCode } from "../../components/shared/runtime/exit.ts";
-import type { Output } from "../../components/shared/runtime/output.ts";
-import type { Cluster } from "../../kafka/client/connection.ts";
-import { explain } from "../../kafka/client/retry.ts";
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import { explain } from "../../../kafka/client/retry.ts";
+import { backup } from "../../backup/metadata/make.ts";
+import type { Store } from "../../backup/metadata/store.ts";
+import type { ExitCode } from "../../shared/runtime/exit.ts";
+import type { Output } from "../../shared/runtime/output.ts";
 import type { RegistryContents } from "./contents.ts";
 
 const LONGEST_MS = 60_000;

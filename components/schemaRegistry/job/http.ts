@@ -1,5 +1,5 @@
 /** Requests to a schema registry. That something is not there counts only where the registry itself says so. */
-import { TransientError } from "../../kafka/client/retry.ts";
+import { TransientError } from "../../../kafka/client/retry.ts";
 
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 const TIMEOUT_MS = 60_000;

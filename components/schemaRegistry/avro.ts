@@ -1,7 +1,7 @@
 /** Avro schemas: whether a text is one, and which fields of a new version do not fit what was written, or is read, by the one before. */
 import { createRequire } from "node:module";
 import type * as avsc from "avsc";
-import type { CompatibilityLevel } from "./schemaRegistry.ts";
+import type { CompatibilityLevel } from "./distributions.ts";
 
 type Library = Pick<typeof avsc, "Type">;
 type RecordType = avsc.types.RecordType;

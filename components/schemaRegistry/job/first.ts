@@ -3,10 +3,10 @@
  * id alone, and a registry that counts anew gives these ids to others.
  */
 
-import { newestSchemas, type Store } from "../../components/backup/metadata/store.ts";
-import type { Output } from "../../components/shared/runtime/output.ts";
-import { count } from "../../components/topics/job/format.ts";
-import { explain, type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
+import { explain, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { newestSchemas, type Store } from "../../backup/metadata/store.ts";
+import type { Output } from "../../shared/runtime/output.ts";
+import { count } from "../../topics/job/format.ts";
 import { BEGIN_ANEW, bringBack, standing } from "./bringBack.ts";
 import type { RegistryContents } from "./contents.ts";
 

@@ -2,12 +2,12 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type Command, Option } from "commander";
-import { type BucketPlace, openStore, toldBy } from "../components/backup/variables.ts";
-import type { RoleContext } from "../components/rollout/job.ts";
-import { EXIT } from "../components/shared/runtime/exit.ts";
-import type { Common } from "../components/shared/runtime/options.ts";
-import { SERVICES } from "../components/shared/services.ts";
-import { REGISTRIES, type RegistryKind } from "../kafka/schemaRegistry.ts";
+import { type BucketPlace, openStore, toldBy } from "../backup/variables.ts";
+import type { RoleContext } from "../rollout/job.ts";
+import { EXIT } from "../shared/runtime/exit.ts";
+import type { Common } from "../shared/runtime/options.ts";
+import { SERVICES } from "../shared/services.ts";
+import { REGISTRIES, type RegistryKind } from "./distributions.ts";
 
 interface Schemas extends Common, Partial<BucketPlace> {
   readonly schemas: string;
@@ -50,9 +50,9 @@ export function addRegistryRoles(
     .action(({ schemas, url, key, ...options }: Schemas) =>
       runAction(options, async (out) => {
         const [{ reconcileSchemas }, { RegistryApi }, { openContents }] = await Promise.all([
-          import("./registry/schemas.ts"),
-          import("./registry/api.ts"),
-          import("./registry/contents.ts"),
+          import("./job/schemas.ts"),
+          import("./job/api.ts"),
+          import("./job/contents.ts"),
         ]);
         const declared = JSON.parse(readFileSync(schemas, "utf8")) as Record<string, string>;
         const shown = key === undefined ? undefined : keyOf(key);
@@ -64,10 +64,10 @@ export function addRegistryRoles(
         const registry = openContents(options.kind, url, shown);
         const open = () =>
           openStore({ ...options, bucket }, () => ({ deadline: Date.now() + BUCKET_MS, say: out.progress }), env);
-        const { beginWithBackup } = await import("./registry/first.ts");
+        const { beginWithBackup } = await import("./job/first.ts");
         await beginWithBackup(registry, open, { deadline: asked.deadline, say: out.progress }, out);
         const registered = async () => {
-          const { backUpAfter } = await import("./registry/after.ts");
+          const { backUpAfter } = await import("./job/after.ts");
           await backUpAfter(registry, open, (body) => connected(options, body), out);
         };
         return reconcileSchemas(api, { ...asked, registered }, out);
@@ -81,7 +81,7 @@ export function addRegistryRoles(
     .option("--key <file>", "what requests show that change something; without it everybody may")
     .action(({ key, ...options }: Proxy) =>
       runAction(options, async (out) => {
-        const { registryProxy } = await import("./registry/proxy.ts");
+        const { registryProxy } = await import("./job/proxy.ts");
         const server = registryProxy({
           upstream: new URL(options.upstream),
           prefix: options.prefix,

@@ -1,7 +1,8 @@
 /** The role that brings schemas in line: all are compared first, so that one that does not fit leaves every other as it was. */
-import { EXIT, type ExitCode } from "../../components/shared/runtime/exit.ts";
-import type { Output } from "../../components/shared/runtime/output.ts";
-import { type RetryOptions, retryUntil } from "../../kafka/client/retry.ts";
+
+import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
+import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
+import type { Output } from "../../shared/runtime/output.ts";
 import type { RegistryApi } from "./api.ts";
 
 export interface SchemasAsked {

@@ -1,6 +1,6 @@
 /** All schemas of a registry, with the ids by which records name them, to be read and to be brought in. */
 
-import type { RegistryKind } from "../../kafka/schemaRegistry.ts";
+import type { RegistryKind } from "../distributions.ts";
 import { apicurio } from "./apicurio.ts";
 import { confluent } from "./confluent.ts";
 import { type Ask, asker } from "./http.ts";

@@ -3,8 +3,8 @@
  * mode says meanwhile that it is not done, whatever cuts it short.
  */
 
-import type { SchemaEntry } from "../../components/backup/metadata/format.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../../kafka/client/retry.ts";
+import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import type { SchemaEntry } from "../../backup/metadata/format.ts";
 import { changedIds, changedText } from "./compare.ts";
 import type { RegistryContents } from "./contents.ts";
 
