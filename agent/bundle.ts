@@ -56,7 +56,7 @@ const AGENT = "main.ts";
 /** Without the client library: see its protocol/wire.ts. */
 const SIDECAR = "../components/brokers/sidecar/main.ts";
 /** Apart from the agent, so that a new one restarts no worker. */
-const FETCHER = "plugins/main.ts";
+const FETCHER = "../components/connect/fetcher/main.ts";
 
 async function packedAgent(): Promise<Bundled<Bundle>> {
   const { inputs, made } = await bundle(AGENT);

@@ -3,6 +3,8 @@ import { readFileSync } from "node:fs";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { addBackupRoles } from "../components/backup/job.ts";
 import { addBenchmarkRole } from "../components/benchmark/job.ts";
+import { addConnectorRole } from "../components/connect/job.ts";
+import { addDrRoles } from "../components/mirrorMaker/job.ts";
 import { addExportRole } from "../components/monitoring/job.ts";
 import { addGrowthRoles, rate } from "../components/rollout/job.ts";
 import { addRenewRole } from "../components/rollout/renewals/job.ts";
@@ -17,8 +19,6 @@ import { type ClientSecurity, parseBrokers, parseClientConfig } from "../kafka/c
 import type { Cluster, ClusterOptions } from "../kafka/client/connection.ts";
 import { METADATA_LEVELS, metadataLevel } from "../kafka/features.ts";
 import { durationMs } from "../kafka/values/units.ts";
-import { addConnectorRole } from "./connectorRole.ts";
-import { addDrRoles } from "./drRoles.ts";
 
 const EXIT_CODES = `
 Exit codes:

@@ -1,9 +1,9 @@
 /** What is known of ksqlDB: its properties, the topic that it keeps its statements in, and what it may do on the brokers. */
 
+import { may } from "../components/connect/config/workers.ts";
 import { SERVICES, type servicesOn } from "../components/shared/services.ts";
 import { shellText, type Values } from "../components/shared/shellText.ts";
 import { type Acl, CLUSTER_NAME } from "./access/acl.ts";
-import { may } from "./connect/workers.ts";
 import type { SecurityProtocol } from "./listeners.ts";
 import type { Properties, Property } from "./properties.ts";
 import { TRUST_STORE } from "./security/tls.ts";

@@ -1,7 +1,8 @@
 /** What rules about connectors are made of. */
-import type { DeclaredConnector } from "../../kafka/connect/connector.ts";
+
 import { nearest } from "../../kafka/values/nearest.ts";
 import type { PartFinding, PartRule } from "../shared/part.ts";
+import type { DeclaredConnector } from "./config/connector.ts";
 import type { ConnectStack } from "./stack.ts";
 
 export const at = (connector: string, key: string): string =>

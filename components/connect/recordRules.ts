@@ -1,6 +1,7 @@
 /** Rules of what connectors write and read: topics that keep it, and converters that both ends understand. */
 
-import type { DeclaredConnector } from "../../kafka/connect/connector.ts";
+import type { PartFinding, PartRule } from "../shared/part.ts";
+import type { DeclaredConnector } from "./config/connector.ts";
 import {
   type Converter,
   converterOf,
@@ -9,9 +10,8 @@ import {
   JSON_CONVERTER,
   registers,
   TEXT_CONVERTER,
-} from "../../kafka/connect/converters.ts";
-import { historyTopic, isDebezium } from "../../kafka/connect/debezium.ts";
-import type { PartFinding, PartRule } from "../shared/part.ts";
+} from "./config/converters.ts";
+import { historyTopic, isDebezium } from "./config/debezium.ts";
 import { at, ofConnectors } from "./connectorRule.ts";
 import type { ConnectStack } from "./stack.ts";
 

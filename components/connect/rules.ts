@@ -1,9 +1,10 @@
 /** Rules of what connectors refer to. */
-import { foreignReferences, OWNED_CONNECTOR_KEYS, secretsIn, topicsOf } from "../../kafka/connect/declared.ts";
-import { hasSource } from "../../kafka/connect/plugins.ts";
-import { ownedWorkerKey } from "../../kafka/connect/workerSettings.ts";
+
 import { mayBeSecret, NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
 import type { PartRule } from "../shared/part.ts";
+import { foreignReferences, OWNED_CONNECTOR_KEYS, secretsIn, topicsOf } from "./config/declared.ts";
+import { hasSource } from "./config/plugins.ts";
+import { ownedWorkerKey } from "./config/workerSettings.ts";
 import { at, ofConnectors, unknown } from "./connectorRule.ts";
 import type { ConnectStack } from "./stack.ts";
 

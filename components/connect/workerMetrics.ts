@@ -1,9 +1,9 @@
 /** What lets workers tell Prometheus their metrics, as parts of their pod. Without monitoring there is none of it. */
 import type { types } from "@pulumi/kubernetes";
-import { WORKER_METRICS } from "../../kafka/connect/workerMetrics.ts";
 import { METRICS_PORT, NODE_METRICS, reporterMap } from "../../kafka/metrics.ts";
 import type { Properties } from "../../kafka/properties.ts";
 import type { PartStack } from "../shared/part.ts";
+import { WORKER_METRICS } from "./config/workerMetrics.ts";
 
 interface WorkerMetrics {
   readonly properties: Properties;

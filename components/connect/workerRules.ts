@@ -1,9 +1,9 @@
 /** Rules of the workers' own properties, which the stack file has in `connect.config`. */
 import { clientKeys, clientsOf } from "../../kafka/catalogue/catalogue.ts";
-import { ownedWorkerKey, unresolvedReferences } from "../../kafka/connect/workerSettings.ts";
 import { editDistance } from "../../kafka/values/nearest.ts";
 import { NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
 import type { PartFinding, PartRule } from "../shared/part.ts";
+import { ownedWorkerKey, unresolvedReferences } from "./config/workerSettings.ts";
 import type { ConnectStack } from "./stack.ts";
 
 /** Edits that are a slip. */

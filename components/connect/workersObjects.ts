@@ -2,8 +2,7 @@
  * Kafka Connect workers: a Deployment of their own for each part that runs connectors. Whoever reaches their REST API can point a
  * connector elsewhere, so a network policy stands in front of it whatever the rest of the stack does.
  */
-import type { Plugin } from "../../kafka/connect/plugins.ts";
-import { type ClusterAccess, REST_PORT, WORKER_PATHS, workerProperties } from "../../kafka/connect/workers.ts";
+
 import { NODE_PATHS } from "../../kafka/paths.ts";
 import { type Properties, renderProperties } from "../../kafka/properties.ts";
 import { type Distribution, imagePaths } from "../../kafka/versions.ts";
@@ -22,6 +21,8 @@ import {
   placement,
   scratch,
 } from "../shared/pod.ts";
+import type { Plugin } from "./config/plugins.ts";
+import { type ClusterAccess, REST_PORT, WORKER_PATHS, workerProperties } from "./config/workers.ts";
 import { pluginPods } from "./pluginPods.ts";
 import { workerMetrics } from "./workerMetrics.ts";
 

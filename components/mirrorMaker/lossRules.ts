@@ -1,8 +1,9 @@
 /** Copies that would lose records, or copy them for ever. */
-import { fits, listed } from "../../kafka/connect/mirrorFilters.ts";
+
 import { durationMs, humanDuration } from "../../kafka/values/units.ts";
 import type { PartRule } from "../shared/part.ts";
 import { clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
+import { fits, listed } from "./filters.ts";
 import { at, copied, meant, once, topicsPath } from "./topicChoice.ts";
 
 /** Ours: one that stands still in the night is running again by the next one. */

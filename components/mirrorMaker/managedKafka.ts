@@ -1,5 +1,5 @@
 /** Managed Kafka services, known by the addresses of their brokers: what their documentation asks of clients. */
-import type { SaslMechanism } from "../../kafka/connect/workers.ts";
+import type { SaslMechanism } from "../connect/config/workers.ts";
 
 export interface ManagedKafka {
   readonly mechanism: SaslMechanism;

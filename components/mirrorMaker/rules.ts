@@ -1,12 +1,13 @@
 /** What can be wrong with copies to and from other clusters. */
-import { copyKeyProblem } from "../../kafka/connect/mirrorConfig.ts";
-import { leftOut, listed, nameThere } from "../../kafka/connect/mirrorFilters.ts";
+
 import { RECORD_LIMITS, USUAL_RECORD } from "../../kafka/recordSizes.ts";
 import { nearest } from "../../kafka/values/nearest.ts";
 import { show } from "../../kafka/values/plainSecrets.ts";
 import { requireVersion } from "../../kafka/versions.ts";
 import type { PartFinding, PartRule } from "../shared/part.ts";
+import { copyKeyProblem } from "./config.ts";
 import { changesOver, clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
+import { leftOut, listed, nameThere } from "./filters.ts";
 import { LOSS_RULES } from "./lossRules.ts";
 import { at, copied, meant, namesIn, once, topicsPath } from "./topicChoice.ts";
 

@@ -1,8 +1,9 @@
 /** Which topics a stack means to have copied, for rules to judge. */
-import { fits } from "../../kafka/connect/mirrorFilters.ts";
+
 import { REGISTRY_TOPICS } from "../schemaRegistry/distributions.ts";
 import type { PartFinding } from "../shared/part.ts";
 import { clustersOf, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
+import { fits } from "./filters.ts";
 
 export const at = (alias: string, key: string): string => `mirrorMaker.clusters.${alias}.${key}`;
 

@@ -3,11 +3,11 @@
  * which variables they are set up.
  */
 import type { Acl } from "../../kafka/access/acl.ts";
-import { may, stateTopic } from "../../kafka/connect/workers.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { TLS_FILES } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { requireVersion } from "../../kafka/versions.ts";
+import { may, stateTopic } from "../connect/config/workers.ts";
 
 export const REGISTRIES = ["apicurio", "confluent"] as const;
 export type RegistryKind = (typeof REGISTRIES)[number];

@@ -1,7 +1,7 @@
 /** Topics: names that Kafka accepts, numbers that it can make, and configs that say what was meant. */
 
-import { historyTopic } from "../../kafka/connect/debezium.ts";
 import { OWN_TOPICS } from "../../kafka/ownTopics.ts";
+import { historyTopic } from "../connect/config/debezium.ts";
 import { alike, ERROR, presentTopics, type Rule, topicPath, WARNING } from "../rule.ts";
 import type { Settings, TopicSettings } from "../settings.ts";
 import { formatPath } from "../shared/settings/path.ts";

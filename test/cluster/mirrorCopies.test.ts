@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { KAFKA_VERSION, kafkaOfImage } from "../../bench/tools.ts";
-import { leftOut } from "../../kafka/connect/mirrorFilters.ts";
+import { leftOut } from "../../components/mirrorMaker/filters.ts";
 import { requireVersion } from "../../kafka/versions.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";

@@ -5,16 +5,26 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { reconcileConnectors } from "../../agent/connectors/connectors.ts";
-import { ConnectApi } from "../../agent/connectors/rest.ts";
 import { freePorts } from "../../bench/brokers.ts";
+import type { DeclaredConnector } from "../../components/connect/config/connector.ts";
+import {
+  connectorOf,
+  connectorRights,
+  exactlyOnceRights,
+  ownTopics,
+} from "../../components/connect/config/declared.ts";
+import { withSettings } from "../../components/connect/config/workerSettings.ts";
+import {
+  WORKER_PATHS,
+  workerProperties,
+  workerRights,
+  workerTopicSpecs,
+} from "../../components/connect/config/workers.ts";
+import { reconcileConnectors } from "../../components/connect/job/connectors.ts";
+import { ConnectApi } from "../../components/connect/job/rest.ts";
 import { EXIT } from "../../components/shared/runtime/exit.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
 import { jaasLine } from "../../kafka/access/jaas.ts";
-import type { DeclaredConnector } from "../../kafka/connect/connector.ts";
-import { connectorOf, connectorRights, exactlyOnceRights, ownTopics } from "../../kafka/connect/declared.ts";
-import { withSettings } from "../../kafka/connect/workerSettings.ts";
-import { WORKER_PATHS, workerProperties, workerRights, workerTopicSpecs } from "../../kafka/connect/workers.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { renderTopicFile } from "../../kafka/topicFile.ts";
 import { fetchJars } from "../../local/build/maven.ts";

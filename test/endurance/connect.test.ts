@@ -1,8 +1,8 @@
 /** A table of one database → Debezium → a topic → a sink → another table, on two workers of which one is lost on the way. */
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
+import { PLUGIN_FOLDER } from "../../components/connect/config/plugins.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { PLUGIN_FOLDER } from "../../kafka/connect/plugins.ts";
 import { imageNames } from "../../local/versions.ts";
 import { until } from "../support/kube.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";

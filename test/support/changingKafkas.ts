@@ -1,10 +1,10 @@
 /** Two clusters and a copy between them, in memory: what the steps by which clients change over ask and change. */
 import { crc32c } from "@platformatic/kafka";
-import type { ConnectApi, ConnectorInfo, SourceOffset } from "../../agent/connectors/rest.ts";
-import { flowsOf } from "../../agent/dr/flow.ts";
-import type { Scene } from "../../agent/dr/scene.ts";
 import { BatchWriter } from "../../components/backup/archive/batchWriter.ts";
+import type { ConnectApi, ConnectorInfo, SourceOffset } from "../../components/connect/job/rest.ts";
 import { connectorsOf } from "../../components/mirrorMaker/copies.ts";
+import { flowsOf } from "../../components/mirrorMaker/dr/flow.ts";
+import type { Scene } from "../../components/mirrorMaker/dr/scene.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { AT } from "../../kafka/client/recordBatch.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";

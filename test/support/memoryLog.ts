@@ -1,5 +1,5 @@
 /** A partition in memory, as the agent looks into those of clusters that change over. */
-import type { PartitionLog, Seen } from "../../agent/dr/partition.ts";
+import type { PartitionLog, Seen } from "../../components/mirrorMaker/dr/partition.ts";
 
 export interface Written {
   readonly time: number;

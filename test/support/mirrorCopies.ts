@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { WORKER_PATHS } from "../../kafka/connect/workers.ts";
+import { WORKER_PATHS } from "../../components/connect/config/workers.ts";
 import { type Property, renderProperties } from "../../kafka/properties.ts";
 
 export interface CopyRead {

@@ -5,13 +5,13 @@ import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "../../agent/cli.ts";
-import { ConnectApi } from "../../agent/connectors/rest.ts";
 import { freePorts } from "../../bench/brokers.ts";
+import { type Connector, renderConnector } from "../../components/connect/config/connector.ts";
+import { OWN_LOGIN, REST_PORT, WORKER_PATHS, workerProperties } from "../../components/connect/config/workers.ts";
+import { ConnectApi } from "../../components/connect/job/rest.ts";
+import { MIRROR_MAKER, NOTED_EVERY_MS } from "../../components/mirrorMaker/connectors.ts";
 import { connectorsBack, connectorsOf } from "../../components/mirrorMaker/copies.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { type Connector, renderConnector } from "../../kafka/connect/connector.ts";
-import { MIRROR_MAKER, NOTED_EVERY_MS } from "../../kafka/connect/mirror.ts";
-import { OWN_LOGIN, REST_PORT, WORKER_PATHS, workerProperties } from "../../kafka/connect/workers.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
 import { until } from "./kube.ts";

@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { addEntries, type Entry } from "../../agent/dr/fence.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
+import { addEntries, type Entry } from "../../components/mirrorMaker/dr/deny.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
 import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
 import type { Client } from "./topicReader.ts";

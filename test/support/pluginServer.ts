@@ -14,7 +14,7 @@ import {
 import { createServer } from "node:http";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
-import type { Archive } from "../../kafka/connect/plugins.ts";
+import type { Archive } from "../../components/connect/config/plugins.ts";
 import { type Artifact, fetchJars } from "../../local/build/maven.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { imagePackages } from "../../local/host.ts";

@@ -1,12 +1,12 @@
 /** Which metrics a stack's Prometheus has: rules and panels on any other one would be silent for ever. */
 import { readFileSync } from "node:fs";
+import { MIRROR_METRICS, WORKER_METRICS } from "../../components/connect/config/workerMetrics.ts";
 import type { AlertStack } from "../../components/monitoring/alerts/alert.ts";
 import type { Recorded } from "../../components/monitoring/alerts/recorded.ts";
 import { families } from "../../components/monitoring/exporter/families.ts";
 import { EndHistory } from "../../components/monitoring/exporter/history.ts";
 import { provenRestores } from "../../components/monitoring/exporter/provenRestores.ts";
 import { teamFamilies } from "../../components/monitoring/exporter/topicList.ts";
-import { MIRROR_METRICS, WORKER_METRICS } from "../../kafka/connect/workerMetrics.ts";
 import { ALLOW_LIST, metricsGroup } from "../../kafka/metrics.ts";
 
 /** What brokers told a live scrape, of 3.9 and 4.3 alike, without those that there is one of for each partition. */

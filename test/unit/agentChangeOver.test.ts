@@ -1,15 +1,22 @@
 /** How clients find their place at another cluster: what the agent decides without asking one. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { closing, type Entry, isFenced, opening } from "../../agent/dr/fence.ts";
-import { changingFlow, chosenTopics, copiedGroups, copiedNames, endOf, flowsOf } from "../../agent/dr/flow.ts";
-import { ahead, positionIn, within } from "../../agent/dr/groups.ts";
-import { endsIn, noteOf } from "../../agent/dr/knownEnds.ts";
-import { lossOf, tellLoss } from "../../agent/dr/lost.ts";
-import { compared } from "../../agent/dr/rehearse.ts";
-import { endedAt, endsAlike, firstOf, lastOf, placeOf } from "../../agent/dr/search.ts";
-import { statusLine } from "../../agent/dr/status.ts";
 import { connectorsOf } from "../../components/mirrorMaker/copies.ts";
+import { closing, type Entry, isFenced, opening } from "../../components/mirrorMaker/dr/deny.ts";
+import {
+  changingFlow,
+  chosenTopics,
+  copiedGroups,
+  copiedNames,
+  endOf,
+  flowsOf,
+} from "../../components/mirrorMaker/dr/flow.ts";
+import { ahead, positionIn, within } from "../../components/mirrorMaker/dr/groups.ts";
+import { endsIn, noteOf } from "../../components/mirrorMaker/dr/knownEnds.ts";
+import { lossOf, tellLoss } from "../../components/mirrorMaker/dr/lost.ts";
+import { compared } from "../../components/mirrorMaker/dr/rehearse.ts";
+import { endedAt, endsAlike, firstOf, lastOf, placeOf } from "../../components/mirrorMaker/dr/search.ts";
+import { statusLine } from "../../components/mirrorMaker/dr/status.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";

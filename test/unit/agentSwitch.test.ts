@@ -2,16 +2,16 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Connection, Reader, Writer } from "@platformatic/kafka";
-import { planConnectors } from "../../agent/connectors/plan.ts";
-import { switchBack } from "../../agent/dr/back.ts";
-import { openLogs } from "../../agent/dr/partition.ts";
-import { lastOf } from "../../agent/dr/search.ts";
-import { switchFromLost, switchOver, takeBack } from "../../agent/dr/switch.ts";
-import { tellStatus } from "../../agent/dr/tell.ts";
+import type { Connector } from "../../components/connect/config/connector.ts";
+import { planConnectors } from "../../components/connect/job/plan.ts";
+import { switchBack } from "../../components/mirrorMaker/dr/back.ts";
+import { openLogs } from "../../components/mirrorMaker/dr/partition.ts";
+import { lastOf } from "../../components/mirrorMaker/dr/search.ts";
+import { switchFromLost, switchOver, takeBack } from "../../components/mirrorMaker/dr/switch.ts";
+import { tellStatus } from "../../components/mirrorMaker/dr/tell.ts";
 import { EXIT } from "../../components/shared/runtime/exit.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { NAMED_LOG_APIS } from "../../kafka/client/fetchByName.ts";
-import type { Connector } from "../../kafka/connect/connector.ts";
 import { changingKafkas } from "../support/changingKafkas.ts";
 
 const ALL = { yes: true, within: 3_000 };

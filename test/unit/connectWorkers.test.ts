@@ -7,8 +7,8 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fetchPlugins } from "../../agent/plugins/fetch.ts";
-import { withSettings } from "../../kafka/connect/workerSettings.ts";
+import { withSettings } from "../../components/connect/config/workerSettings.ts";
+import { fetchPlugins } from "../../components/connect/fetcher/fetch.ts";
 import { flatten } from "../../kafka/properties.ts";
 
 const CONVERTER = "io.confluent.connect.avro.AvroConverter";

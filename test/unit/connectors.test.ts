@@ -2,11 +2,17 @@
 import assert from "node:assert/strict";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { reconcileConnectors } from "../../agent/connectors/connectors.ts";
-import { ConnectApi } from "../../agent/connectors/rest.ts";
+import {
+  type Connector,
+  DECLARED,
+  parseConnector,
+  renderConnector,
+  SWITCHED,
+} from "../../components/connect/config/connector.ts";
+import { reconcileConnectors } from "../../components/connect/job/connectors.ts";
+import { ConnectApi } from "../../components/connect/job/rest.ts";
 import { EXIT } from "../../components/shared/runtime/exit.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
-import { type Connector, DECLARED, parseConnector, renderConnector, SWITCHED } from "../../kafka/connect/connector.ts";
 
 interface Running {
   config: Record<string, string>;

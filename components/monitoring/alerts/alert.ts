@@ -1,7 +1,7 @@
 /** What an alert is made of. Its defaults stand beside it; a stack changes them by `monitoring.alerts`. */
 
-import type { DeclaredConnector } from "../../../kafka/connect/connector.ts";
 import type { BackupSettings } from "../../backup/location.ts";
+import type { DeclaredConnector } from "../../connect/config/connector.ts";
 import type { Labels } from "../../shared/labels.ts";
 import type { PartStack } from "../../shared/part.ts";
 

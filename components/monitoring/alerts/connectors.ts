@@ -1,5 +1,5 @@
 /** Alerts on what runs in Kafka Connect: connectors, and MirrorMaker 2's copies. */
-import { MIRROR_MAKER } from "../../../kafka/connect/mirror.ts";
+import { MIRROR_MAKER } from "../../mirrorMaker/connectors.ts";
 import { SERVICES } from "../../shared/services.ts";
 import type { Alert, AlertStack, Query } from "./alert.ts";
 import { running } from "./cluster.ts";

@@ -1,7 +1,8 @@
 /** Alerts on what brokers stand on and what stands around them: disks, ZooKeeper, certificates, backups and metrics themselves. */
-import { MIRROR_MAKER } from "../../../kafka/connect/mirror.ts";
+
 import { phaseFacts } from "../../../kafka/coordination.ts";
 import { encrypts } from "../../../kafka/security/modes.ts";
+import { MIRROR_MAKER } from "../../mirrorMaker/connectors.ts";
 import { SERVICES } from "../../shared/services.ts";
 import { certifiesEnsemble } from "../../zookeeper/ensembleTls.ts";
 import type { Alert, AlertStack, Query } from "./alert.ts";

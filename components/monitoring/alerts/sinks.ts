@@ -2,7 +2,7 @@
  * Sinks of Kafka Connect, which commit what they have read once it is stored: those that write files, once a file is closed. A lag in
  * records is theirs by design, so that only time tells whether one stands still.
  */
-import type { DeclaredConnector } from "../../../kafka/connect/connector.ts";
+import type { DeclaredConnector } from "../../connect/config/connector.ts";
 import type { AlertStack } from "./alert.ts";
 
 /** After so long a file is closed, whatever is in it; in milliseconds. `rotate.interval.ms` counts in times of records, and waits for the next. */

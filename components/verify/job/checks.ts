@@ -1,11 +1,11 @@
 /** The checks as data: what each asks, when it does not apply, and how it is answered. */
 import { once } from "node:events";
 import { connect } from "node:net";
-import { ConnectApi } from "../../../agent/connectors/rest.ts";
 import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
 import { describeQuorum, lateVoters } from "../../../kafka/client/quorum.ts";
 import { explainCode, type RetryOptions, TransientError } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { ConnectApi } from "../../connect/job/rest.ts";
 import { RegistryApi } from "../../schemaRegistry/job/api.ts";
 import { SERVICES } from "../../shared/services.ts";
 import { count, formatAction } from "../../topics/job/format.ts";

@@ -1,10 +1,10 @@
 /** What the image of the brokers has to hold for them to start: the classes and the JVM flags that the settings name. */
 
+import { hasSource } from "../../../components/connect/config/plugins.ts";
+import { ownedWorkerKey } from "../../../components/connect/config/workerSettings.ts";
 import { ERROR, type Rule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { formatPath } from "../../../components/shared/settings/path.ts";
-import { hasSource } from "../../../kafka/connect/plugins.ts";
-import { ownedWorkerKey } from "../../../kafka/connect/workerSettings.ts";
 import { javaOf } from "../../../kafka/images.ts";
 import { removedFlag } from "../../../kafka/javaFlags.ts";
 import { missingClasses } from "../../../kafka/pluginClasses.ts";

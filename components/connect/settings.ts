@@ -1,0 +1,88 @@
+/** The part of the schema that describes Kafka Connect: its workers, their plugins, and the connectors that they run. */
+import * as z from "zod";
+import { count, existingSecret, heap, image, propertyMap, resources, SUBDOMAIN } from "../shared/settings/values.ts";
+import { CONNECTOR_STATES } from "./config/connector.ts";
+
+const NAME = /^[a-zA-Z0-9](?:[-._a-zA-Z0-9]*[a-zA-Z0-9])?$/;
+const name = (example: string) =>
+  z
+    .string()
+    .max(200)
+    .regex(NAME, { error: `expected a name such as "${example}": a-z, A-Z, 0-9, - . and _` });
+const short = (example: string) =>
+  z
+    .string()
+    .max(40)
+    .regex(/^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/, {
+      error: `expected a short name such as "${example}": a-z, 0-9 and -`,
+    });
+const className = z.string().regex(/^[A-Za-z_$][\w$]*(?:\.[A-Za-z_$][\w$]*)*$/, { error: "expected a Java class" });
+
+const plugin = z.strictObject({
+  image: image.optional().meta({ description: "Image that holds it, maybe beside others; workers copy all of them" }),
+  folder: z
+    .string()
+    .regex(/^\/[^\s:]*$/, { error: 'expected a folder such as "/plugins"' })
+    .optional()
+    .meta({ description: "Folder of that image, with a folder for each plugin in it; default /plugins" }),
+  archives: z
+    .array(
+      z.strictObject({
+        url: z
+          .string()
+          .regex(/^https?:\/\/\S+\.(?:jar|zip|tar\.gz|tgz)$/, {
+            error: "expected a URL that ends in .jar, .zip, .tar.gz or .tgz",
+          })
+          .meta({ description: "Where it is fetched from, without a login, at each start of a worker" }),
+        sha256: z
+          .string()
+          .regex(/^[0-9a-f]{64}$/, { error: "expected 64 hex digits, as sha256sum writes them" })
+          .meta({ description: "SHA-256 of the file; another one is refused" }),
+      }),
+    )
+    .optional()
+    .meta({ description: "Files that it is made of, in the place of an image" }),
+  converter: className.optional().meta({
+    description:
+      "Class of a converter in it that knows the Schema Registry: connectors use it unless they name another, while there is a registry",
+  }),
+});
+
+const connector = z.strictObject({
+  class: className.meta({ description: "connector.class" }),
+  plugin: z
+    .string()
+    .optional()
+    .meta({ description: "Plugin of connect.plugins that has the class: the connector waits for it; default any" }),
+  topics: z.array(z.string()).optional().meta({ description: "Topics that a sink reads" }),
+  writes: z.array(z.string()).optional().meta({ description: "Topics that a source writes to" }),
+  config: propertyMap
+    .optional()
+    .meta({ description: "Its settings as Connect has them; ${database:password} is a key of one of its secrets" }),
+  secrets: z
+    .record(short("database"), existingSecret)
+    .optional()
+    .meta({ description: "Secrets in the namespace, by the names that config refers to them by" }),
+  state: z
+    .enum(CONNECTOR_STATES)
+    .optional()
+    .meta({ description: "absent deletes it; under the same name it would go on where it was" }),
+});
+
+export const connect = {
+  replicas: count.meta({ description: "Workers" }),
+  heap: heap.meta({ description: "JVM heap of each worker" }),
+  resources,
+  aliases: z
+    .array(z.string().max(63).regex(SUBDOMAIN, { error: "expected the name of a Service" }))
+    .meta({ description: "Further names of the Service kafka-connect" }),
+  accountAnnotations: z.record(z.string(), z.string()).meta({
+    description:
+      "On the workers' ServiceAccount, by which a cloud lends them a role, e.g. eks.amazonaws.com/role-arn for S3",
+  }),
+  config: propertyMap.meta({ description: "Further properties of the workers" }),
+  plugins: z.record(short("debezium"), plugin).meta({ description: "What the workers have beside Kafka's own" }),
+  connectors: z
+    .record(name("orders-to-s3"), connector)
+    .meta({ description: "Connectors that the workers run, by name" }),
+};

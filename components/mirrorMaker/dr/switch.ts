@@ -1,0 +1,245 @@
+/** The role `dr-switch`: clients change over to the stack's own cluster, planned or after the loss of the other one; or stay after all. */
+
+import { inParallel } from "../../../kafka/client/parallel.ts";
+import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
+import { count } from "../../topics/job/format.ts";
+import { exactly } from "../filters.ts";
+import { AT_A_TIME, some } from "./arrival.ts";
+import { changeOver, fences, letIn, obstacles } from "./changeOver.ts";
+import {
+  connectorsNow,
+  copiedTo,
+  copyProblem,
+  endCopy,
+  goOn,
+  hasSwitched,
+  isStopped,
+  leaveGroups,
+  positionOf,
+  takeAway,
+} from "./copying.ts";
+import { isFenced, readEntries } from "./deny.ts";
+import { forgetEnded, keepEnded, readEnded } from "./ended.ts";
+import { sourceOf } from "./flow.ts";
+import { groupsOf } from "./groups.ts";
+import { lessKept } from "./keeping.ts";
+import { answers, newestOf, tellLoss } from "./lost.ts";
+import { openLogs } from "./partition.ts";
+import { changeAlong, closedAt, copiedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
+import { endedAt, firstOf, hasNewest, lastOf, type Shared } from "./search.ts";
+import { isWhole, leftBehind, statusLine, statusOf, stayLine } from "./status.ts";
+
+export interface SwitchOptions {
+  /** Patterns of topics; default all that are copied. */
+  readonly topics?: string;
+  /** Whether the plan is carried out. */
+  readonly yes: boolean;
+  /** Longest time, in milliseconds, that writers wait. */
+  readonly within: number;
+}
+
+const AGAIN = "nothing was changed. Again with --yes does it";
+
+export async function switchOver(scene: Scene, { topics: chosen, yes, within }: SwitchOptions): Promise<ExitCode> {
+  const { flow, from, workers, retry, out } = scene;
+  const found = await connectorsNow(workers);
+  if (hasSwitched(flow, found)) {
+    out.line(`clients have changed over from ${flow.from} to ${flow.to} already; \`dr back\` leads back`);
+    return EXIT.ok;
+  }
+  if (!(await answers(from))) {
+    out.bad(
+      `refused: ${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` goes on with what was copied`,
+    );
+    return EXIT.refused;
+  }
+  const topics = await copiedTopics(from, flow, retry(), chosen);
+  const closed = await closedAt(scene, topics);
+  const change = {
+    ...changeAlong(scene, topics, within),
+    ended: await endedBefore(scene, closed),
+    keep: (ended: ReadonlyMap<string, Shared>) => keepEnded(scene.to, flow.from, ended, retry()),
+    leave: (names: readonly string[]) => leaveGroups(flow, workers, (before) => [...before, ...names.map(exactly)]),
+  };
+  const status = await statusOf(change);
+  // A run that was cut off as it ended the copy has left it stopped.
+  const isEnding = closed.length === topics.length && isStopped(flow, found);
+  const problem = isEnding ? undefined : copyProblem(flow, found);
+  const refused = [...(problem === undefined ? [] : [problem]), ...(await obstacles(change))];
+  const { own: groups } = await groupsOf(change, change.isCopiedGroup);
+  const others = (await copiedTopics(from, flow, retry())).filter((topic) => !topics.includes(topic));
+  // Then the copy ends.
+  const isLast = (await closedAt(scene, others)).length === others.length;
+  const staying = isLast ? await stayingTopics(scene) : [];
+  const unmeant = staying.filter(({ isUnmeant }) => isUnmeant).map(({ topic }) => topic);
+  if (unmeant.length > 0 && !isEnding) refused.push(leftBehind(flow, unmeant));
+  const missing = status.filter(({ isMissing }) => isMissing).map(({ topic }) => topic);
+  if (missing.length > 0) refused.push(`${some(missing)}: no such topic at ${flow.to} yet`);
+
+  for (const row of status.filter((one) => !isWhole(one))) out.line(statusLine(row));
+  for (const line of await lessKept(change, flow)) out.line(line);
+  out.line(`plan: from ${flow.from} to ${flow.to}`);
+  out.line(`  1. ${flow.from} takes no more records of ${count(topics.length, "topic")}: ${some(topics)}`);
+  out.line(
+    `  2. once all are at ${flow.to}, writers go on there; where that takes over ${within / 1000} s, at ${flow.from}`,
+  );
+  const names = groups.map(({ name }) => name);
+  const follow = names.length === 1 ? "follows" : "follow";
+  out.line(`  3. ${count(names.length, "consumer group")} ${follow}: ${some(names) || "none"}`);
+  for (const stay of staying) out.line(stayLine(flow, stay));
+  for (const line of refused) out.bad(`refused: ${line}`);
+  if (refused.length > 0) return EXIT.refused;
+  if (!yes) {
+    out.line(AGAIN);
+    return EXIT.ok;
+  }
+  const changed = await changeOver(change, out);
+  if (!changed) return EXIT.failed;
+  await endWhole(scene, topics);
+  out.document({ outcome: "switched", topics, pauseMs: changed.ms });
+  return EXIT.ok;
+}
+
+/** Where copies ended of topics that have changed over before; a run that was cut off may have closed them alone. */
+async function endedBefore(scene: Scene, closed: readonly string[]): Promise<ReadonlyMap<string, Shared>> {
+  const { flow, from, to, workers, retry } = scene;
+  if (closed.length === 0) return new Map();
+  const ended = await readEnded(to, flow.from, retry());
+  const copied = await copiedTo(flow, workers);
+  const copies = await openLogs(to, closed, retry());
+  const sources = [...(await openLogs(from, closed, retry()))];
+  const unknown = sources.flatMap(([topic, logs]) =>
+    logs.map((log) => ({ log, copy: copies.get(topic)?.[log.index] })),
+  );
+  // Of a release that did not keep them.
+  await inParallel(unknown, AT_A_TIME, async ({ log, copy }) => {
+    if (!copy || ended.has(log.what)) return;
+    const last = await lastOf(log);
+    if (last && last.offset < (copied.get(log.what) ?? 0)) ended.set(log.what, await endedAt(log, copy, log.end));
+  });
+  return ended;
+}
+
+/** Ends the copy once no topic is left that writers have at the source. */
+async function endWhole(scene: Scene, switched: readonly string[]): Promise<void> {
+  const { flow, from, workers, retry, out } = scene;
+  const all = await copiedTopics(from, flow, retry());
+  const closed = await closedAt(scene, all);
+  const left = all.filter((name) => !switched.includes(name) && !closed.includes(name));
+  if (left.length > 0) {
+    out.line(`still written to at ${flow.from}, and copied on: ${some(left)}`);
+    return;
+  }
+  await endCopy(flow, workers);
+  out.line(`the copy from ${flow.from} has ended; \`dr back\` leads back`);
+}
+
+/** Topics that have changed over, while others are still copied; else all of them. */
+async function changedOver(scene: Scene, chosen: string | undefined): Promise<string[]> {
+  const { flow, from, workers, retry } = scene;
+  const topics = await copiedTopics(from, flow, retry(), chosen);
+  if (chosen !== undefined || hasSwitched(flow, await connectorsNow(workers))) return topics;
+  const closed = await closedAt(scene, topics);
+  return closed.length > 0 ? closed : topics;
+}
+
+/** Lets clients go on at the source, as long as nobody has written at the other cluster. */
+export async function takeBack(scene: Scene, { topics: chosen, yes }: SwitchOptions): Promise<ExitCode> {
+  const { flow, from, workers, copiers, retry, out } = scene;
+  const topics = await changedOver(scene, chosen);
+  const ends = endsOf(scene, topics);
+  // In this order, as what is copied meanwhile would count as written there.
+  const copies = await openLogs(ends.to, topics.map(ends.copyOf), retry());
+  const sources = await openLogs(from, topics, retry());
+  // Of a return that did not come to its end.
+  const back = sourceOf(flow.to, flow.from);
+  const isReturning = (await connectorsNow(workers)).has(back);
+  const [ended, copied] = [await readEnded(ends.to, flow.from, retry()), await ends.noted()];
+  const written: string[] = [];
+  for (const [topic, logs] of sources)
+    for (const log of logs) {
+      const copy = copies.get(ends.copyOf(topic))?.[log.index];
+      if (!copy) continue;
+      const next = isReturning ? undefined : ended.get(log.what)?.next;
+      const isWritten =
+        next === undefined
+          ? !(await hasNewest(log, copy, copied.get(log.what) ?? 0))
+          : (await firstOf(copy, next)) !== undefined;
+      if (isWritten) written.push(log.what);
+    }
+  if (written.length > 0) {
+    out.bad(
+      `refused: ${flow.to} has records that ${flow.from} lacks, in ${some(written)}; once all topics have changed over, \`dr back\` takes them along`,
+    );
+    return EXIT.refused;
+  }
+  out.line(`plan: writers and consumer groups of ${count(topics.length, "topic")} go on at ${flow.from}`);
+  if (!yes) {
+    out.line(AGAIN);
+    return EXIT.ok;
+  }
+  const { all } = await groupsOf(ends, changeAlong(scene, topics, 0).isCopiedGroup);
+  const groups = all.filter(({ offsets }) => topics.some((topic) => topic in offsets)).map(({ name }) => name);
+  // Neither may run while the other one does, nor copy what that has brought.
+  await takeAway(back, workers);
+  const now = await connectorsNow(workers);
+  const positions = isReturning
+    ? [...(await openLogs(from, topics, retry()))].flatMap(([topic, logs]) =>
+        logs.flatMap(({ index, end }) =>
+          copies.get(ends.copyOf(topic))?.[index]?.end === 0 ? [] : positionOf(flow.from, topic, index, end),
+        ),
+      )
+    : [];
+  await forgetEnded(ends.to, flow.from, topics, retry());
+  await letIn(from, [...fences("group", groups), ...fences("topic", topics)], copiers.from, scene);
+  const entries = (await readEntries(from, retry())) ?? [];
+  const isMoved = (topic: string) => isFenced(entries, { resource: "topic", name: topic });
+  // One that also reads topics which have changed over by themselves keeps its offsets there.
+  const returned = all.filter(({ name, offsets }) => groups.includes(name) && !Object.keys(offsets).some(isMoved));
+  const patterns = returned.map(({ name }) => exactly(name));
+  await leaveGroups(flow, workers, (before) => before.filter((one) => !patterns.includes(one)));
+  if (hasSwitched(flow, now) || isStopped(flow, now)) await goOn(flow, workers, positions);
+  out.line(`clients may go on at ${flow.from}`);
+  return EXIT.ok;
+}
+
+/** Goes on with what is there. */
+export async function switchFromLost(scene: Scene, { yes }: SwitchOptions): Promise<ExitCode> {
+  const { flow, from, to, workers, copiers, retry, out } = scene;
+  if (await answers(from)) {
+    out.bad(`refused: ${flow.from} answers, so nothing has to be lost: leave out --source-lost`);
+    return EXIT.refused;
+  }
+  const topics = await copiedTopics(to, flow, retry());
+  if (!yes) {
+    for (const { topic, newest } of await newestOf(scene, topics)) out.line(`  ${topic}  copied up to ${newest}`);
+    out.line(`plan: the copy from ${flow.from} ends, and clients go on at ${flow.to} with what is there`);
+    out.line(`the end of the copy tells which offsets are missing; ${AGAIN}`);
+    return EXIT.ok;
+  }
+  await endCopy(flow, workers, true);
+  const copied = await copiedTo(flow, workers);
+  await keepEnded(to, flow.from, await endedNow(scene, topics, copied), retry());
+  await tellLoss(scene, { name: flow.from, topics }, copied, out);
+  const { all } = await groupsOf({ ...endsOf(scene, topics), from: to }, changeAlong(scene, topics, 0).isCopiedGroup);
+  const groups = all.map(({ name }) => name);
+  await letIn(to, [...fences("topic", topics), ...fences("group", groups)], copiers.to, scene);
+  out.line(
+    `writers and ${count(groups.length, "consumer group")} may go on at ${flow.to}: groups at their last copied offsets, ${some(groups) || "none"}`,
+  );
+  out.line(`when ${flow.from} is there again, \`dr back\` says which records it alone has`);
+  return EXIT.ok;
+}
+
+/** Where copies end that have ended with their source, and where those did that had changed over before. */
+async function endedNow(
+  { flow, to, retry }: Scene,
+  topics: readonly string[],
+  copied: ReadonlyMap<string, number>,
+): Promise<ReadonlyMap<string, Shared>> {
+  const before = await readEnded(to, flow.from, retry());
+  const logs = [...(await openLogs(to, topics, retry())).values()].flat();
+  return new Map(
+    logs.map(({ what, end }) => [what, before.get(what) ?? { copied: copied.get(what) ?? 0, next: end }] as const),
+  );
+}

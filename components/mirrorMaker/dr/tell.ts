@@ -1,0 +1,74 @@
+/** The roles that change nothing: `dr-status` and `dr-rehearse`. */
+import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
+import { count } from "../../topics/job/format.ts";
+import { connectorsNow, copyProblem, hasSwitched } from "./copying.ts";
+import { renewEnded } from "./ended.ts";
+import { lessKept } from "./keeping.ts";
+import { keepEnds, noteOf } from "./knownEnds.ts";
+import { answers } from "./lost.ts";
+import { openLogs } from "./partition.ts";
+import { comparedLine, rehearsed } from "./rehearse.ts";
+import { closedAt, copiedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
+import { isWhole, statusLine, statusOf, stayLine } from "./status.ts";
+
+export async function tellStatus(
+  scene: Scene,
+  { here, topics: chosen, note }: { readonly here: string; readonly topics?: string; readonly note: boolean },
+): Promise<ExitCode> {
+  const { flow, from, to, workers, retry, out } = scene;
+  const found = await connectorsNow(workers);
+  if (flow.to === here && flow.prefix === "") await renewEnded(to, flow.from, retry());
+  if (hasSwitched(flow, found)) {
+    out.line(`clients have changed over from ${flow.from} to ${flow.to}: nothing is copied; \`dr back\` leads back`);
+    return EXIT.ok;
+  }
+  if (!(await answers(from))) {
+    out.bad(`${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` says what is missing`);
+    return EXIT.failed;
+  }
+  const topics = await copiedTopics(from, flow, retry(), chosen);
+  // Where clients can go on after a loss.
+  if (flow.to === here && flow.prefix === "") {
+    const [sources, copies] = [await openLogs(from, topics, retry()), await openLogs(to, topics, retry())];
+    await keepEnds(to, noteOf(flow.from, sources, copies, Date.now()), retry());
+  }
+  if (note) return EXIT.ok;
+  const problem = copyProblem(flow, found);
+  if (problem !== undefined) out.bad(`x ${problem}`);
+  const rows = await statusOf(endsOf(scene, topics));
+  for (const row of rows) (isWhole(row) ? out.line : out.bad)(statusLine(row));
+  const staying = chosen === undefined && flow.to === here && flow.prefix === "" ? await stayingTopics(scene) : [];
+  for (const stay of staying) (stay.isUnmeant ? out.bad : out.line)(stayLine(flow, stay));
+  for (const line of await lessKept(endsOf(scene, topics), flow)) out.line(line);
+  // A login that only copies may lack the right to see it.
+  const moved = flow.to === here && flow.prefix === "" ? await closedAt(scene, topics).catch(() => []) : [];
+  if (moved.length > 0) out.line(`no longer written to at ${flow.from}: ${moved.join(", ")}`);
+  const late = rows.filter((row) => !isWhole(row));
+  const unmeant = staying.some(({ isUnmeant }) => isUnmeant);
+  out.line(
+    late.length === 0
+      ? `whole: all of ${count(rows.length, "topic")} at ${flow.from} is at ${flow.to}`
+      : `${late.length} of ${count(rows.length, "topic")} not whole`,
+  );
+  out.document({ from: flow.from, to: flow.to, topics: rows, staying, problem });
+  return late.length === 0 && problem === undefined && !unmeant ? EXIT.ok : EXIT.drift;
+}
+
+export async function tellRehearsal(
+  scene: Scene,
+  { topics: chosen, records }: { readonly topics?: string; readonly records: number },
+): Promise<ExitCode> {
+  const { flow, from, retry, out } = scene;
+  const topics = await copiedTopics(from, flow, retry(), chosen);
+  const found = await rehearsed(endsOf(scene, topics), records);
+  for (const one of found) (one.problem === undefined ? out.line : out.bad)(comparedLine(one));
+  const wrong = found.filter(({ problem }) => problem !== undefined);
+  const sum = found.reduce((total, one) => total + one.records, 0);
+  out.line(
+    wrong.length === 0
+      ? `equal: ${count(sum, "record")} of ${count(found.length, "partition")}; nothing was written`
+      : `${wrong.length} of ${count(found.length, "partition")} differ; nothing was written`,
+  );
+  out.document({ from: flow.from, to: flow.to, partitions: found });
+  return wrong.length === 0 ? EXIT.ok : EXIT.drift;
+}
