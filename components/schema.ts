@@ -8,7 +8,6 @@ import * as z from "zod";
 import { PASSWORD_ROTATIONS } from "../kafka/access/platformLogins.ts";
 import { PHASES } from "../kafka/coordination.ts";
 import { QUORUM_KINDS } from "../kafka/quorum.ts";
-import { ksqldb, ui } from "../stacks/settings/schemaUi.ts";
 import { backup } from "./backup/settings.ts";
 import { benchmark } from "./benchmark/settings.ts";
 import { controllers, kafka, listeners, zookeeper } from "./brokers/settings.ts";
@@ -22,6 +21,7 @@ import { sharedByNodes } from "./shared/settings/sharedByNodes.ts";
 import { className, cpu, existingSecret, image, labels, port, quantity, resources } from "./shared/settings/values.ts";
 import { teams } from "./teams/settings.ts";
 import { clients, topics } from "./topics/settings.ts";
+import { ksqldb, ui } from "./ui/settings.ts";
 import { users } from "./users/settings.ts";
 import { tokens } from "./users/tokenSettings.ts";
 

@@ -9,14 +9,14 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
+import { KSQLDB_PATHS, ksqldbProperties, ksqldbStart } from "../../components/ksqldb/config.ts";
 import { ksqldb } from "../../components/ksqldb/part.ts";
 import type { Part } from "../../components/shared/part.ts";
+import { uiSettings } from "../../components/ui/config.ts";
 import { ui } from "../../components/ui/part.ts";
 import { jaasLine } from "../../kafka/access/jaas.ts";
 import { partUser } from "../../kafka/access/platformLogins.ts";
-import { KSQLDB_PATHS, ksqldbProperties, ksqldbStart } from "../../kafka/ksqldb.ts";
 import { propertyLine, renderProperties } from "../../kafka/properties.ts";
-import { uiSettings } from "../../kafka/ui.ts";
 import { ATTEMPTS, mayDo, operationsOn } from "../support/attempts.ts";
 import { GuardedBroker, passwordOf, user } from "../support/guardedBroker.ts";
 import { load } from "../support/settings.ts";

@@ -4,7 +4,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { servicesOn } from "../../components/shared/services.ts";
-import { uiSettings } from "../../kafka/ui.ts";
+import { uiSettings } from "../../components/ui/config.ts";
 import { keySet, signingKey, token } from "../support/jwt.ts";
 import { Kafbat } from "../support/kafbat.ts";
 import { load } from "../support/settings.ts";

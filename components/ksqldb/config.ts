@@ -1,13 +1,13 @@
 /** What is known of ksqlDB: its properties, the topic that it keeps its statements in, and what it may do on the brokers. */
 
-import { may } from "../components/connect/config/workers.ts";
-import { SERVICES, type servicesOn } from "../components/shared/services.ts";
-import { shellText, type Values } from "../components/shared/shellText.ts";
-import { type Acl, CLUSTER_NAME } from "./access/acl.ts";
-import type { SecurityProtocol } from "./listeners.ts";
-import type { Properties, Property } from "./properties.ts";
-import { TRUST_STORE } from "./security/tls.ts";
-import type { TopicSpec } from "./topicFile.ts";
+import { type Acl, CLUSTER_NAME } from "../../kafka/access/acl.ts";
+import type { SecurityProtocol } from "../../kafka/listeners.ts";
+import type { Properties, Property } from "../../kafka/properties.ts";
+import { TRUST_STORE } from "../../kafka/security/tls.ts";
+import type { TopicSpec } from "../../kafka/topicFile.ts";
+import { may } from "../connect/config/workers.ts";
+import { SERVICES, type servicesOn } from "../shared/services.ts";
+import { shellText, type Values } from "../shared/shellText.ts";
 
 /** `ksql.service.id`: servers that share it are one ksqlDB. Its queries are lost under another one. */
 const SERVICE_ID = "ksql_";

@@ -9,8 +9,8 @@ import {
   quantity,
   resources,
   serviceNames,
-} from "../../components/shared/settings/values.ts";
-import { UI_PRODUCTS } from "../../kafka/ui.ts";
+} from "../shared/settings/values.ts";
+import { UI_PRODUCTS } from "./config.ts";
 
 const address = z.string().regex(/^https:\/\/[^\s]+$/, { error: 'expected a URL such as "https://id.example.com"' });
 const topicNames = (description: string) =>

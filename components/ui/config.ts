@@ -3,10 +3,10 @@
  * and code, ui.docs.kafbat.io and akhq.io.
  */
 
-import type { servicesOn } from "../components/shared/services.ts";
-import type { SecurityProtocol } from "./listeners.ts";
-import { TRUST_STORE, TRUST_STORE_PASSWORD } from "./security/tls.ts";
-import { CLIENT_SECRET, type UiOidc, uiAccess } from "./uiAccess.ts";
+import type { SecurityProtocol } from "../../kafka/listeners.ts";
+import { TRUST_STORE, TRUST_STORE_PASSWORD } from "../../kafka/security/tls.ts";
+import type { servicesOn } from "../shared/services.ts";
+import { CLIENT_SECRET, type UiOidc, uiAccess } from "./access.ts";
 
 export const UI_PRODUCTS = ["kafbat", "akhq"] as const;
 export type UiProduct = (typeof UI_PRODUCTS)[number];
