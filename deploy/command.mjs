@@ -3,19 +3,19 @@
 import { load } from "./load.mjs";
 
 const COMMANDS = {
-  init: ["deploy/init", "write a Pulumi project with a stack file into this folder"],
+  init: ["deploy/commands/init", "write a Pulumi project with a stack file into this folder"],
   start: [
-    "deploy/start",
+    "deploy/commands/start",
     "bring up a Kubernetes, a Pulumi engine and a stack on this machine, and prove that Kafka works",
   ],
-  import: ["deploy/importCli", "write a stack file for what another Kafka has"],
-  config: ["stacks/settings/cli", "check a stack file, or explain every value of it"],
-  request: ["deploy/request", "check what a team asks for, without a cluster"],
-  render: ["deploy/render", "write a stack as plain YAML"],
-  deploy: ["deploy/cli", "preview, bring up, verify or destroy a stack"],
-  backup: ["deploy/backup", "list, compare and restore backups"],
-  dr: ["deploy/dr", "have clients change over from another cluster to a stack, and back"],
-  benchmark: ["deploy/benchmark", "measure a running platform against its target"],
+  import: ["deploy/commands/import", "write a stack file for what another Kafka has"],
+  config: ["deploy/commands/config", "check a stack file, or explain every value of it"],
+  request: ["deploy/commands/request", "check what a team asks for, without a cluster"],
+  render: ["deploy/commands/render", "write a stack as plain YAML"],
+  deploy: ["deploy/commands/deploy", "preview, bring up, verify or destroy a stack"],
+  backup: ["deploy/commands/backup", "list, compare and restore backups"],
+  dr: ["deploy/commands/dr", "have clients change over from another cluster to a stack, and back"],
+  benchmark: ["deploy/commands/benchmark", "measure a running platform against its target"],
   local: ["local/cli", "this machine's own cluster: status, down, logs"],
 };
 

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { SettingsInput } from "../../components/schema.ts";
-import { engineOptions } from "../../deploy/local.ts";
+import { engineOptions } from "../../deploy/start/local.ts";
 import { ensureCluster, ensureEngine } from "../../local/index.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { parseYaml } from "../../stacks/settings/engineYaml.ts";

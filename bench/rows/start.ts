@@ -32,7 +32,7 @@ async function measure(say: (line: string) => void): Promise<Measurement[]> {
         await node(join("local", "cli.ts"), "down");
       }
     };
-  const whole = fromNothing("npm start", join("deploy", "start.ts"));
+  const whole = fromNothing("npm start", join("deploy", "commands", "start.ts"));
   const bare = fromNothing("the node alone", join("local", "cli.ts"), "up");
   const [toRecords, toNode] = [await whole(), await bare()];
   return [

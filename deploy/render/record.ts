@@ -5,7 +5,7 @@
  * It closes what makes mock runs lie: an exception inside an `apply` (the resource would silently be missing) and a
  * resource that was constructed but never registered both reject the recording.
  */
-import "../lightSdk.ts";
+import "../engine/lightSdk.ts";
 import * as pulumi from "@pulumi/pulumi";
 import { READ_OUTPUTS, READ_RESOURCES, type StateResources } from "../../stacks/lastUp/engineCalls.ts";
 import { type RolloutRecord, STEPS_STASH } from "../../stacks/lastUp/read.ts";

@@ -74,7 +74,7 @@ export async function limited(): Promise<ConfigurationOptions> {
 export async function load({ kubeconfig, context }: Settings["kubernetes"]): Promise<KubeConfig> {
   const [{ KubeConfig: Config }, { loadKubeconfig }] = await Promise.all([
     import("@kubernetes/client-node"),
-    import("../../deploy/kubeconfig.ts"),
+    import("../apiServer/kubeconfig.ts"),
   ]);
   const files = (kubeconfig ?? process.env["KUBECONFIG"] ?? "").replace(/^~(?=[/\\])/, homedir());
   // The provider takes a kubeconfig's text for one, too, in YAML or JSON.

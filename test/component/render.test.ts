@@ -229,7 +229,7 @@ spec:
 
   describe("command", function () {
     this.timeout(240_000);
-    const command = (...args: string[]) => run(process.execPath, ["deploy/render.ts", ...args]);
+    const command = (...args: string[]) => run(process.execPath, ["deploy/commands/render.ts", ...args]);
 
     it("writes a stack with the real agent, and a placeholder where the cluster id belongs", async () => {
       const path = join(folder(), "out");

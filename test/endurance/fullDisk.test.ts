@@ -1,7 +1,7 @@
 /** A broker whose disk is full: it starts on its reserve once, then not before there is room, and has every record. */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { waitingNodes } from "../../deploy/waitingNodes.ts";
+import { waitingNodes } from "../../deploy/cluster/waitingNodes.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { layout } from "../../local/layout.ts";
 import { until } from "../support/kube.ts";

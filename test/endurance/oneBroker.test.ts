@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { localhost } from "../../deploy/localhost.ts";
+import { localhost } from "../../deploy/start/localhost.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { kubectl } from "../../local/embedded.ts";
 import { layout } from "../../local/layout.ts";

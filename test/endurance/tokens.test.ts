@@ -5,7 +5,7 @@
  */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
-import { execIn } from "../../deploy/podExec.ts";
+import { execIn } from "../../deploy/cluster/podExec.ts";
 import { keysFile } from "../../kafka/security/tokens.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { identityOf, type SigningKey, token as signed, signingKey } from "../support/jwt.ts";

@@ -13,7 +13,9 @@ export async function tryBackup(
   ...args: readonly string[]
 ): Promise<{ readonly code: number | null; readonly out: string; readonly said: string }> {
   const place = ["--namespace", stack.namespace, "--kubeconfig", layout(cacheFolder()).kubeconfig];
-  const child = spawn(process.execPath, ["deploy/backup.ts", ...args, ...place], { stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(process.execPath, ["deploy/commands/backup.ts", ...args, ...place], {
+    stdio: ["ignore", "pipe", "pipe"],
+  });
   const [out, error] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
   return { code: child.exitCode, out, said: `${out}${error}` };
 }

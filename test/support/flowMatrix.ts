@@ -5,7 +5,7 @@
 
 import type { SettingsInput } from "../../components/schema.ts";
 import type { Settings } from "../../components/settings.ts";
-import { runLabels } from "../../deploy/cluster.ts";
+import { runLabels } from "../../deploy/cluster/cluster.ts";
 import type { Manifest } from "../../deploy/render/manifests.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
 import type { Endpoint, Labels, Pod, Policy } from "./networkPolicy.ts";

@@ -11,7 +11,7 @@ import {
   type V1Pod,
   type V1PodSpec,
 } from "@kubernetes/client-node";
-import { type Executed, execIn } from "../../deploy/podExec.ts";
+import { type Executed, execIn } from "../../deploy/cluster/podExec.ts";
 import { CLIENT_FOLDER } from "../../kafka/security/tokens.ts";
 
 /** Asks again until something is there; what it waits for and the last answer are in the error. */

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { type KubernetesObject, RbacAuthorizationV1Api, type V1PodSpec } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
-import { type PodRun, runOnce } from "../../deploy/cluster.ts";
+import { type PodRun, runOnce } from "../../deploy/cluster/cluster.ts";
 import type { DeployEvent, DeployOptions, OperationResult, UpOptions, UpResult } from "../../deploy/index.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { layout, net } from "../../local/layout.ts";

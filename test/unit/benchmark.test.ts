@@ -3,7 +3,7 @@ import { type Figures, judge } from "../../components/benchmark/job/judge.ts";
 import { LatencyCount } from "../../components/benchmark/job/latencies.ts";
 import { values } from "../../components/benchmark/job/payload.ts";
 import { Lane, shares } from "../../components/benchmark/job/schedule.ts";
-import { benchmarkRun, toBenchmark } from "../../deploy/benchmarkRun.ts";
+import { benchmarkRun, toBenchmark } from "../../deploy/commands/benchmarkRun.ts";
 import { built } from "../support/settings.ts";
 
 const latencies = (...ms: number[]) => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
-import { connectionGuide } from "../../deploy/connectionGuide.ts";
+import { connectionGuide } from "../../deploy/start/connectionGuide.ts";
 import { load } from "../support/settings.ts";
 
 describe("what npm start says at its end", () => {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { connectionsText, peersOf } from "../../deploy/connections.ts";
+import { connectionsText, peersOf } from "../../deploy/cluster/connections.ts";
 
 /** As a broker's pod has it: two listeners, a connection of its own to a peer, and clients by IPv4, mapped IPv4 and IPv6. */
 const TABLES = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode

@@ -1,10 +1,10 @@
 import { strict as assert } from "node:assert";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
-import { collector } from "../../deploy/collect.ts";
-import { destroyedData, losesData } from "../../deploy/dataLoss.ts";
-import { counts, outputsText, planText } from "../../deploy/progress.ts";
-import { plain, redact } from "../../deploy/redact.ts";
-import type { DeployEvent, Step } from "../../deploy/results.ts";
+import { collector } from "../../deploy/engine/collect.ts";
+import { plain, redact } from "../../deploy/engine/redact.ts";
+import type { DeployEvent, Step } from "../../deploy/engine/results.ts";
+import { destroyedData, losesData } from "../../deploy/plan/dataLoss.ts";
+import { counts, outputsText, planText } from "../../deploy/plan/progress.ts";
 
 const step = (op: Step["op"], type: string, name = "kafka"): Step => ({
   op,

@@ -1,6 +1,7 @@
 import { strict as assert } from "node:assert";
-import { classify, type FailureContext, refusedProblems, withoutTrace } from "../../deploy/classify.ts";
-import type { Collected } from "../../deploy/collect.ts";
+import { exitCode } from "../../deploy/commands/exitCodes.ts";
+import { classify, type FailureContext, refusedProblems, withoutTrace } from "../../deploy/engine/classify.ts";
+import type { Collected } from "../../deploy/engine/collect.ts";
 import {
   CancelledError,
   EngineError,
@@ -8,11 +9,10 @@ import {
   RefusedByRuleError,
   ResourceFailedError,
   UnexpectedChangesError,
-} from "../../deploy/errors.ts";
-import { exitCode } from "../../deploy/exitCodes.ts";
-import { plain } from "../../deploy/redact.ts";
-import { remediesFor } from "../../deploy/remedies.ts";
-import type { Message, Step } from "../../deploy/results.ts";
+} from "../../deploy/engine/errors.ts";
+import { plain } from "../../deploy/engine/redact.ts";
+import { remediesFor } from "../../deploy/engine/remedies.ts";
+import type { Message, Step } from "../../deploy/engine/results.ts";
 
 const STEP: Step = {
   op: "create",

@@ -1,8 +1,8 @@
 /** What `--local` and `npm start` make of a stack file, and what they need for it. */
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
-import { leftOutHere, withoutParts } from "../../deploy/leftOut.ts";
-import { needsOf, settingsOf, usesClouds, workingCopy } from "../../deploy/local.ts";
+import { leftOutHere, withoutParts } from "../../deploy/start/leftOut.ts";
+import { needsOf, settingsOf, usesClouds, workingCopy } from "../../deploy/start/local.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
 
 describe("deploy: parts that the cluster of a machine leaves out", () => {

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
 import type { SettingsInput } from "../../components/schema.ts";
-import { withLocalhost } from "../../deploy/localhost.ts";
+import { withLocalhost } from "../../deploy/start/localhost.ts";
 import { rulesOf } from "../support/settings.ts";
 
 describe("deploy: a way for programs on this machine", () => {

@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { chosenStep, standing, standingText, takeStep } from "../../deploy/next.ts";
+import { chosenStep, standing, standingText, takeStep } from "../../deploy/commands/next.ts";
 import { formatApplied } from "../../stacks/lastUp/appliedSettings.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
 

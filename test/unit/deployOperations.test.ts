@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { engineEnvironment } from "../../deploy/engine.ts";
+import { engineEnvironment } from "../../deploy/engine/engine.ts";
+import { stopOnce } from "../../deploy/engine/stopOnce.ts";
 import { preview, SettingsNotFoundError, up } from "../../deploy/index.ts";
-import { stopOnce } from "../../deploy/stopOnce.ts";
 
 const event = (message: string) => ({ sequence: 0, timestamp: 0, stdoutEvent: { message, color: "never" } });
 

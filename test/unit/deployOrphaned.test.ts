@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 
-const MODULE = fileURLToPath(new URL("../../deploy/orphaned.ts", import.meta.url));
+const MODULE = fileURLToPath(new URL("../../deploy/commands/orphaned.ts", import.meta.url));
 const WORK = `
   import { whenOrphaned } from ${JSON.stringify(MODULE)};
   const work = setTimeout(() => console.log("went on"), 3000);

@@ -1,9 +1,9 @@
 /** What is told of pods while an operation waits for them: which are not ready, and which can't be before something is done. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { deadNodes, type PodLook, whyUnscheduled } from "../../deploy/podLook.ts";
-import { podWatch } from "../../deploy/podWatch.ts";
-import type { Message, Step } from "../../deploy/results.ts";
+import { deadNodes, type PodLook, whyUnscheduled } from "../../deploy/cluster/podLook.ts";
+import { podWatch } from "../../deploy/cluster/podWatch.ts";
+import type { Message, Step } from "../../deploy/engine/results.ts";
 
 const step: Step = {
   op: "create",

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { connected, PACKAGE_PROGRAM, startProgram } from "../../deploy/programProcess.ts";
+import { connected, PACKAGE_PROGRAM, startProgram } from "../../deploy/engine/programProcess.ts";
 import { until } from "../support/kube.ts";
 
 const answers = (address: string): Promise<boolean> =>

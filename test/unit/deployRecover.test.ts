@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import { FORMER_CLUSTER } from "../../components/backup/metadata/format.ts";
-import { recover } from "../../deploy/recover.ts";
+import { recover } from "../../deploy/backup/recover.ts";
 import { type FakeJobs, startJobs } from "../support/fakeJobs.ts";
 
 const [OF_BEFORE, NEWER] = ["2024-01-31T02-17-04Z-3f9a", "2999-01-01T00-00-00Z-0001"];

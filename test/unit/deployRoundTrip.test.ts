@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import type { V1PodSpec } from "@kubernetes/client-node";
-import { addRecords } from "../../deploy/roundTrip.ts";
+import { addRecords } from "../../deploy/cluster/roundTrip.ts";
 
 describe("deploy: records written and read back", () => {
   for (const [what, found, expected] of [

@@ -4,10 +4,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
 import { ApiException, V1PodSpec } from "@kubernetes/client-node";
-import { ask } from "../../deploy/ask.ts";
-import { hasSecretKey, runOnce } from "../../deploy/cluster.ts";
-import { loadKubeconfig } from "../../deploy/kubeconfig.ts";
-import { execIn } from "../../deploy/podExec.ts";
+import { ask } from "../../deploy/cluster/ask.ts";
+import { hasSecretKey, runOnce } from "../../deploy/cluster/cluster.ts";
+import { execIn } from "../../deploy/cluster/podExec.ts";
+import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
 import { type FakeJobs, startJobs } from "../support/fakeJobs.ts";
 
 const pod = Object.assign(new V1PodSpec(), {
@@ -82,7 +82,7 @@ describe("a pod that a command runs", () => {
   describe("by `npm run backup`", function () {
     this.timeout(180_000);
     const backup = async (...args: readonly string[]) => {
-      const command = ["deploy/backup.ts", ...args, "--kubeconfig", api.kubeconfig];
+      const command = ["deploy/commands/backup.ts", ...args, "--kubeconfig", api.kubeconfig];
       const child = spawn(process.execPath, command, { stdio: ["ignore", "pipe", "pipe"] });
       const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
       return { code: child.exitCode, stdout, stderr };

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { uninterrupted } from "../../deploy/uninterrupted.ts";
+import { uninterrupted } from "../../deploy/engine/uninterrupted.ts";
 
 describe("deploy: a stop in the middle of an up", () => {
   it("reaches the engine's signal alone, and others again after the end", async () => {

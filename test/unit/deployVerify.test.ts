@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { verify } from "../../deploy/verify.ts";
+import { verify } from "../../deploy/cluster/verify.ts";
 import { type FakeJobs, startJobs } from "../support/fakeJobs.ts";
 
 describe("deploy: verify", () => {

@@ -1,6 +1,6 @@
 /** What is told of nodes that wait before their server starts. */
 import assert from "node:assert/strict";
-import { waitingNodes } from "../../deploy/waitingNodes.ts";
+import { waitingNodes } from "../../deploy/cluster/waitingNodes.ts";
 import { startJobs } from "../support/fakeJobs.ts";
 
 describe("deploy: nodes that wait", () => {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { V1PodSpec } from "@kubernetes/client-node";
 import { stringify } from "yaml";
-import { failingParts, type TrialCluster, waitingParts, waitingText } from "../../deploy/waitingParts.ts";
+import { failingParts, type TrialCluster, waitingParts, waitingText } from "../../deploy/cluster/waitingParts.ts";
 
 const BACKUP = { enabled: true, endpoint: "http://127.0.0.1:9", bucket: "kafka-backups", secret: "bucket-keys" };
 

@@ -6,14 +6,14 @@ import { join } from "node:path";
 
 const root = join(import.meta.dirname, "..", "..");
 const FILES: Readonly<Record<string, string>> = {
-  backup: "deploy/backup.ts",
-  benchmark: "deploy/benchmark.ts",
-  config: "stacks/settings/cli.ts",
-  deploy: "deploy/cli.ts",
-  dr: "deploy/dr.ts",
+  backup: "deploy/commands/backup.ts",
+  benchmark: "deploy/commands/benchmark.ts",
+  config: "deploy/commands/config.ts",
+  deploy: "deploy/commands/deploy.ts",
+  dr: "deploy/commands/dr.ts",
   local: "local/cli.ts",
-  render: "deploy/render.ts",
-  start: "deploy/start.ts",
+  render: "deploy/commands/render.ts",
+  start: "deploy/commands/start.ts",
 };
 /** Commands whose first word is one of their own; the others take options alone. */
 const WITH_VERBS = ["backup", "config", "deploy", "dr", "local"];

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { formatProblem, SettingsError } from "../../components/shared/settings/problem.ts";
-import { refusedProblems } from "../../deploy/classify.ts";
+import { refusedProblems } from "../../deploy/engine/classify.ts";
 import { appliedValues, parseApplied } from "../../stacks/lastUp/appliedSettings.ts";
 import { checkChange } from "../../stacks/lastUp/rules/check.ts";
 import { settledByFirstUp } from "../../stacks/lastUp/rules/firstUp.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { defaultKubeconfig, loadKubeconfig } from "../../deploy/kubeconfig.ts";
+import { defaultKubeconfig, loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
 
 describe("the kubeconfig", () => {
   let folder: string;

@@ -1,5 +1,5 @@
 /** The SDK as commands load it says to the engine what it says by itself. */
-import "../../deploy/lightSdk.ts";
+import "../../deploy/engine/lightSdk.ts";
 import assert from "node:assert/strict";
 import structPb from "google-protobuf/google/protobuf/struct_pb.js";
 

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { liveProgress } from "../../deploy/liveProgress.ts";
-import type { Step } from "../../deploy/results.ts";
-import { stepTimes } from "../../deploy/stepTimes.ts";
+import type { Step } from "../../deploy/engine/results.ts";
+import { stepTimes } from "../../deploy/engine/stepTimes.ts";
+import { liveProgress } from "../../deploy/plan/liveProgress.ts";
 
 const step: Step = {
   op: "update",

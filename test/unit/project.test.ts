@@ -122,11 +122,11 @@ describe("commands", () => {
 
   it("R-DOC-06 explain themselves", () => {
     for (const file of [
-      "deploy/start.ts",
-      "deploy/cli.ts",
-      "deploy/render.ts",
+      "deploy/commands/start.ts",
+      "deploy/commands/deploy.ts",
+      "deploy/commands/render.ts",
       "local/cli.ts",
-      "stacks/settings/cli.ts",
+      "deploy/commands/config.ts",
     ]) {
       const { status, stdout } = spawnSync(process.execPath, [file, "--help"], { cwd: root, encoding: "utf8" });
       assert.equal(status, 0, file);
@@ -275,7 +275,7 @@ describe("pages", () => {
     }
     const { stdout } = spawnSync(
       process.execPath,
-      ["stacks/settings/cli.ts", "check", "prod", "--set", "kafka.replicas=2"],
+      ["deploy/commands/config.ts", "check", "prod", "--set", "kafka.replicas=2"],
       {
         cwd: root,
         encoding: "utf8",

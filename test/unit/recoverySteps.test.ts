@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
-import { recoverySteps, stepText } from "../../deploy/recoverySteps.ts";
+import { recoverySteps, stepText } from "../../deploy/backup/recoverySteps.ts";
 import { load } from "../support/settings.ts";
 
 const SERVER = { enabled: true, endpoint: "http://s3.storage:7070", bucket: "ours", secret: "backup-keys" };

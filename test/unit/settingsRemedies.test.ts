@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import fc from "fast-check";
 import type { SettingsInput } from "../../components/schema.ts";
 import type { Problem } from "../../components/shared/settings/problem.ts";
-import { parseSet } from "../../stacks/settings/options.ts";
+import { parseSet } from "../../deploy/commands/settingsFlags.ts";
 import { plausible } from "../support/plausible.ts";
 import { runs } from "../support/runs.ts";
 import { problemsOf } from "../support/settings.ts";

@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import { parseSet, settingsFromOptions } from "../../deploy/commands/settingsFlags.ts";
 import { type Problem, SettingsError } from "../../stacks/settings/load.ts";
-import { parseSet, settingsFromOptions } from "../../stacks/settings/options.ts";
 import { pulumiConfigInput } from "../../stacks/settings/source.ts";
 import { stackFileInput } from "../../stacks/settings/stackFile.ts";
 
@@ -249,7 +249,7 @@ describe("settings from command lines", function () {
   });
 
   const cli = (...args: string[]) =>
-    spawnSync(process.execPath, ["stacks/settings/cli.ts", ...args], { encoding: "utf8", timeout: 120_000 });
+    spawnSync(process.execPath, ["deploy/commands/config.ts", ...args], { encoding: "utf8", timeout: 120_000 });
 
   it("check exits 0 with warnings, 1 with errors, and prints them for people or as JSON", () => {
     const fine = cli("check", "prod");
@@ -291,7 +291,7 @@ describe("settings from command lines", function () {
 
   it("says how to call it", () => {
     assert.match(
-      execFileSync(process.execPath, ["stacks/settings/cli.ts", "--help"], { encoding: "utf8" }),
+      execFileSync(process.execPath, ["deploy/commands/config.ts", "--help"], { encoding: "utf8" }),
       /check.*explain/s,
     );
     const nothing = cli("check");

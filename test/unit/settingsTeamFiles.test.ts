@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { settingsFromOptions } from "../../deploy/commands/settingsFlags.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { settingsFromOptions } from "../../stacks/settings/options.ts";
 import { rootFolder } from "../../stacks/settings/rootFolder.ts";
 
 describe("the folder of a running program's project", () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
 import { observe } from "../../../components/monitoring/exporter/observe.ts";
-import { benchmarkRun, runBenchmark } from "../../../deploy/benchmarkRun.ts";
+import { benchmarkRun, runBenchmark } from "../../../deploy/commands/benchmarkRun.ts";
 import { openCluster } from "../../../kafka/client/connection.ts";
 import { defaultImage, defaultVersion } from "../../../kafka/versions.ts";
 import { cacheFolder } from "../../../local/cache.ts";

@@ -1,0 +1,228 @@
+/** The few questions that `npm start` asks a cluster: run this pod once, what did it say, which pods are ill and why. */
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { BatchV1Api, CoreV1Api, type V1Job, type V1Pod, type V1PodSpec } from "@kubernetes/client-node";
+import { ownPods, selector, WITHOUT_MESH } from "../../components/shared/labels.ts";
+import { humanDuration } from "../../kafka/values/units.ts";
+import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
+import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
+import { ask, isStatus, problemOf } from "./ask.ts";
+
+export interface PodRun {
+  readonly succeeded: boolean;
+  readonly log: string;
+  /** Exit code of its container; undefined where it never ran. */
+  readonly exitCode?: number | undefined;
+  /** Whether it was stopped because it took longer than it may. */
+  readonly tooLong?: boolean;
+}
+
+/** A Job that {@link runOnce} has made. */
+export interface StartedRun {
+  readonly namespace: string;
+  /** Of the Job. */
+  readonly job: string;
+  /** How long it may take. */
+  readonly seconds: number;
+  /** How much of its log is wanted. */
+  readonly tailLines?: number | undefined;
+  /** Told where the API server gives no answer meanwhile. */
+  readonly say?: ((text: string) => void) | undefined;
+  /** Told again and again what the pod has written so far. */
+  readonly heard?: ((log: string) => void) | undefined;
+}
+
+const LABEL = "kafka-platform/run";
+/** Why Kubernetes has stopped a pod or a Job. */
+const TOO_LONG = "DeadlineExceeded";
+const POLL_MS = 300;
+/** Seconds that a Job gets beyond its pod, for a node to be found. */
+const TO_START = 60;
+
+/**
+ * The pod that the newest Job of this name and any suffix runs.
+ *
+ * @throws Error where there is none
+ */
+export async function agentPodOf(access: ClusterAccess, namespace: string, job: string): Promise<V1PodSpec> {
+  const batch = loadKubeconfig(access).makeApiClient(BatchV1Api);
+  const { items } = await ask(() => batch.listNamespacedJob({ namespace }));
+  const [newest] = items
+    .filter(({ metadata }) => metadata?.name?.startsWith(`${job}-`))
+    .sort((left, right) => made(right) - made(left));
+  const pod = newest?.spec?.template.spec;
+  if (!pod)
+    throw new Error(`Namespace ${namespace} has no Job ${job}-*: the stack is not up, or its verify.enabled is false.`);
+  return pod;
+}
+
+/** Pods that CronJobs of the namespace run, by the role of the agent in them. */
+export async function scheduledPodsOf(access: ClusterAccess, namespace: string, role: string): Promise<V1PodSpec[]> {
+  const batch = loadKubeconfig(access).makeApiClient(BatchV1Api);
+  const { items } = await ask(() => batch.listNamespacedCronJob({ namespace }));
+  const pods = items.flatMap(({ spec }) => spec.jobTemplate.spec?.template.spec ?? []);
+  return pods.filter(({ containers }) => containers[0]?.name === role);
+}
+
+/**
+ * The one pod of that kind.
+ *
+ * @throws Error where there is none, or more than one
+ */
+export async function scheduledPodOf(access: ClusterAccess, namespace: string, role: string): Promise<V1PodSpec> {
+  const [pod, ...others] = await scheduledPodsOf(access, namespace, role);
+  if (!pod)
+    throw new Error(
+      `Namespace ${namespace} has no CronJob for backups: is backup.enabled, and does the part wait for a key?`,
+    );
+  if (others.length > 0)
+    throw new Error(`Namespace ${namespace} has backups of several stacks; run the CronJob's own Job.`);
+  return pod;
+}
+
+export interface SecretKey {
+  readonly namespace: string;
+  readonly secret: string;
+  readonly key: string;
+}
+
+/** Whether a Secret is there and has a key; true where the account may not see Secrets. */
+export async function hasSecretKey(access: ClusterAccess, { namespace, secret, key }: SecretKey): Promise<boolean> {
+  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
+  try {
+    const { data = {} } = await ask(() => core.readNamespacedSecret({ namespace, name: secret }));
+    return Object.hasOwn(data, key);
+  } catch (error) {
+    if (!isStatus(error, 404) && !isStatus(error, 403)) throw error;
+    return isStatus(error, 403);
+  }
+}
+
+function made({ metadata }: V1Job): number {
+  return metadata?.creationTimestamp?.getTime() ?? 0;
+}
+
+/** Labels of such a pod: network policies let it in where they let the stack's own Jobs in. */
+export function runLabels(name: string): Record<string, string> {
+  return { ...ownPods(selector("kafka-agent")), [LABEL]: name, ...WITHOUT_MESH.labels };
+}
+
+/** Jobs of {@link runOnce} by this name that have not ended. */
+export async function activeRuns(access: ClusterAccess, namespace: string, name: string): Promise<V1Job[]> {
+  const batch = loadKubeconfig(access).makeApiClient(BatchV1Api);
+  const { items } = await ask(() => batch.listNamespacedJob({ namespace, labelSelector: `${LABEL}=${name}` }));
+  return items.filter((job) => !hasEnded(job));
+}
+
+const hasEnded = ({ status }: V1Job): boolean =>
+  (status?.conditions ?? []).some((one) => one.status === "True" && ["Complete", "Failed"].includes(one.type));
+
+/**
+ * Runs a pod to its end as a Job of this name and a suffix, and returns what it wrote.
+ *
+ * @param seconds - how long it may take
+ * @param tailLines - how much of its log is wanted
+ * @param remove - take the Job away once its log is read; default it stays for an hour
+ * @param say - told where the API server gives no answer meanwhile
+ */
+export async function runOnce(
+  access: ClusterAccess,
+  run: Omit<StartedRun, "job"> & { readonly name: string; readonly pod: V1PodSpec; readonly remove?: boolean },
+): Promise<PodRun> {
+  const { namespace, name, pod, seconds, remove = false } = run;
+  // A pod that its own deadline ends keeps its log; one that its Job's ends is deleted.
+  const spec: object = Object.assign({}, pod, { activeDeadlineSeconds: seconds });
+  const batch = loadKubeconfig(access).makeApiClient(BatchV1Api);
+  // A name of its own a run: nothing to wait for where an earlier one is still being deleted.
+  const job = `${name}-${Date.now().toString(36)}`;
+  const labels = runLabels(job);
+  const body: unknown = {
+    metadata: { name: job, labels: { [LABEL]: name } },
+    spec: {
+      backoffLimit: 0,
+      activeDeadlineSeconds: seconds + TO_START,
+      ttlSecondsAfterFinished: 3600,
+      template: { metadata: { labels, annotations: WITHOUT_MESH.annotations }, spec },
+    },
+  };
+  await ask(async () => {
+    try {
+      await batch.createNamespacedJob({ namespace, body: body as V1Job });
+    } catch (error) {
+      // Made by an attempt whose answer was lost.
+      if (!isStatus(error, 409)) throw error;
+    }
+  });
+  const ended = await watchRun(access, { ...run, job });
+  if (remove) await ask(() => batch.deleteNamespacedJob({ namespace, name: job, propagationPolicy: "Background" }));
+  return ended;
+}
+
+/**
+ * Waits for the end of a Job and returns what its pod wrote.
+ *
+ * @throws Error where the API server refuses to tell, with the Job's name, as that goes on
+ */
+export async function watchRun(access: ClusterAccess, run: StartedRun): Promise<PodRun> {
+  const { namespace, job, seconds, tailLines } = run;
+  const loaded = loadKubeconfig(access);
+  const batch = loaded.makeApiClient(BatchV1Api);
+  const core = loaded.makeApiClient(CoreV1Api);
+  const until = Date.now() + (seconds + TO_START + 10) * 1000;
+  const say = (problem: string): void => run.say?.(`${problem}; Job ${job} goes on meanwhile`);
+  try {
+    for (;;) {
+      const labelSelector = `${LABEL}=${job}`;
+      const { items } = await ask(() => core.listNamespacedPod({ namespace, labelSelector }), { until, say });
+      // The Job counts its pod only seconds after that has ended.
+      const status = items[0]?.status;
+      const phase = status?.phase ?? "";
+      const found = await ask(() => batch.readNamespacedJob({ namespace, name: job }), { until, say });
+      const isOver = ["Succeeded", "Failed"].includes(phase) || (found.status?.failed ?? 0) > 0 || hasEnded(found);
+      if (isOver || Date.now() > until) {
+        const said = items[0] ? await logOf(core, items[0], tailLines) : "its pod is gone, or was never made";
+        const exitCode = items[0]?.status?.containerStatuses?.[0]?.state?.terminated?.exitCode;
+        const tooLong =
+          status?.reason === TOO_LONG ||
+          (found.status?.conditions ?? []).some((condition) => condition.reason === TOO_LONG);
+        const end = tooLong ? `\nstopped after ${humanDuration(seconds * 1000)}, the longest that it may take` : "";
+        return { succeeded: phase === "Succeeded", log: `${said}${end}`, exitCode, tooLong };
+      }
+      if (run.heard && items[0] && phase === "Running") run.heard(await logOf(core, items[0], tailLines));
+      await sleep(POLL_MS);
+    }
+  } catch (error) {
+    throw new Error(`${problemOf(error)}. Job ${job} in namespace ${namespace} may go on.`, { cause: error });
+  }
+}
+
+async function logOf(core: CoreV1Api, pod: V1Pod, tailLines = 50): Promise<string> {
+  const name = pod.metadata?.name ?? "";
+  const namespace = pod.metadata?.namespace ?? "";
+  try {
+    return (await ask(() => core.readNamespacedPodLog({ name, namespace, tailLines }))).trimEnd();
+  } catch {
+    // A container that never started has no log; its state says why.
+    const states = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
+    const waiting = states.map(({ state }) => [state?.waiting?.reason, state?.waiting?.message].join(" ").trim());
+    return waiting.filter((reason) => reason !== "").join("\n") || `pod is ${pod.status?.phase ?? "unknown"}`;
+  }
+}
+
+const isReady = (pod: V1Pod): boolean =>
+  pod.status?.phase === "Succeeded" ||
+  (pod.status?.conditions ?? []).some(({ type, status }) => type === "Ready" && status === "True");
+
+/** Each pod of the namespace that is neither ready nor done, with the end of its log. */
+export async function illPods(access: ClusterAccess, namespace: string): Promise<string[]> {
+  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
+  const { items } = await ask(() => core.listNamespacedPod({ namespace }));
+  const ill = items.filter((pod) => !isReady(pod));
+  return Promise.all(
+    ill.map(async (pod) => {
+      const scheduling = (pod.status?.conditions ?? []).find(({ type }) => type === "PodScheduled");
+      const placed = scheduling?.status === "False" ? `${scheduling.message ?? "not scheduled"}\n` : "";
+      return `Pod ${pod.metadata?.name ?? ""} (${pod.status?.phase ?? "unknown"}):\n${placed}${await logOf(core, pod, 20)}`;
+    }),
+  );
+}

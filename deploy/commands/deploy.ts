@@ -1,0 +1,265 @@
+#!/usr/bin/env node
+/** `npm run deploy`: the deploy library on the command line. It asks, shows and exits; the library does the work. */
+import "../engine/lightSdk.ts";
+import { createInterface } from "node:readline/promises";
+import { Command, CommanderError, Option } from "commander";
+import type { SecurityMode } from "../../kafka/security/modes.ts";
+import { connections, connectionsText } from "../cluster/connections.ts";
+import { verify } from "../cluster/verify.ts";
+import { failingParts, waitingParts, waitingText } from "../cluster/waitingParts.ts";
+import type { EngineOptions } from "../engine/engine.ts";
+import * as operations from "../engine/operations.ts";
+import { withProgram } from "../engine/programProcess.ts";
+import { stepTimes } from "../engine/stepTimes.ts";
+import { DataLossError, destroyedData, losesData, type OperationResult, type UpOptions } from "../index.ts";
+import { liveProgress } from "../plan/liveProgress.ts";
+import { doneText, outputsText, planText } from "../plan/progress.ts";
+import { count } from "./arguments.ts";
+import { exitCode, exitCodeHelp, STOPPED, UNCONFIRMED, UNHEALTHY } from "./exitCodes.ts";
+import * as next from "./next.ts";
+import { whenOrphaned } from "./orphaned.ts";
+import { stackTarget } from "./stackTarget.ts";
+
+interface Flags {
+  readonly yes?: true;
+  readonly json?: true;
+  readonly local?: true;
+  readonly kubeconfig?: string;
+  readonly context?: string;
+  readonly expectNoChanges?: true;
+  readonly refresh?: true;
+  readonly confirmReplace?: true;
+  readonly approved?: string;
+  readonly parallel?: number;
+  readonly back?: true;
+  readonly to?: SecurityMode;
+}
+
+class Unconfirmed extends Error {}
+
+const say = (text: string): void => {
+  process.stderr.write(`${text}\n`);
+};
+
+/** One Ctrl-C arrives twice: from the terminal, and passed on by npm. */
+const SAME_MS = 1_000;
+let stopped: number | undefined;
+
+/** Ctrl-C reaches the engine by itself on a terminal; elsewhere it is passed on. A second one ends this process. */
+function stopSignal(): AbortSignal {
+  const controller = new AbortController();
+  process.on("SIGINT", () => {
+    if (stopped !== undefined && Date.now() - stopped < SAME_MS) return;
+    if (stopped !== undefined) process.exit(STOPPED);
+    stopped = Date.now();
+    say("Stopping after the steps under way …");
+    if (!process.stdin.isTTY) controller.abort("SIGINT");
+  });
+  process.on("SIGTERM", () => {
+    controller.abort("SIGTERM");
+  });
+  whenOrphaned(() => {
+    controller.abort("SIGTERM");
+  });
+  return controller.signal;
+}
+
+async function confirm(question: string, flags: Flags): Promise<void> {
+  if (flags.yes) return;
+  if (!process.stdin.isTTY) throw new Unconfirmed("Not a terminal: confirm with --yes.");
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  const answer = await terminal.question(`${question} [y/N] `);
+  terminal.close();
+  if (!/^y(es)?$/i.test(answer.trim())) throw new Unconfirmed("Nothing was done.");
+}
+
+async function options(stack: string, flags: Flags): Promise<UpOptions> {
+  const { expectNoChanges, refresh, parallel } = flags;
+  return {
+    ...(await target(stack, flags)),
+    ...(expectNoChanges ? { expectNoChanges } : {}),
+    ...(refresh ? { refresh } : {}),
+    ...(parallel === undefined ? {} : { parallel }),
+    signal: stopSignal(),
+  };
+}
+
+const target = (stack: string, flags: Flags): Promise<EngineOptions> => stackTarget(stack, flags, say);
+
+/** Runs one operation under live progress (on standard error, so that --json stays clean). */
+async function live<T>(stack: string, base: UpOptions, operation: (options: UpOptions) => Promise<T>): Promise<T> {
+  const progress = liveProgress(process.stderr, stepTimes(stack));
+  try {
+    return await operation({ ...base, onEvent: progress.onEvent });
+  } finally {
+    progress.stop();
+  }
+}
+
+function show(result: unknown, text: string, flags: Flags): void {
+  process.stdout.write(flags.json ? `${JSON.stringify(result, null, 2)}\n` : `${text}\n`);
+}
+
+/** Who loses a connection by this plan. It helps the reader, so that a cluster that does not tell is no failure. */
+async function cutOff(stack: string, plan: OperationResult, flags: Flags): Promise<string> {
+  if (!plan.warnings.some(({ text }) => text.includes("[clients-cut-off]"))) return "";
+  const found = await connections(stack, await target(stack, flags)).catch(() => undefined);
+  const closing = found?.filter(({ closes }) => closes);
+  if (closing === undefined) return "\nWho is connected to what closes could not be seen.";
+  return `\nConnected to what closes:\n${connectionsText(closing)}`;
+}
+
+async function runPreview(stack: string, flags: Flags): Promise<void> {
+  const result = await operations.preview(stack, await options(stack, flags));
+  show(result, planText(result) + (flags.json ? "" : await cutOff(stack, result, flags)), flags);
+}
+
+/** Shows what an `up` would do, and asks. */
+async function asked(stack: string, flags: Flags, base: UpOptions): Promise<OperationResult> {
+  const plan = await operations.preview(stack, base);
+  say(planText(plan) + (await cutOff(stack, plan, flags)));
+  const dangerous = losesData(plan.steps);
+  if (dangerous.length > 0 && !flags.confirmReplace) throw new DataLossError(stack, dangerous);
+  if (plan.steps.length > 0) await confirm(`Bring stack "${stack}" to this?`, flags);
+  return plan;
+}
+
+/** @param begun called before anything changes */
+async function runUp(stack: string, flags: Flags, begun?: () => void): Promise<void> {
+  await withProgram(await options(stack, flags), (base) => previewedUp(stack, flags, base, begun));
+}
+
+async function previewedUp(stack: string, flags: Flags, base: UpOptions, begun?: () => void): Promise<void> {
+  const { approved } = flags;
+  // Whoever has approved a plan has seen it, and was asked.
+  const seen: UpOptions =
+    approved === undefined
+      ? { plan: await asked(stack, flags, base), dataLoss: "allow" }
+      : { approved, dataLoss: flags.confirmReplace ? "allow" : "refuse" };
+  begun?.();
+  const result = await live(stack, base, (live) => operations.up(stack, { ...live, ...seen }));
+  // Last, where people look: what was said at the beginning of a long run is out of sight.
+  const warnings = [...waitingParts(result.warnings.map(({ text }) => text)), ...(await failingParts(stack, base))];
+  show(
+    { ...result, waiting: warnings },
+    `${doneText(result)}\n${outputsText(result.outputs)}${waitingText(warnings)}`,
+    flags,
+  );
+}
+
+async function runDestroy(stack: string, flags: Flags): Promise<void> {
+  const base = await options(stack, flags);
+  const plan = await operations.previewDestroy(stack, base);
+  say(planText(plan));
+  for (const line of destroyedData(plan.steps)) say(`  ! ${line}`);
+  await confirm(`Delete all of stack "${stack}"?`, flags);
+  const result = await live(stack, base, (live) => operations.destroy(stack, live));
+  show(result, doneText(result), flags);
+}
+
+/** Where long changes stand, or the next step of one. */
+async function runNext(stack: string, name: string | undefined, flags: Flags): Promise<void> {
+  const { appliedShape } = await operations.outputs(stack, await target(stack, flags));
+  const all = next.standing(stack, appliedShape, flags.to);
+  if (name === undefined) {
+    show(all, next.standingText(stack, all), flags);
+    return;
+  }
+  const step = next.chosenStep(all, { name, back: flags.back });
+  say(`${step.does}:\n${next.changesText(step.changes)}`);
+  await next.takeStep(stack, step, (begun) => runUp(stack, flags, begun));
+}
+
+async function runRefresh(stack: string, flags: Flags): Promise<void> {
+  const base = await options(stack, flags);
+  const result: OperationResult = await live(stack, base, (live) => operations.refresh(stack, live));
+  show(result, doneText(result), flags);
+}
+
+const program = new Command("deploy")
+  .description("Operate one stack of this program through the Pulumi engine.")
+  .showHelpAfterError()
+  .exitOverride()
+  .addHelpText("after", exitCodeHelp);
+
+const FLAGS = {
+  yes: new Option("--yes", "go on without a question"),
+  json: new Option("--json", "print the result as JSON on standard output; progress stays on standard error"),
+  local: new Option("--local", "use the cluster, the engine and the state of `npm start` on this machine"),
+  kubeconfig: new Option(
+    "--kubeconfig <path>",
+    "use what `npm start -- --kubeconfig` brought up on that cluster",
+  ).conflicts("local"),
+  context: new Option("--context <name>", "context of that kubeconfig; default its current one"),
+  refresh: new Option("--refresh", "read the real state of every resource first"),
+  expect: new Option("--expect-no-changes", "fail where anything differs"),
+  replace: new Option("--confirm-replace", "allow a plan that deletes or replaces what holds data"),
+  approved: new Option("--approved <fingerprint>", "apply this plan of `preview --json`, or nothing"),
+  parallel: new Option("--parallel <n>", "resources worked on at a time").argParser(count),
+};
+
+/** A command with the flags that say which stack, and how its result is printed. */
+function ofStack(name: string, text: string, flags: readonly Option[]): Command {
+  const added = program.command(`${name} <stack>`).description(text).addHelpText("after", exitCodeHelp);
+  for (const flag of [...flags, FLAGS.json, FLAGS.local, FLAGS.kubeconfig, FLAGS.context]) added.addOption(flag);
+  return added;
+}
+
+function command(name: string, text: string, flags: readonly Option[], run: (s: string, f: Flags) => Promise<void>) {
+  // Commander hands on itself as well, which would stand for an argument that a command has beside these.
+  ofStack(name, text, flags).action((stack: string, given: Flags) => run(stack, given));
+}
+
+const { yes, refresh, expect, replace, approved, parallel } = FLAGS;
+command("preview", "Show what `up` would change. Touches nothing.", [refresh, expect, parallel], runPreview);
+command("up", "Bring the stack to its settings.", [yes, refresh, expect, replace, approved, parallel], runUp);
+ofStack(
+  "next",
+  "Show changes that take several `up`s (security mode, CA, passwords, KRaft, releases), or take the next step of one.",
+  [
+    yes,
+    replace,
+    parallel,
+    new Option("--back", "the way back"),
+    new Option("--to <mode>", "security mode that `security` is to lead to").choices([
+      "plaintext",
+      "scram",
+      "scram-tls",
+    ]),
+  ],
+)
+  .argument("[name]", "security, ca, passwords, user/<name>, kraft or upgrade")
+  .action((stack: string, name: string | undefined, flags: Flags) => runNext(stack, name, flags));
+command("refresh", "Take the real state of every resource into the stack's state.", [expect, parallel], runRefresh);
+command(
+  "destroy",
+  "Delete the stack's resources, and with a namespace that it made all volumes there; what is protected stops it.",
+  [yes, parallel],
+  runDestroy,
+);
+command("verify", "Check that the running platform is healthy; changes nothing.", [], async (stack, flags) => {
+  const result = await verify(stack, await target(stack, flags));
+  show(result, result.lines.join("\n") + waitingText(result.warnings), flags);
+  if (!result.healthy) process.exitCode = UNHEALTHY;
+});
+command("connections", "Show who is connected to the brokers, by listener.", [], async (stack, flags) => {
+  const found = await connections(stack, await target(stack, flags));
+  show(found, connectionsText(found), flags);
+});
+command("outputs", "Print the stack's outputs; secrets stay hidden.", [], async (stack, flags) => {
+  const result = await operations.outputs(stack, await options(stack, flags));
+  show(result, outputsText(result), flags);
+});
+command("cancel", "Release the lock that a dead operation left.", [yes], async (stack, flags) => {
+  await confirm(`Release the lock of stack "${stack}"? Only if its operation is dead.`, flags);
+  await operations.cancel(stack, await options(stack, flags));
+  show({ stack, cancelled: true }, `The lock of stack "${stack}" is released.`, flags);
+});
+
+try {
+  await program.parseAsync();
+} catch (error) {
+  // commander has already said what it had to say.
+  if (!(error instanceof CommanderError)) say(error instanceof Error ? error.message : String(error));
+  process.exitCode = error instanceof Unconfirmed ? UNCONFIRMED : stopped === undefined ? exitCode(error) : STOPPED;
+}

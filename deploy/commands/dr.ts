@@ -1,0 +1,155 @@
+#!/usr/bin/env node
+/**
+ * `npm run dr`: clients change over from another cluster to a stack whose MirrorMaker copies it, and back. The work is done by a pod in the
+ * cluster, so that neither brokers nor workers have to be reached from here.
+ */
+import { isDeepStrictEqual } from "node:util";
+import type { V1PodSpec } from "@kubernetes/client-node";
+import { Command, CommanderError, InvalidArgumentError } from "commander";
+import { durationMs } from "../../kafka/values/units.ts";
+import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
+import { activeRuns, runOnce, scheduledPodsOf, watchRun } from "../cluster/cluster.ts";
+import { count } from "./arguments.ts";
+import { accessOf, type ClusterFlags, withClusterFlags } from "./clusterFlags.ts";
+
+interface Flags extends ClusterFlags {
+  readonly namespace: string;
+  readonly cluster?: string;
+  readonly topics?: string;
+  readonly records?: number;
+  readonly within?: string;
+  readonly undo?: true;
+  readonly sourceLost?: true;
+  readonly yes?: true;
+}
+
+/** On the way back a copy of days may have to arrive first. */
+const LONGEST = { "dr-status": 600, "dr-rehearse": 6 * 3600, "dr-switch": 7 * 24 * 3600 } as const;
+type Role = keyof typeof LONGEST;
+const WHOLE_LOG = 100_000;
+
+const say = (text: string): void => {
+  process.stderr.write(`${text}\n`);
+};
+
+/** Writes each line once, as it comes. */
+function teller(): (log: string) => void {
+  let told = 0;
+  return (log) => {
+    const lines = log === "" ? [] : log.split("\n");
+    for (const line of lines.slice(told)) process.stdout.write(`${line}\n`);
+    told = Math.max(told, lines.length);
+  };
+}
+
+async function podOf(access: ClusterAccess, namespace: string, role: Role): Promise<V1PodSpec> {
+  const host = role === "dr-switch" ? role : "dr-status";
+  const [pod, another] = await scheduledPodsOf(access, namespace, host);
+  if (pod && !another) return pod;
+  throw new Error(
+    `Namespace ${namespace} has ${pod ? "several stacks" : "no stack"} with mirrorMaker; expected one with mirrorMaker.enabled and an entry in its clusters: name it by --namespace.`,
+  );
+}
+
+async function run(role: Role, args: readonly string[], flags: Flags): Promise<void> {
+  const access = await accessOf(flags, say);
+  const { namespace, cluster, topics } = flags;
+  const pod = await podOf(access, namespace, role);
+  const [container] = pod.containers;
+  const [node = "", program = "", , ...told] = (container?.command ?? []).filter((word) => word !== "--note");
+  const named = Object.entries({ cluster, topics }).flatMap(([key, value]) =>
+    value === undefined ? [] : [`--${key}`, value],
+  );
+  const command = [node, program, role, ...told, ...named, ...args];
+  if (container) container.command = command;
+  const heard = teller();
+  const about = { namespace, seconds: LONGEST[role], tailLines: WHOLE_LOG, say, heard };
+  const name = `kafka-${role}`;
+  const job = role === "dr-switch" ? await runningJob(access, namespace, name, command) : undefined;
+  const ended = await (job === undefined
+    ? runOnce(access, { ...about, name, pod })
+    : watchRun(access, { ...about, job }));
+  heard(ended.log);
+  process.exitCode = ended.succeeded ? 0 : (ended.exitCode ?? 1);
+}
+
+/**
+ * The Job that does the same already; undefined where none does.
+ * @throws Error where one changes something else: two at a time would let in whom the other one keeps out
+ */
+async function runningJob(
+  access: ClusterAccess,
+  namespace: string,
+  name: string,
+  command: readonly string[],
+): Promise<string | undefined> {
+  const [active] = await activeRuns(access, namespace, name);
+  const job = active?.metadata?.name;
+  if (job === undefined) return undefined;
+  if (isDeepStrictEqual(active?.spec?.template.spec?.containers[0]?.command, command)) {
+    say(`Job ${job} does this already; waiting for its end.`);
+    return job;
+  }
+  throw new Error(
+    `Job ${job} changes clients over. Wait for its end, or stop it: kubectl delete job ${job} --namespace ${namespace}`,
+  );
+}
+
+function duration(text: string): string {
+  if (durationMs(text) === undefined) throw new InvalidArgumentError('Expected a duration such as "60s".');
+  return text;
+}
+
+const program = new Command("dr")
+  .description("Have clients change over from another cluster to a stack whose MirrorMaker copies it, and back.")
+  .showHelpAfterError()
+  .exitOverride();
+
+function verb(name: string, text: string): Command {
+  const command = program
+    .command(name)
+    .description(text)
+    .option("--namespace <name>", "namespace of the platform", "kafka")
+    .option("--cluster <alias>", "the other cluster, as mirrorMaker.clusters names it; default the only one");
+  return withClusterFlags(command);
+}
+const TOPICS = ["--topics <patterns>", "some of the copied topics, separated by commas; default all"] as const;
+const WITHIN = [
+  "--within <duration>",
+  "how long writers wait at most before they go on where they were; default 2m",
+] as const;
+const withinOf = ({ within }: Flags): string[] => (within === undefined ? [] : ["--within", within]);
+
+verb("status", "Say how far each copied topic is behind; exit code 2 unless all are whole.")
+  .option(...TOPICS)
+  .action((flags: Flags) => run("dr-status", [], flags));
+verb("rehearse", "Compare records with their copies, by count, key and checksum; exit code 2 where they differ.")
+  .option(...TOPICS)
+  .option("--records <n>", "the last ones of each partition; default 10000", count)
+  .action((flags: Flags) =>
+    run("dr-rehearse", flags.records === undefined ? [] : ["--records", String(flags.records)], flags),
+  );
+verb("switch", "Show how clients change over to this stack, and do it with --yes.")
+  .option(...TOPICS)
+  .option(WITHIN[0], WITHIN[1], duration)
+  .option("--undo", "let them go on at the other cluster, as long as nobody has written here")
+  .option("--source-lost", "the other cluster is gone: go on with what is here, and say what is missing")
+  .option("--yes", "do it")
+  .action((flags: Flags) => {
+    if (flags.undo && flags.sourceLost) program.error("--undo needs the cluster that --source-lost says is gone");
+    if (flags.sourceLost && flags.topics !== undefined) program.error("--source-lost is about all topics");
+    const asked = [flags.undo && "--undo", flags.sourceLost && "--source-lost", flags.yes && "--yes"];
+    return run("dr-switch", [...withinOf(flags), ...asked.filter((flag) => flag !== undefined)], flags);
+  });
+verb("back", "Show how clients return to the other cluster, with what was written here since, and do it with --yes.")
+  .option("--topics <patterns>", "topics that the other cluster never had, to go there as well")
+  .option(WITHIN[0], WITHIN[1], duration)
+  .option("--yes", "do it")
+  .action((flags: Flags) => run("dr-switch", ["--back", ...withinOf(flags), ...(flags.yes ? ["--yes"] : [])], flags));
+
+try {
+  await program.parseAsync();
+} catch (error) {
+  if (!(error instanceof CommanderError)) say(error instanceof Error ? error.message : String(error));
+  process.exitCode = error instanceof CommanderError && error.exitCode === 0 ? 0 : 1;
+}

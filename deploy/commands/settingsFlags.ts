@@ -1,0 +1,99 @@
+/** The options by which a command line names the settings that it is about: `config`, `render` and others share them. */
+import { existsSync } from "node:fs";
+import { basename, join } from "node:path";
+import { type Command, Option } from "commander";
+import { type SettingsInput, SettingsSchema } from "../../components/schema.ts";
+import { fromJson } from "../../stacks/settings/engineValue.ts";
+import { parseYaml } from "../../stacks/settings/engineYaml.ts";
+import { type LoadedSettings, loadSettings, type Problem, SettingsError } from "../../stacks/settings/load.ts";
+import { stackFileInput } from "../../stacks/settings/stackFile.ts";
+import { teamFilesOf } from "../../stacks/settings/teamFiles.ts";
+
+export interface StackOptions {
+  readonly stack?: string;
+  readonly preset?: string;
+  readonly env?: string;
+  readonly set?: readonly string[];
+  readonly builtOnly?: boolean;
+}
+
+/** Adds the options to a command. */
+export function stackOptions(command: Command): Command {
+  const { preset, environment } = SettingsSchema.shape;
+  return command
+    .option("--stack <name>", "a stack of this project: reads Pulumi.<name>.yaml; or the path of such a file")
+    .addOption(new Option("--preset <name>", "a preset instead of a stack").choices(preset.options).conflicts("stack"))
+    .addOption(new Option("--env <name>", "the preset's environment").choices(environment.options).conflicts("stack"))
+    .option(
+      "--set <key=value>",
+      'a setting on top, its value as YAML; repeatable, e.g. --set kafka.heap=2g --set topics.items["a.b"].partitions=6',
+      (pair: string, pairs: readonly string[]) => [...pairs, pair],
+      [],
+    )
+    .addOption(new Option("--built-only", "for scripts of before: every part of a preset is built").hideHelp());
+}
+
+/**
+ * The settings that the options name.
+ * @param dir folder of Pulumi.yaml
+ * @throws SettingsError with every problem at once
+ */
+export function settingsFromOptions(options: StackOptions, dir = process.cwd()): LoadedSettings {
+  const input = inputFromOptions(options, dir);
+  const today = new Date().toISOString().slice(0, 10);
+  const { set = [] } = options;
+  const stack = options.stack === undefined ? undefined : stackOf(options.stack, dir).name;
+  const teamFiles = stack === undefined ? undefined : teamFilesOf(dir, stack);
+  return loadSettings(input, { today, set: parseSet(set), teamFiles });
+}
+
+/** A stack by its name, also that of `organization/project/dev`, or by its file. */
+function stackOf(stated: string, dir: string): { readonly name: string; readonly file?: string } {
+  const name = basename(stated);
+  const isFile = /\.ya?ml$/.test(name) && !existsSync(join(dir, `Pulumi.${name}.yaml`));
+  return isFile ? { name: name.replace(/^Pulumi\.|\.ya?ml$/g, ""), file: stated } : { name };
+}
+
+function inputFromOptions({ stack, preset, env }: StackOptions, dir: string): SettingsInput {
+  if (stack !== undefined) {
+    const { name, file } = stackOf(stack, dir);
+    return stackFileInput(dir, name, file, true);
+  }
+  // An unknown name is left for the schema to refuse.
+  return { preset: preset ?? "none", environment: env ?? "dev" } as SettingsInput;
+}
+
+/**
+ * `key=value` pairs, values as YAML scalars, lists or mappings: `kafka.heap=2g`, `kafka.replicas=3`, `namespace.quota=null`.
+ * @throws SettingsError naming every pair that is none
+ */
+export function parseSet(pairs: readonly string[]): [path: string, value: unknown][] {
+  const set: [string, unknown][] = [];
+  const problems: Problem[] = [];
+  for (const pair of pairs) {
+    const [, key, text] = /^([^=]+)=([^]*)$/.exec(pair) ?? [];
+    try {
+      if (key === undefined || text === undefined) throw new Error("no key=value");
+      set.push([key.trim(), valueOf(text)]);
+    } catch {
+      problems.push({
+        rule: "set-malformed",
+        severity: "error",
+        path: `--set ${pair}`,
+        found: pair,
+        expected: "key=value with a value in YAML",
+        remedy: "write it as e.g. --set kafka.replicas=3; quote text that YAML reads as something else",
+      });
+    }
+  }
+  if (problems.length > 0) throw new SettingsError(problems);
+  return set;
+}
+
+/** The same text is the same value here and in a stack file. */
+function valueOf(text: string): unknown {
+  const document = parseYaml(text);
+  const [error] = document.errors;
+  if (error) throw error;
+  return fromJson(JSON.stringify(document.toJS()));
+}

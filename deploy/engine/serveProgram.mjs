@@ -1,0 +1,4 @@
+/** The process that programProcess.ts starts. */
+import { load } from "../load.mjs";
+
+await load("deploy/engine/programServer");

@@ -1,0 +1,49 @@
+/** A plan as people read it: what is refused or lost, who is hurt, what restarts and why; resources last. For terminals, pages and comments. */
+import type { Connection } from "../cluster/connections.ts";
+import type { RefusedProblem } from "../engine/errors.ts";
+import type { OperationResult } from "../engine/results.ts";
+import { losesData, whyItMatters } from "./dataLoss.ts";
+import { isComponent, label } from "./progress.ts";
+
+export interface PlanPart {
+  readonly title: string;
+  /** Those that begin with two spaces belong to the line above. */
+  readonly lines: readonly string[];
+  /** `danger`: somebody loses something. `detail`: of use where the rest leaves questions. */
+  readonly kind: "danger" | "change" | "detail";
+}
+
+/** @param closing connections that the plan ends, of {@link connections} */
+export function planParts(plan: OperationResult, closing: readonly Connection[] = []): PlanPart[] {
+  const lost = losesData(plan.steps).map((step) => `${step.op} ${label(step)}: ${whyItMatters(step.type)}`);
+  const resources = plan.steps
+    .filter((step) => !isComponent(step))
+    .map((step) => `${step.op} ${label(step)}${step.diff.length > 0 ? `: ${step.diff.join(", ")}` : ""}`);
+  // What the plans of pods and topics have said is not said again.
+  const isSaid = (line: string) => line.startsWith("topics.items") || plan.restartPlan.includes(`  ${line}`);
+  const settings = plan.settingsPlan?.filter((line) => !isSaid(line)) ?? [];
+  const parts: PlanPart[] = [
+    { kind: "danger", title: "Data that is lost", lines: lost },
+    {
+      kind: "danger",
+      title: "Clients that are cut off",
+      lines: closing.map(({ from, port }) => `${from}, port ${port}`),
+    },
+    { kind: "change", title: "Pods", lines: plan.restartPlan },
+    { kind: "change", title: "Topics", lines: plan.topicPlan },
+    { kind: "change", title: "Users", lines: plan.userPlan ?? [] },
+    { kind: "change", title: "Volumes", lines: plan.volumePlan },
+    { kind: "change", title: "Other settings", lines: settings },
+    { kind: "change", title: "Worth a look", lines: plan.warnings.map(({ text }) => text) },
+    { kind: "detail", title: "Resources", lines: resources },
+  ];
+  return parts.filter(({ lines }) => lines.length > 0);
+}
+
+/** A refusal, with what to type in. */
+export const problemParts = (problems: readonly RefusedProblem[]): PlanPart[] =>
+  problems.map(({ path, found, expected, remedy }) => ({
+    kind: "danger",
+    title: path,
+    lines: [`found ${found}, expected ${expected}`, remedy],
+  }));

@@ -1,4 +1,0 @@
-/** The process that programProcess.ts starts. */
-import { load } from "./load.mjs";
-
-await load("deploy/programServer");
