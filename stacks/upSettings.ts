@@ -9,7 +9,7 @@ import { keepKind, keepLine, newKind } from "./lastUp/kept.ts";
 import type { LastUp } from "./lastUp/read.ts";
 import type { Look } from "./lastUp/volumesLook.ts";
 import { type LoadedSettings, loadSettings } from "./settings/load.ts";
-import { teamFilesOf } from "./settings/teamFiles.ts";
+import { teamFilesOf } from "./settings/teams/files.ts";
 
 export interface UpSettings extends Pick<LoadedSettings, "settings" | "warnings"> {
   readonly identity: Identity;

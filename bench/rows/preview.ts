@@ -5,7 +5,7 @@ import type { SettingsInput } from "../../components/schema.ts";
 import { engineOptions } from "../../deploy/start/local.ts";
 import { ensureCluster, ensureEngine } from "../../local/index.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { parseYaml } from "../../stacks/settings/engineYaml.ts";
+import { parseYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
 import { writeByHand } from "../handWritten.ts";
 import { WHOLE } from "../production.ts";

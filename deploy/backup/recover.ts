@@ -9,7 +9,7 @@ import { FORMER_CLUSTER, isId, timeOf } from "../../components/backup/metadata/f
 import type { Settings } from "../../components/settings.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
-import { decodeYaml } from "../../stacks/settings/engineYaml.ts";
+import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { ask } from "../cluster/ask.ts";
 import { stackAccess } from "../cluster/stackAccess.ts";
 import { failingParts, waitingText } from "../cluster/waitingParts.ts";

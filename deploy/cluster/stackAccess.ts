@@ -5,9 +5,9 @@ import type { Problem } from "../../components/shared/settings/problem.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { defaultKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
+import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import { stackFileInput } from "../../stacks/settings/stackFile.ts";
-import { teamFilesOf } from "../../stacks/settings/teamFiles.ts";
+import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
 import { type EngineOptions, settingsFile } from "../engine/engine.ts";
 
 export function stackAccess(

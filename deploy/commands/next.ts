@@ -13,10 +13,10 @@ import { readApplied } from "../../stacks/lastUp/read.ts";
 import { editStackFile, saysOnly } from "../../stacks/next/edit.ts";
 import { type Change, type Procedure, procedures, type Step } from "../../stacks/next/steps.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { decodeYaml } from "../../stacks/settings/engineYaml.ts";
+import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import { stackFileInput } from "../../stacks/settings/stackFile.ts";
-import { teamFilesOf } from "../../stacks/settings/teamFiles.ts";
+import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
 import { settingsFile } from "../engine/engine.ts";
 
 export interface StepChoice {

@@ -8,8 +8,8 @@ import { type RequestProblem, refusal } from "../../components/teams/request/pro
 import { parseRequest } from "../../components/teams/request/request.ts";
 import { judgeByRules, type TeamRules } from "../../components/teams/request/rulesFile.ts";
 import { valueProblems } from "../../components/teams/request/valueRules.ts";
-import { decodeYaml } from "../../stacks/settings/engineYaml.ts";
-import { teamRules } from "../../stacks/settings/teamRules.ts";
+import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { teamRules } from "../../stacks/settings/teams/rules.ts";
 import { type RequestText, requestTexts } from "./requestTexts.ts";
 import { settingsFromOptions } from "./settingsFlags.ts";
 

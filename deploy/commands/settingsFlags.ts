@@ -3,11 +3,11 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type Command, Option } from "commander";
 import { type SettingsInput, SettingsSchema } from "../../components/schema.ts";
-import { fromJson } from "../../stacks/settings/engineValue.ts";
-import { parseYaml } from "../../stacks/settings/engineYaml.ts";
+import { fromJson } from "../../stacks/settings/files/engineValue.ts";
+import { parseYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { type LoadedSettings, loadSettings, type Problem, SettingsError } from "../../stacks/settings/load.ts";
-import { stackFileInput } from "../../stacks/settings/stackFile.ts";
-import { teamFilesOf } from "../../stacks/settings/teamFiles.ts";
+import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
 
 export interface StackOptions {
   readonly stack?: string;

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { type Document, isCollection, LineCounter, parseAllDocuments, type ScalarTag, visit } from "yaml";
-import { decodeYaml } from "../../stacks/settings/engineYaml.ts";
+import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
 
 export interface Resource {
   /** The file that it is from, as messages name it. */

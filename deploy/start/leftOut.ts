@@ -4,7 +4,7 @@
  */
 import { totalmem } from "node:os";
 import { type Tree, valueAt } from "../../components/shared/settings/path.ts";
-import { parseYaml } from "../../stacks/settings/engineYaml.ts";
+import { parseYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { layersOf } from "../../stacks/settings/layers.ts";
 import { mergeLayers } from "../../stacks/settings/merge.ts";
 

@@ -16,13 +16,13 @@ import {
   ownCluster,
 } from "../../local/index.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { objectsOf } from "../../stacks/objects.ts";
+import { objectsOf } from "../../stacks/contents.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { decodeYaml, parseYaml } from "../../stacks/settings/engineYaml.ts";
+import { decodeYaml, parseYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { loadSettings, SettingsError } from "../../stacks/settings/load.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
-import { stackFileInput } from "../../stacks/settings/stackFile.ts";
-import { teamFilesOf } from "../../stacks/settings/teamFiles.ts";
+import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
 import { type EngineOptions, settingsFile } from "../engine/engine.ts";
 import { largeParts, leftOutHere, leftOutText, withoutParts } from "./leftOut.ts";
 import { withLocalhost } from "./localhost.ts";

@@ -5,7 +5,7 @@
 import { isSeq } from "yaml";
 import { type ExternalAccess, externalPort } from "../../components/externalAccess/listener.ts";
 import { isTree, type Tree, valueAt } from "../../components/shared/settings/path.ts";
-import { parseYaml } from "../../stacks/settings/engineYaml.ts";
+import { parseYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { layersOf } from "../../stacks/settings/layers.ts";
 import { mergeLayers } from "../../stacks/settings/merge.ts";
 

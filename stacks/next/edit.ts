@@ -1,7 +1,7 @@
 /** Sets values in the text of a stack file and leaves all else as it was written: comments, order, quotes, line ends. */
 import { type Document, isMap, isScalar, type Node, type Pair, stringify, type YAMLMap } from "yaml";
 import { isTree } from "../../components/shared/settings/path.ts";
-import { parseYaml } from "../settings/engineYaml.ts";
+import { parseYaml } from "../settings/files/engineYaml.ts";
 import type { Change } from "./steps.ts";
 
 /** A part of the text and what takes its place. */

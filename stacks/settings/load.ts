@@ -11,8 +11,8 @@ import { type Parsed, parseLayers } from "./parse.ts";
 import { resolve } from "./resolve.ts";
 import { checkRules, type RuleContext } from "./rules/index.ts";
 import { asItRuns } from "./rules/running.ts";
-import type { TeamFiles } from "./teamFiles.ts";
-import { type TeamLayers, teamLayers } from "./teamLayers.ts";
+import type { TeamFiles } from "./teams/files.ts";
+import { type TeamLayers, teamLayers } from "./teams/layers.ts";
 
 export { formatProblem, type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
 

@@ -14,9 +14,9 @@ import {
   withValue,
 } from "../../components/shared/settings/path.ts";
 import type { Problem } from "../../components/shared/settings/problem.ts";
-import { type Issue, issueProblem, meantBy } from "./issue.ts";
 import { isOwn } from "./layers.ts";
 import { has, type Layer, mergeLayers } from "./merge.ts";
+import { type Issue, issueProblem, meantBy } from "./mistakes/issue.ts";
 import { canBeTakenBack, isEntry } from "./schemaKeys.ts";
 
 export interface Parsed {

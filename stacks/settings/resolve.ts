@@ -13,7 +13,7 @@ import { defaultHeap } from "../../kafka/sizing.ts";
 import { defaultMinInSync, resolveTopic } from "../../kafka/topicSettings.ts";
 import { quantityBytes } from "../../kafka/values/units.ts";
 import { defaultImage, defaultVersion, versionFacts } from "../../kafka/versions.ts";
-import { schemaText } from "./schemaFiles.ts";
+import { schemaText } from "./files/schemaFiles.ts";
 
 /** On KRaft there is nothing left of the way from ZooKeeper. */
 const FIRST_PHASE = { zookeeper: "zookeeper", kraft: "kraft" } as const;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { kubernetesObjects } from "../../components/shared/objects.ts";
-import { objectsOf } from "../../stacks/objects.ts";
+import { objectsOf } from "../../stacks/contents.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
 import { ALL_PARTS, SWITCHES } from "../support/allParts.ts";

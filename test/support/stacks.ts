@@ -6,8 +6,8 @@ import { type Recording, type RecordOptions, record } from "../../deploy/render/
 import { type PlatformOutputs, platform } from "../../stacks/platform.ts";
 import { PRESETS, type PresetName } from "../../stacks/presets/index.ts";
 import { providers } from "../../stacks/provider.ts";
+import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import { stackFileInput } from "../../stacks/settings/stackFile.ts";
 
 export interface NamedStack {
   readonly title: string;

@@ -40,7 +40,7 @@ describe("imports", () => {
   });
 
   it("lead from what checks and describes a stack to no class of a component, which needs an engine", () => {
-    const found = new Set(["stacks/settings/load.ts", "stacks/objects.ts"]);
+    const found = new Set(["stacks/settings/load.ts", "stacks/contents.ts"]);
     for (const file of found) for (const next of imported(file)) found.add(next);
     assert.ok(found.has("components/ui/objects.ts"));
     assert.equal(found.has("components/shared/component.ts"), false);

@@ -5,7 +5,7 @@ import { sharesNamespace } from "../../components/networkPolicies/policies.ts";
 import { partPods } from "../../components/parts.ts";
 import type { Settings } from "../../components/settings.ts";
 import { kubernetesObjects, type PlatformObject } from "../../components/shared/objects.ts";
-import { objectsOf } from "../../stacks/objects.ts";
+import { objectsOf } from "../../stacks/contents.ts";
 import { ALL_PARTS_STACK } from "../support/allParts.ts";
 import { allows, type Labels, matches, type Pod, type Policy } from "../support/networkPolicy.ts";
 import { ALL_STACKS } from "../support/stacks.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import { schemaText } from "../../stacks/settings/schemaFiles.ts";
+import { schemaText } from "../../stacks/settings/files/schemaFiles.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 

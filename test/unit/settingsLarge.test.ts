@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { largeStack } from "../../bench/large.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { parseYaml } from "../../stacks/settings/engineYaml.ts";
+import { parseYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
 import { RULES } from "../../stacks/settings/rules/index.ts";
 

@@ -1,7 +1,7 @@
 /** Values and keys as other tools have them: the refusal says what to write in their place, and that is taken. */
 import assert from "node:assert/strict";
 import { parsePath, type Tree, withValue } from "../../components/shared/settings/path.ts";
-import { parseYaml } from "../../stacks/settings/engineYaml.ts";
+import { parseYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { formatProblem } from "../../stacks/settings/load.ts";
 import { problemsOf } from "../support/settings.ts";
 

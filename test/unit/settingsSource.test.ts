@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { parseSet, settingsFromOptions } from "../../deploy/commands/settingsFlags.ts";
+import { pulumiConfigInput } from "../../stacks/settings/files/source.ts";
+import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { type Problem, SettingsError } from "../../stacks/settings/load.ts";
-import { pulumiConfigInput } from "../../stacks/settings/source.ts";
-import { stackFileInput } from "../../stacks/settings/stackFile.ts";
 
 function refusal(action: () => unknown): readonly Problem[] {
   try {

@@ -4,9 +4,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import { pulumiConfigInput } from "../../stacks/settings/files/source.ts";
+import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { type Problem, SettingsError } from "../../stacks/settings/load.ts";
-import { pulumiConfigInput } from "../../stacks/settings/source.ts";
-import { stackFileInput } from "../../stacks/settings/stackFile.ts";
 
 describe("stack files", () => {
   let dir: string;

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { SettingsSchema } from "../../components/schema.ts";
 import type { Tree } from "../../components/shared/settings/path.ts";
-import { stackFileInput } from "../../stacks/settings/stackFile.ts";
+import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { load } from "../support/settings.ts";
 
 const STACKS = ["dev", "staging", "prod"] as const;

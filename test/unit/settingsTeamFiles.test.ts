@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { settingsFromOptions } from "../../deploy/commands/settingsFlags.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { rootFolder } from "../../stacks/settings/rootFolder.ts";
+import { rootFolder } from "../../stacks/settings/files/rootFolder.ts";
 
 describe("the folder of a running program's project", () => {
   it("is the program's own where the engine names none that there is", () => {

@@ -3,7 +3,7 @@
 import type { Settings } from "../../../components/settings.ts";
 import { formatProblem, type Problem, SettingsError } from "../../../components/shared/settings/problem.ts";
 import { overridden } from "../../settings/rules/allowUnsafe.ts";
-import { ofTeams } from "../../settings/teamPlace.ts";
+import { ofTeams } from "../../settings/teams/place.ts";
 import { type AppliedValues, appliedValues, settingsBefore } from "../appliedSettings.ts";
 import { asPreviewed } from "../asPreviewed.ts";
 import type { Identity } from "../identity.ts";

@@ -11,7 +11,7 @@ import { procedures } from "../../../stacks/next/steps.ts";
 import { explain } from "../../../stacks/settings/explain.ts";
 import { type LoadedSettings, loadSettings, SettingsError } from "../../../stacks/settings/load.ts";
 import { mergeTrees } from "../../../stacks/settings/merge.ts";
-import { teamFilesOf } from "../../../stacks/settings/teamFiles.ts";
+import { teamFilesOf } from "../../../stacks/settings/teams/files.ts";
 import { TODAY } from "../../support/settings.ts";
 
 const STACK: SettingsInput = {

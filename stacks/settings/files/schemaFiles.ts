@@ -1,7 +1,7 @@
 /** Schemas that a stack file names by their files, as text. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { PROJECT_ROOT } from "../projectFolder.ts";
+import { PROJECT_ROOT } from "../../projectFolder.ts";
 
 /**
  * The schema itself, without the blanks that make no difference. What is neither a schema nor the path of a file stays as it is, for a

@@ -1,9 +1,9 @@
 /** What a team's own CI judges its text by, from the settings of a stack. */
 
-import type { Settings } from "../../components/settings.ts";
-import { declared } from "../../components/teams/request/owner.ts";
-import type { SharedTopic } from "../../components/teams/request/rule.ts";
-import { rulesFor, type TeamRules } from "../../components/teams/request/rulesFile.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { declared } from "../../../components/teams/request/owner.ts";
+import type { SharedTopic } from "../../../components/teams/request/rule.ts";
+import { rulesFor, type TeamRules } from "../../../components/teams/request/rulesFile.ts";
 
 /** @throws Error that names the stack's teams, where this is none of them */
 export function teamRules({ teams, topics, users, kafka, security }: Settings, name: string): TeamRules {

@@ -1,24 +1,24 @@
 /** What teams have typed, as layers of settings: their topics and users become entries of `topics.items` and `users.items`. */
 
-import type { ParsedSettings } from "../../components/schema.ts";
-import { formatPath, type Tree } from "../../components/shared/settings/path.ts";
-import type { Problem } from "../../components/shared/settings/problem.ts";
-import { topicDescription, topicItem, userItem, userName } from "../../components/teams/request/items.ts";
-import type { Team } from "../../components/teams/request/owner.ts";
-import type { RequestProblem } from "../../components/teams/request/problem.ts";
+import type { ParsedSettings } from "../../../components/schema.ts";
+import { formatPath, type Tree } from "../../../components/shared/settings/path.ts";
+import type { Problem } from "../../../components/shared/settings/problem.ts";
+import { topicDescription, topicItem, userItem, userName } from "../../../components/teams/request/items.ts";
+import type { Team } from "../../../components/teams/request/owner.ts";
+import type { RequestProblem } from "../../../components/teams/request/problem.ts";
 import {
   mergeRequests,
   NO_REQUEST,
   type ParsedRequest,
   parseRequest,
   type TeamRequest,
-} from "../../components/teams/request/request.ts";
-import { judge, sharedTopics } from "../../components/teams/request/rules.ts";
-import { type Declared, resolveTeams } from "../../components/teams/resolve.ts";
-import { nearest } from "../../kafka/values/nearest.ts";
-import type { Layer } from "./merge.ts";
-import type { TeamFile } from "./teamFiles.ts";
-import { type Item, inTeamsWords } from "./teamPlace.ts";
+} from "../../../components/teams/request/request.ts";
+import { judge, sharedTopics } from "../../../components/teams/request/rules.ts";
+import { type Declared, resolveTeams } from "../../../components/teams/resolve.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
+import type { Layer } from "../merge.ts";
+import type { TeamFile } from "./files.ts";
+import { type Item, inTeamsWords } from "./place.ts";
 
 export interface TeamLayers {
   readonly layers: readonly Layer[];

@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, visit, type YAMLError, YAMLMap } from "yaml";
-import { formatPath } from "../../components/shared/settings/path.ts";
-import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
-import { nearest } from "../../kafka/values/nearest.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import { type Problem, SettingsError } from "../../../components/shared/settings/problem.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
 import { decodeYaml, keysOfNoText, parseYaml } from "./engineYaml.ts";
 
 export interface YamlFile {

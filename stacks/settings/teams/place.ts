@@ -1,9 +1,9 @@
 /** Problems of teams' topics and users, in the words of the file that the team types. */
 
-import type { Settings } from "../../components/settings.ts";
-import { formatPath } from "../../components/shared/settings/path.ts";
-import type { Problem } from "../../components/shared/settings/problem.ts";
-import { ownersOf, type Team } from "../../components/teams/request/owner.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatPath } from "../../../components/shared/settings/path.ts";
+import type { Problem } from "../../../components/shared/settings/problem.ts";
+import { ownersOf, type Team } from "../../../components/teams/request/owner.ts";
 
 /** `topics.items["shop.orders"].retention`, or `topics.items.old_orders.retention`. */
 const ITEM = /^(topics|users)\.items(?:\[("(?:[^"\\]|\\.)*")\]|\.([\w-]+))(.*)$/;

@@ -1,8 +1,8 @@
 /** Finds what teams have typed: `<team>.yaml` in their folder, and `<team>.<stack>.yaml` for one stack alone. */
 import { existsSync, lstatSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { decodeYaml } from "./engineYaml.ts";
-import { rootFolder } from "./rootFolder.ts";
+import { decodeYaml } from "../files/engineYaml.ts";
+import { rootFolder } from "../files/rootFolder.ts";
 
 export interface TeamFile {
   /** As messages name it, such as `teams/shop.yaml`. */

@@ -1,13 +1,13 @@
 /** Keys that people write where they stand in other tools, and where the same is said here. */
 
-import { formatPath, type Segment, withValue } from "../../components/shared/settings/path.ts";
-import { inYaml } from "../../components/shared/settings/problem.ts";
-import { clientsOf, linesOf } from "../../kafka/catalogue/catalogue.ts";
-import { ownedBrokerKey, ownedTopicKey } from "../../kafka/ownedKeys.ts";
-import { shownText } from "../../kafka/values/plainSecrets.ts";
+import { formatPath, type Segment, withValue } from "../../../components/shared/settings/path.ts";
+import { inYaml } from "../../../components/shared/settings/problem.ts";
+import { clientsOf, linesOf } from "../../../kafka/catalogue/catalogue.ts";
+import { ownedBrokerKey, ownedTopicKey } from "../../../kafka/ownedKeys.ts";
+import { shownText } from "../../../kafka/values/plainSecrets.ts";
+import { isSetting, keysAt } from "../schemaKeys.ts";
+import { parseSetPath } from "../setPath.ts";
 import { foreignKey } from "./foreignKeys.ts";
-import { isSetting, keysAt } from "./schemaKeys.ts";
-import { parseSetPath } from "./setPath.ts";
 
 /** Kafka's own properties, written beside the settings in place of below `config`. */
 const OF_KAFKA = [

@@ -2,7 +2,7 @@
  * Words by which Strimzi's resources, Helm charts and Compose files say what is said here by another one. Left out without a word of
  * where it went, a number of brokers or a disk would be that of the defaults.
  */
-import { formatPath, type Segment } from "../../components/shared/settings/path.ts";
+import { formatPath, type Segment } from "../../../components/shared/settings/path.ts";
 
 interface Row {
   /** Of the mapping that the key stands in; the top of a stack file is an empty text. */

@@ -1,7 +1,7 @@
 /** Reads Pulumi.<stack>.yaml as the engine would, without an engine. */
 
-import { isTree, type Tree } from "../../components/shared/settings/path.ts";
-import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
+import { isTree, type Tree } from "../../../components/shared/settings/path.ts";
+import { type Problem, SettingsError } from "../../../components/shared/settings/problem.ts";
 import { engineValue } from "./engineValue.ts";
 import { type Ignored, ignoredKeys } from "./ignoredKeys.ts";
 import { readYamlFile } from "./yamlFile.ts";

@@ -1,8 +1,8 @@
 /** What the engine says that the stack's configuration is, as the plain tree of a stack file. */
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
-import type { Tree } from "../../components/shared/settings/path.ts";
-import { SettingsError } from "../../components/shared/settings/problem.ts";
+import type { Tree } from "../../../components/shared/settings/path.ts";
+import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { engineValue } from "./engineValue.ts";
 import { rootFolder } from "./rootFolder.ts";
 import { readStackFile, type StackFile } from "./stackFile.ts";

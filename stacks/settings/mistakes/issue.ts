@@ -1,12 +1,12 @@
 /** An issue that the schema has with a value, as a problem that says what to write. */
 import type * as z from "zod";
-import { formatPath, isTree, type Segment, valueAt } from "../../components/shared/settings/path.ts";
-import { inYaml, type Problem, show } from "../../components/shared/settings/problem.ts";
-import { nearest } from "../../kafka/values/nearest.ts";
-import { mayBeSecret, NOT_SHOWN, withoutSecretsIn } from "../../kafka/values/plainSecrets.ts";
+import { formatPath, isTree, type Segment, valueAt } from "../../../components/shared/settings/path.ts";
+import { inYaml, type Problem, show } from "../../../components/shared/settings/problem.ts";
+import { nearest } from "../../../kafka/values/nearest.ts";
+import { mayBeSecret, NOT_SHOWN, withoutSecretsIn } from "../../../kafka/values/plainSecrets.ts";
+import { entryMapsAt, isEntry, keysAt } from "../schemaKeys.ts";
 import { meantValue } from "./meantValue.ts";
 import { misplacedKey } from "./misplacedKeys.ts";
-import { entryMapsAt, isEntry, keysAt } from "./schemaKeys.ts";
 
 export type Issue = z.core.$ZodIssue;
 

@@ -3,10 +3,10 @@
  * guessed that the setting would refuse as well.
  */
 
-import { isTree, type Segment, type Tree } from "../../components/shared/settings/path.ts";
-import { plainText, scalarReadings } from "../../kafka/values/scalarReadings.ts";
-import { parseYaml } from "./engineYaml.ts";
-import { keysAt, takes } from "./schemaKeys.ts";
+import { isTree, type Segment, type Tree } from "../../../components/shared/settings/path.ts";
+import { plainText, scalarReadings } from "../../../kafka/values/scalarReadings.ts";
+import { parseYaml } from "../files/engineYaml.ts";
+import { keysAt, takes } from "../schemaKeys.ts";
 
 /** The value to write in place of another; `undefined` where nothing is near. */
 export function meantValue(path: readonly Segment[], value: unknown): unknown {

@@ -1,6 +1,6 @@
 /** How text of the engine's configuration is read; apart from source.ts, as command lines read stack files without an engine. */
 import * as z from "zod";
-import { SettingsSchema } from "../../components/schema.ts";
+import { SettingsSchema } from "../../../components/schema.ts";
 
 /**
  * The engine passes text as it is and everything else as JSON; only the schema knows which is which. `pulumi config set`

@@ -3,11 +3,11 @@
  * stack than the one that somebody wrote down, in the end that of defaults.
  */
 import { type Document, isMap, isNode, type Node, visit } from "yaml";
-import { SettingsSchema } from "../../components/schema.ts";
-import { isTree, type Tree } from "../../components/shared/settings/path.ts";
-import { type Problem, show } from "../../components/shared/settings/problem.ts";
-import { editDistance } from "../../kafka/values/nearest.ts";
-import { keysAt } from "./schemaKeys.ts";
+import { SettingsSchema } from "../../../components/schema.ts";
+import { isTree, type Tree } from "../../../components/shared/settings/path.ts";
+import { type Problem, show } from "../../../components/shared/settings/problem.ts";
+import { editDistance } from "../../../kafka/values/nearest.ts";
+import { keysAt } from "../schemaKeys.ts";
 import type { YamlFile } from "./yamlFile.ts";
 
 /** Top-level keys of the engine's own. */
