@@ -1,7 +1,7 @@
 /** The table of docs/performance.md: a measured row replaces its line, the others stay. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { withRows } from "../docs/table.ts";
+import { withRows } from "../tools/docs/table.ts";
 import type { Measurement } from "./row.ts";
 
 const FILE = join(import.meta.dirname, "../docs/performance.md");

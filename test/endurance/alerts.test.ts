@@ -5,7 +5,7 @@
  */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { AlertTime, QuietTime } from "../../docs/alertTimes.ts";
+import type { AlertTime, QuietTime } from "../../tools/docs/alertTimes.ts";
 import { alertCauses } from "../support/alertCauses.ts";
 import { SHORTENED, SHORTENED_ALERTS, timeAlerts, writeAlertTimes } from "../support/alertTimes.ts";
 import { connectorCauses } from "../support/connectorCauses.ts";

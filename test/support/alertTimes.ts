@@ -1,9 +1,9 @@
-/** Seconds from causes to their alerts and back, for the table that docs/alertTimes.ts makes of them. */
+/** Seconds from causes to their alerts and back, for the table that tools/docs/alertTimes.ts makes of them. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import type { AlertName } from "../../components/monitoring/alerts/catalogue.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { ALERT_TIMES, type AlertTime, type AlertTimes } from "../../docs/alertTimes.ts";
+import { ALERT_TIMES, type AlertTime, type AlertTimes } from "../../tools/docs/alertTimes.ts";
 import type { AlertWatch, Fired } from "./alertWatch.ts";
 import { until } from "./kube.ts";
 

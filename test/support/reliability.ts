@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { withRows } from "../../docs/table.ts";
+import { withRows } from "../../tools/docs/table.ts";
 import type { LoadReport } from "./load.ts";
 
 const root = join(import.meta.dirname, "..", "..");

@@ -4,7 +4,7 @@ import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 const ROOT = join(import.meta.dirname, "..", "..");
-const SOURCES = ["*.ts", "{agent,bench,components,deploy,docs,kafka,local,stacks}/**/*.ts"];
+const SOURCES = ["*.ts", "{agent,bench,components,deploy,kafka,local,stacks,tools}/**/*.ts"];
 const IMPORT = /^(?:import|export)\s(?:[^;]*?from )?"(\.[^"]+)";/gm;
 const FILES = SOURCES.flatMap((pattern) => globSync(pattern, { cwd: ROOT }));
 const textOf = (file: string): string => readFileSync(join(ROOT, file), "utf8");

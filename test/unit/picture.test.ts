@@ -6,8 +6,8 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { DASHBOARDS } from "../../components/monitoring/dashboards/dashboards.ts";
 import { grafanaDashboard } from "../../components/monitoring/dashboards/grafana.ts";
-import { ask } from "../../docs/picture/ask.ts";
-import type { Dashboard } from "../../docs/picture/shown.ts";
+import { ask } from "../../tools/picture/ask.ts";
+import type { Dashboard } from "../../tools/picture/shown.ts";
 import { alertStack } from "../support/alertStack.ts";
 
 const [FROM, TO] = [1_800_000_000_000, 1_800_000_480_000];

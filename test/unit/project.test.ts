@@ -5,10 +5,10 @@ import { accessSync, constants, existsSync, readdirSync, readFileSync } from "no
 import { join } from "node:path";
 import { parse } from "yaml";
 import type { Tree } from "../../components/shared/settings/path.ts";
-import { PAGES } from "../../docs/pages.ts";
 import { LEAST_PULUMI, TESTED_PULUMI } from "../../stacks/lastUp/engineCalls.ts";
 import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
+import { PAGES } from "../../tools/docs/pages.ts";
 import { recipes } from "../support/recipes.ts";
 
 const root = join(import.meta.dirname, "..", "..");

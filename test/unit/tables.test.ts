@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { withRows } from "../../docs/table.ts";
+import { withRows } from "../../tools/docs/table.ts";
 import { type Event, withEvents } from "../support/reliability.ts";
 
 const PAGE = `# Page

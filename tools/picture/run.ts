@@ -10,7 +10,7 @@ import { startPrometheus } from "./prometheus.ts";
 import type { Dashboard } from "./shown.ts";
 import { sendTraffic } from "./traffic.ts";
 
-const PICTURE = join(import.meta.dirname, "..", "images", "overview.png");
+const PICTURE = join(import.meta.dirname, "..", "..", "docs", "images", "overview.png");
 /** The rates on the dashboard are means of five minutes, and need as long to be true: these are not shown. */
 const [UNSHOWN, SHOWN] = [5, 5];
 const MINUTE_MS = 60_000;

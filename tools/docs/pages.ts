@@ -5,17 +5,17 @@ import { argv } from "node:process";
 import { fileURLToPath } from "node:url";
 import { parse } from "yaml";
 import * as z from "zod";
-import type { Alert } from "../components/monitoring/alerts/alert.ts";
-import { ALERTS } from "../components/monitoring/alerts/catalogue.ts";
-import { DASHBOARDS, type Dashboard } from "../components/monitoring/dashboards/dashboards.ts";
-import { accessTo, FLOWS } from "../components/networkPolicies/flows.ts";
-import { partPods } from "../components/parts.ts";
-import { SettingsSchema } from "../components/schema.ts";
-import { humanDuration } from "../kafka/values/units.ts";
-import { CHANGE_RULES } from "../stacks/lastUp/rules/table.ts";
-import { loadSettings } from "../stacks/settings/load.ts";
-import { IN_CLUSTER_RULES } from "../stacks/settings/rules/inCluster.ts";
-import { READING_PROBLEMS, RULES, type Rule } from "../stacks/settings/rules/index.ts";
+import type { Alert } from "../../components/monitoring/alerts/alert.ts";
+import { ALERTS } from "../../components/monitoring/alerts/catalogue.ts";
+import { DASHBOARDS, type Dashboard } from "../../components/monitoring/dashboards/dashboards.ts";
+import { accessTo, FLOWS } from "../../components/networkPolicies/flows.ts";
+import { partPods } from "../../components/parts.ts";
+import { SettingsSchema } from "../../components/schema.ts";
+import { humanDuration } from "../../kafka/values/units.ts";
+import { CHANGE_RULES } from "../../stacks/lastUp/rules/table.ts";
+import { loadSettings } from "../../stacks/settings/load.ts";
+import { IN_CLUSTER_RULES } from "../../stacks/settings/rules/inCluster.ts";
+import { READING_PROBLEMS, RULES, type Rule } from "../../stacks/settings/rules/index.ts";
 import { alertTimesSection } from "./alertTimes.ts";
 
 /** The part of JSON Schema that the settings use. */
@@ -76,7 +76,7 @@ export function settingsPage(): string {
       ? `\`${JSON.stringify(value).replace(/^"|"$/g, "")}\``
       : "";
   };
-  const project = parse(readFileSync(join(import.meta.dirname, "..", "Pulumi.yaml"), "utf8")) as Project;
+  const project = parse(readFileSync(join(import.meta.dirname, "..", "..", "Pulumi.yaml"), "utf8")) as Project;
   const sections = Object.entries(schema.properties ?? {}).map(([key, part]) => {
     const about = project.config[key]?.description ?? "";
     const rows = [...leaves(key, part)].map(([path, leaf]) =>
@@ -207,7 +207,7 @@ export const PAGES: Readonly<Record<string, () => string>> = {
 
 if (argv[1] === fileURLToPath(import.meta.url)) {
   for (const [file, page] of Object.entries(PAGES)) {
-    writeFileSync(join(import.meta.dirname, file), page());
+    writeFileSync(join(import.meta.dirname, "..", "..", "docs", file), page());
     console.log(`docs/${file}`);
   }
 }
