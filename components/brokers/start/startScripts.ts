@@ -4,6 +4,7 @@
  * REVISION, which says what configuration the pod was made for.
  */
 
+import { join } from "node:path";
 import { type NodeCoordination, usesZooKeeper } from "../../../kafka/coordination.ts";
 import { PLACEHOLDERS } from "../../../kafka/listeners.ts";
 import { dataDirectories, FILES, MAY_BE_EMPTY, NODE_PATHS, type NodePaths } from "../../../kafka/paths.ts";
