@@ -67,7 +67,9 @@ const namespace = ({ settings, labels }: Stack) =>
     "KafkaNamespace",
     "namespace",
     namespaceObjects({
-      ...{ ...settings.namespace, labels: labels("kafka"), deletionProtection: settings.deletionProtection },
+      ...settings.namespace,
+      labels: labels("kafka"),
+      deletionProtection: settings.deletionProtection,
     }),
     ["steps"],
   );
@@ -113,7 +115,13 @@ function topics({ settings, steps, movesReplicas, topics: { objects } }: Stack) 
 function clients({ settings, labels, access }: Stack) {
   const { connection, logins, door, ca, truststore } = access;
   const objects = clientsObjects({
-    ...{ labels: labels("kafka"), name: settings.names.client, connection, logins, door, ca, truststore },
+    labels: labels("kafka"),
+    name: settings.names.client,
+    connection,
+    logins,
+    door,
+    ca,
+    truststore,
     topics: settings.topics.items.filter(({ state }) => state === "present").map(({ name }) => name),
     producer: settings.clients.producer,
     consumer: settings.clients.consumer,
@@ -135,7 +143,11 @@ function verify({ settings, labels, topics: { files }, brokers, agent: runtime, 
   if (!settings.verify.enabled) return undefined;
   const { schemaRegistry, names } = settings;
   const objects = verifyObjects({
-    ...{ labels: labels("kafka-agent"), name: names.verifyJob, ...verification(settings), topicFiles: files, brokers },
+    labels: labels("kafka-agent"),
+    name: names.verifyJob,
+    ...verification(settings),
+    topicFiles: files,
+    brokers,
     agent: { ...runtime, login: access.verifyLogin },
   });
   const registry = hasSchemasJob(settings) ? "schema-registry/schemas/register" : "schema-registry/pods";
@@ -145,7 +157,10 @@ function verify({ settings, labels, topics: { files }, brokers, agent: runtime, 
 }
 
 const NO_PROGRAMS: ClusterPrograms = {
-  ...{ agent: { code: "", digest: "0".repeat(64) }, sidecar: { code: "" }, fetcher: { code: "" }, reporter: "" },
+  agent: { code: "", digest: "0".repeat(64) },
+  sidecar: { code: "" },
+  fetcher: { code: "" },
+  reporter: "",
 };
 
 /** What an `up` knows of itself where there is none. */

@@ -32,8 +32,12 @@ export const agentRuntime = ({
   nodes,
   login,
 }: Omit<KafkaAgentArgs, "namespace">): AgentRuntime => ({
-  ...{ configMap: `kafka-agent-${digest.slice(0, 8)}`, serviceAccount: AGENT_ACCOUNT },
-  ...{ image, resources, nodes, login },
+  configMap: `kafka-agent-${digest.slice(0, 8)}`,
+  serviceAccount: AGENT_ACCOUNT,
+  image,
+  resources,
+  nodes,
+  login,
 });
 
 /** @param component its name, with which that of the program before begins */
@@ -41,7 +45,9 @@ export const agentObjects = (args: Omit<KafkaAgentArgs, "namespace">, component 
   {
     // A resource of its own for each program: the former one goes with an `up` that comes to its end, as until then the CronJobs of
     // before run it.
-    ...{ kind: "ConfigMap", id: `bundle-${args.digest.slice(0, 8)}`, name: agentRuntime(args).configMap },
+    kind: "ConfigMap",
+    id: `bundle-${args.digest.slice(0, 8)}`,
+    name: agentRuntime(args).configMap,
     labels: args.labels,
     body: { immutable: true, data: { "agent.mjs": args.code } },
     // Its name before each program had one of its own. Another Node may pack the same program to other bytes.

@@ -91,7 +91,10 @@ export const nodeMetricsObjects = (args: Omit<KafkaNodeMetricsArgs, "namespace">
     // The reporter is a resource of its own for each release of it: pods of before mount the former one until they have rolled.
     const brings = name.endsWith(REPORTER_DIGEST);
     return {
-      ...{ kind: "ConfigMap", id: brings ? REPORTER_DIGEST : "jmx", name, labels: args.labels },
+      kind: "ConfigMap",
+      id: brings ? REPORTER_DIGEST : "jmx",
+      name,
+      labels: args.labels,
       body: brings
         ? { immutable: true, binaryData: { [reporter]: args.reporter } }
         : // The exporter reads it anew when it changes.

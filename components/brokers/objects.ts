@@ -33,7 +33,11 @@ export function brokerObjects(args: Before<KafkaBrokersArgs>): PlatformObject[] 
     ...pods.map((pod, ordinal) => service(`broker-${ordinal}`, pod, brokerService(pod, nodes.listeners))),
     ...(externalAccess.enabled
       ? externalServices(externalAccess, {
-          ...{ labels, bootstrap: names.bootstrap, pods, nodeIdBase: nodeIdBase("brokers"), selector: selected },
+          labels,
+          bootstrap: names.bootstrap,
+          pods,
+          nodeIdBase: nodeIdBase("brokers"),
+          selector: selected,
         })
       : []),
     ...(nodes.zones === "node" ? zoneAccess(cluster.namespace.name, names.brokers, labels) : []),
@@ -54,16 +58,26 @@ function nodeSetObjects(
   const selected = ownPods(args.selector);
   const before: PlatformObject[] = [
     {
-      ...{ kind: "ConfigMap", id: "config", name: configName(name), labels },
+      kind: "ConfigMap",
+      id: "config",
+      name: configName(name),
+      labels,
       body: { data: nodeFiles(args), ...nodePrograms(args) },
     },
     accountObject(name, labels, { imagePullSecrets }),
     {
-      ...{ kind: "Service", id: "headless", name: args.headless, labels, annotations: withoutAwait },
+      kind: "Service",
+      id: "headless",
+      name: args.headless,
+      labels,
+      annotations: withoutAwait,
       body: { spec: headlessService(selected, args.listeners) },
     },
     {
-      ...{ kind: "PodDisruptionBudget", id: "budget", name, labels },
+      kind: "PodDisruptionBudget",
+      id: "budget",
+      name,
+      labels,
       // One at a time, whatever the size: a second one down can take partitions, or the quorum, below their minimum.
       body: {
         spec: {
@@ -78,7 +92,10 @@ function nodeSetObjects(
   return [
     ...before,
     {
-      ...{ kind: "StatefulSet", id: "nodes", name, labels },
+      kind: "StatefulSet",
+      id: "nodes",
+      name,
+      labels,
       annotations: { ...deletionPropagation(deletionProtection), ...volumeSizes(args.storage) },
       body: { spec: nodeSetSpec(args) },
       after: before.map(({ id }) => id),

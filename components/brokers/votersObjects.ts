@@ -32,7 +32,11 @@ export const votersObjects = ({
   mayBeEmpty,
 }: Omit<KafkaVotersArgs, "namespace">): PlatformObject[] => [
   {
-    ...{ kind: "ConfigMap", id: "voted", name, labels, annotations: { [AFTER_FIRST_START]: "true" } },
+    kind: "ConfigMap",
+    id: "voted",
+    name,
+    labels,
+    annotations: { [AFTER_FIRST_START]: "true" },
     body: {
       data: {
         [FILES.voted]: pods.map((pod) => (mayBeEmpty.includes(pod) ? `${pod} ${MAY_BE_EMPTY}\n` : `${pod}\n`)).join(""),

@@ -53,11 +53,17 @@ export function zoneAccess(namespace: string, serviceAccount: string, labels: La
   const name = `${namespace}-${serviceAccount}-zone`;
   return [
     {
-      ...{ kind: "ClusterRole", id: "zone-role", name, labels },
+      kind: "ClusterRole",
+      id: "zone-role",
+      name,
+      labels,
       body: { rules: [{ apiGroups: [""], resources: ["nodes"], verbs: ["get"] }] },
     },
     {
-      ...{ kind: "ClusterRoleBinding", id: "zone-binding", name, labels },
+      kind: "ClusterRoleBinding",
+      id: "zone-binding",
+      name,
+      labels,
       body: {
         roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "ClusterRole", name },
         subjects: [{ kind: "ServiceAccount", name: serviceAccount, namespace: learned(NAMESPACE) }],

@@ -22,7 +22,9 @@ const ANCHOR_DURATION = "4380h";
 export const READY = { annotations: { "pulumi.com/waitFor": "condition=Ready" } } as const;
 
 export const certManagerObject = (kind: string, named: Named, spec: object): ObjectOf<"CustomResource"> => ({
-  ...{ kind: "CustomResource", ...named, body: { apiVersion: "cert-manager.io/v1", kind, spec } },
+  kind: "CustomResource",
+  ...named,
+  body: { apiVersion: "cert-manager.io/v1", kind, spec },
 });
 type Named = Omit<ObjectOf<"CustomResource">, "kind" | "body">;
 

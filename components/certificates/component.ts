@@ -15,7 +15,8 @@ export interface TrustStore extends described.TrustStore {
 export class KafkaCertificates extends component("KafkaCertificates", (args: KafkaCertificatesArgs, name: string) => {
   const { objects, ca, truststore } = certificatesObjects(args, name);
   return {
-    ...{ place: args, objects },
+    place: args,
+    objects,
     outputs: ({ text }) => ({
       /** Certificates of the authorities that are trusted, in PEM. Empty where an issuer tells none, as public ones do. */
       ca: text(ca),

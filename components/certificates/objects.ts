@@ -136,7 +136,10 @@ export function certificatesObjects(
         ? [
             { kind: "Password", id: "stores-password" } as const,
             {
-              ...({ kind: "Secret", id: "stores", name: stores, labels } as const),
+              kind: "Secret" as const,
+              id: "stores" as const,
+              name: stores,
+              labels,
               body: { stringData: { [STORE_PASSWORD]: learned("stores-password") } },
             },
           ]
@@ -147,7 +150,9 @@ export function certificatesObjects(
       ...(own
         ? [
             {
-              ...({ kind: "ConfigMap", id: `trust-${trustedCas(authority).join("-")}`, labels } as const),
+              kind: "ConfigMap" as const,
+              id: `trust-${trustedCas(authority).join("-")}`,
+              labels,
               name: nodeCertificate("", prefix, args).trust ?? "",
               body: { data: { [TLS_FILES.ca]: ca } },
             },

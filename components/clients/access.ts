@@ -28,18 +28,29 @@ export function clientAccess({ labels, role, platformNamespace, accounts }: Clie
   const own = accounts
     .filter(({ name }) => name !== OF_EVERY_NAMESPACE)
     .map(({ name, of, namespace }) => ({
-      ...({ kind: "ServiceAccount", id: `${of}-account`, name, namespace, labels } as const),
+      kind: "ServiceAccount" as const,
+      id: `${of}-account`,
+      name,
+      namespace,
+      labels,
       body: {},
     }));
   return [
     ...own,
     {
-      ...{ kind: "Role", id: "role", name: role, namespace: platformNamespace, labels },
+      kind: "Role",
+      id: "role",
+      name: role,
+      namespace: platformNamespace,
+      labels,
       body: { rules: [{ apiGroups: [""], resources: ["services", "endpoints"], verbs: ["get", "list"] }] },
     },
     ...[...new Set(accounts.map(({ name }) => name))].map((account) => ({
-      ...({ kind: "RoleBinding", id: `${account}-binding`, name: `${account}-binding` } as const),
-      ...{ namespace: platformNamespace, labels },
+      kind: "RoleBinding" as const,
+      id: `${account}-binding`,
+      name: `${account}-binding`,
+      namespace: platformNamespace,
+      labels,
       body: {
         roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name: role },
         subjects: accounts

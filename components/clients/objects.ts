@@ -82,19 +82,31 @@ function inClientNamespace(name: string, client: ClientNamespace, args: KafkaCli
   const topicMaps = topicConfigMaps(topics);
   const logins = loginsOf(args, name);
   const configMap = (id: string, of: string, data: Record<string, string>): ObjectOf<"ConfigMap"> => ({
-    ...{ kind: "ConfigMap", id: `${name}-${id}`, name: of, ...place, body: { data } },
+    kind: "ConfigMap",
+    id: `${name}-${id}`,
+    name: of,
+    ...place,
+    body: { data },
   });
   const secret = (id: string, of: string, body: ObjectOf<"Secret">["body"]): ObjectOf<"Secret"> => ({
-    ...{ kind: "Secret", id: `${name}-${id}`, name: of, ...place, body },
+    kind: "Secret",
+    id: `${name}-${id}`,
+    name: of,
+    ...place,
+    body,
   });
   return [
     ...(isOwn
       ? []
       : [
           {
-            ...({ kind: "Group", type: "KafkaNamespace", id: name } as const),
+            kind: "Group" as const,
+            type: "KafkaNamespace" as const,
+            id: name,
             objects: namespaceObjects({
-              ...{ name, create: client.create ?? false, labels: { ...labels, ...client.labels } },
+              name,
+              create: client.create ?? false,
+              labels: { ...labels, ...client.labels },
               deletionProtection: args.deletionProtection,
             }),
           },

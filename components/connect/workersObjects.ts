@@ -82,7 +82,11 @@ export function workersObjects(args: ConnectWorkersArgs<PartInput>): PlatformObj
   };
   const annotations = Object.keys(accountAnnotations).length > 0 ? accountAnnotations : undefined;
   const service = (id: string, of: string): PlatformObject => ({
-    ...{ kind: "Service", id, name: of, labels, annotations: { "pulumi.com/skipAwait": "true" } },
+    kind: "Service",
+    id,
+    name: of,
+    labels,
+    annotations: { "pulumi.com/skipAwait": "true" },
     body: { spec: { selector: own, ports: [{ name: "rest", port: REST_PORT, targetPort: REST_PORT }] } },
   });
   const logins = Object.entries(args.logins);
@@ -91,7 +95,10 @@ export function workersObjects(args: ConnectWorkersArgs<PartInput>): PlatformObj
     { kind: "ConfigMap", id: "config", name, labels, body: { data: files } },
     accountObject(name, labels, { imagePullSecrets, annotations }),
     {
-      ...{ kind: "NetworkPolicy", id: "rest", name: `${name}-rest`, labels },
+      kind: "NetworkPolicy",
+      id: "rest",
+      name: `${name}-rest`,
+      labels,
       body: {
         spec: {
           podSelector: { matchLabels: own },
@@ -111,13 +118,19 @@ export function workersObjects(args: ConnectWorkersArgs<PartInput>): PlatformObj
     ...(replicas > 1
       ? [
           {
-            ...({ kind: "PodDisruptionBudget", id: "budget", name, labels } as const),
+            kind: "PodDisruptionBudget" as const,
+            id: "budget" as const,
+            name,
+            labels,
             body: { spec: { maxUnavailable: 1, selector: { matchLabels: own } } },
           },
         ]
       : []),
     {
-      ...{ kind: "Deployment", id: "workers", name, labels },
+      kind: "Deployment",
+      id: "workers",
+      name,
+      labels,
       after: ["config", "account", "rest"],
       body: {
         spec: {

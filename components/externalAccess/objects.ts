@@ -62,7 +62,10 @@ export function externalServices(access: ExternalServices, place: ExternalPlace)
     })),
   ];
   return targets.map((target) => ({
-    ...{ kind: "Service", id: target.suffix, name: target.service, labels: place.labels },
+    kind: "Service",
+    id: target.suffix,
+    name: target.service,
+    labels: place.labels,
     annotations: { ...annotations(access.annotations, target.host), ...withoutAwait },
     body: { spec: spec(access, target) },
   }));

@@ -36,14 +36,20 @@ export function namespaceObjects(args: KafkaNamespaceArgs): PlatformObject[] {
   const own = { name: "kafka-platform", namespace: inNamespace(name), labels };
   return [
     {
-      ...{ kind: "Namespace", id: "namespace", name, create, labels: namespaceLabels(args) },
+      kind: "Namespace",
+      id: "namespace",
+      name,
+      create,
+      labels: namespaceLabels(args),
       // Deleting a namespace deletes every claim in it, whatever the claims' own policy says.
       options: { protect: kept, retainOnDelete: kept },
     },
     ...(quota
       ? [
           {
-            ...({ kind: "ResourceQuota", id: "quota", ...own } as const),
+            kind: "ResourceQuota" as const,
+            id: "quota" as const,
+            ...own,
             body: {
               spec: {
                 hard: { "requests.cpu": quota.cpu, "requests.memory": quota.memory, "requests.storage": quota.storage },
@@ -55,7 +61,9 @@ export function namespaceObjects(args: KafkaNamespaceArgs): PlatformObject[] {
     ...(limitRange
       ? [
           {
-            ...({ kind: "LimitRange", id: "limits", ...own } as const),
+            kind: "LimitRange" as const,
+            id: "limits" as const,
+            ...own,
             body: { spec: { limits: [{ type: "Container", ...stated(limitRange) }] } },
           },
         ]

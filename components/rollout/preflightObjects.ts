@@ -68,7 +68,10 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
   const leaving = podHost(`${names.brokers}-${replicas}`, names.headless, namespace);
   return [
     agentJobObject({
-      ...{ id: "check", labels, name, agent },
+      id: "check",
+      labels,
+      name,
+      agent,
       run: {
         role: "preflight",
         args: [

@@ -36,7 +36,10 @@ export function renewalsObjects(args: Omit<KafkaRenewalsArgs, "namespace">): Pla
   return [
     ...account,
     {
-      ...{ kind: "CronJob", id: "look", name: args.name, labels: args.labels },
+      kind: "CronJob",
+      id: "look",
+      name: args.name,
+      labels: args.labels,
       body: { spec: cronJobSpec(renewalSchedule(args.renewBefore), run(args)) },
       after: account.map(({ id }) => id),
     },

@@ -30,7 +30,10 @@ export interface KafkaSettleArgs {
 
 export const settleObjects = (args: Omit<KafkaSettleArgs, "namespace">): PlatformObject[] => [
   agentJobObject({
-    ...{ id: "run", labels: args.labels, name: args.name, agent: args.agent },
+    id: "run",
+    labels: args.labels,
+    name: args.name,
+    agent: args.agent,
     run: {
       role: "settle",
       args: [

@@ -43,7 +43,10 @@ export function volumesObjects(args: Omit<KafkaVolumesArgs, "namespace">): Platf
   return [
     ...account,
     agentJobObject({
-      ...{ id: "grow", labels: args.labels, name: args.name, agent: apiRuntime(args.agent, args.name) },
+      id: "grow",
+      labels: args.labels,
+      name: args.name,
+      agent: apiRuntime(args.agent, args.name),
       run: {
         role: "grow",
         args: [

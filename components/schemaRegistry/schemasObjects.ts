@@ -36,14 +36,18 @@ export function schemasObjects(context: PartInput<RegistryStack>): PlatformObjec
   });
   const isBackedUp = hasBackups(stack);
   const asBackup = {
-    ...{ ...agent, login: context.login(BACKUP_USER) },
+    ...agent,
+    login: context.login(BACKUP_USER),
     // AWS lends keys to this account alone.
     ...(stack.backup.secret === null ? { serviceAccount: backupNames(stack.names.brokers).backup } : {}),
   };
   return [
     { kind: "ConfigMap", id: "files", name: SCHEMAS, labels, body: { data } },
     agentJobObject({
-      ...{ id: "register", labels, name: SCHEMAS, after: ["files"] },
+      id: "register",
+      labels,
+      name: SCHEMAS,
+      after: ["files"],
       agent: isBackedUp ? asBackup : agent,
       // A new registry begins with the schemas of the newest backup, and what is registered goes into one at once.
       run: isBackedUp ? { ...run("--kind", distribution), ...bucketAccess(stack, bucketOf(stack)) } : run(),
@@ -54,7 +58,10 @@ export function schemasObjects(context: PartInput<RegistryStack>): PlatformObjec
     ...(schedule !== null && Object.keys(schemas).length > 0
       ? [
           {
-            ...({ kind: "CronJob", id: "drift", name: `${SCHEMAS}-drift`, labels } as const),
+            kind: "CronJob" as const,
+            id: "drift" as const,
+            name: `${SCHEMAS}-drift`,
+            labels,
             body: { spec: cronJobSpec(schedule, jobSpec(labels, agentPod(agent, run("--check")), DEADLINE_SECONDS)) },
             after: ["register"],
           },

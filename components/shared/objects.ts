@@ -159,7 +159,11 @@ export const group = (
   objects: readonly PlatformObject[],
   after: readonly string[] = [],
 ): Group => ({
-  ...{ kind: "Group", type, id, objects, after },
+  kind: "Group",
+  type,
+  id,
+  objects,
+  after,
 });
 
 export const idsOf = (objects: readonly PlatformObject[]): string[] => objects.map(({ id }) => id);

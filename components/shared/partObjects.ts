@@ -19,7 +19,11 @@ export const accountObject = (
   labels: Labels,
   { imagePullSecrets = [], annotations }: AccountOptions = {},
 ): PlatformObject => ({
-  ...{ kind: "ServiceAccount", id: "account", name, labels, ...(annotations ? { annotations } : {}) },
+  kind: "ServiceAccount",
+  id: "account",
+  name,
+  labels,
+  ...(annotations ? { annotations } : {}),
   body: {
     automountServiceAccountToken: false,
     // Kubernetes gives them to each new pod; in the pods' templates another one would restart every node.
@@ -32,7 +36,10 @@ export const accountObject = (
 /** One by its own name, and one for each further name that clients know it by. */
 export const serviceObjects = ({ app, port }: Service, labels: Labels, aliases: readonly string[]): PlatformObject[] =>
   [["service", app] as const, ...aliases.map((alias) => [`alias-${alias}`, alias] as const)].map(([id, name]) => ({
-    ...{ kind: "Service", id, name, labels },
+    kind: "Service",
+    id,
+    name,
+    labels,
     // Nothing waits for its pods: the Deployment says when they are ready.
     annotations: { "pulumi.com/skipAwait": "true" },
     body: { spec: { selector: ownPods(selector(app)), ports: [{ name: "http", port, targetPort: port }] } },
@@ -53,7 +60,10 @@ export function ingressObject(
     ...namespaces.map((one) => ({ namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": one } } })),
   ];
   return {
-    ...{ kind: "NetworkPolicy", id: "fence", name: `${app}-http`, labels },
+    kind: "NetworkPolicy",
+    id: "fence",
+    name: `${app}-http`,
+    labels,
     body: {
       spec: {
         podSelector: { matchLabels: ownPods(selector(app)) },

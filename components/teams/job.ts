@@ -44,7 +44,10 @@ export function addRequestsRole(
         };
         await serveTeams(
           {
-            ...{ platform, clusterId, interval, say },
+            platform,
+            clusterId,
+            interval,
+            say,
             key: () => readFileSync(join(options.key, KEY_FILE), "utf8"),
             objects: teamObjects(ownApi(env), platform().namespace),
           },

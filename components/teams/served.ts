@@ -48,7 +48,9 @@ export function servedPlatform(stack: TeamsStack): ServedPlatform {
         ? []
         : [
             {
-              ...{ user, team, acls: lent },
+              user,
+              team,
+              acls: lent,
               logins: [...generations(credential).map((one) => loginOf(user, one)), ...tokenNames({ serviceAccounts })],
             },
           ],

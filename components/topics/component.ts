@@ -7,7 +7,8 @@ import { type KafkaTopicsArgs, topicsObjects } from "./objects.ts";
 export class KafkaTopics extends component("KafkaTopics", (args: KafkaTopicsArgs) => {
   const { objects, files, digest } = topicsObjects(args);
   return {
-    ...{ place: args, objects },
+    place: args,
+    objects,
     outputs: ({ one }) => ({
       /** Name of the Job that applied the current list. */
       job: one("Job", "reconcile").metadata.name,

@@ -134,7 +134,9 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
   const own = { CLUSTER_ID: learned(CLUSTER_ID) };
   // The id is not known before the first `up`, and never changes.
   const digest = shortDigest({
-    ...{ shards, brokerFile, spec: runs({}, deadline, ...flags) },
+    shards,
+    brokerFile,
+    spec: runs({}, deadline, ...flags),
     ...(users ? { users: users.subject } : {}),
   });
   const action = drift.action === "report" ? "--check" : "--unattended";
@@ -142,14 +144,21 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
     ...files,
     brokerConfig,
     jobObject({
-      ...{ id: "reconcile", labels, name, digest, spec: runs(own, deadline, ...flags) },
+      id: "reconcile",
+      labels,
+      name,
+      digest,
+      spec: runs(own, deadline, ...flags),
       after: [...files, brokerConfig].map(({ id }) => id),
     }),
     ...(drift.schedule === null
       ? []
       : [
           {
-            ...({ kind: "CronJob", id: "drift", name: `${name}-drift`, labels } as const),
+            kind: "CronJob" as const,
+            id: "drift" as const,
+            name: `${name}-drift`,
+            labels,
             body: { spec: cronJobSpec(drift.schedule, runs(own, undefined, action)) },
             after: ["reconcile"],
           },

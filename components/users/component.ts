@@ -12,7 +12,8 @@ export * from "./platformLoginsObjects.ts";
 export class KafkaPlatformLogins extends component("KafkaPlatformLogins", (args: PlatformLoginsArgs, name: string) => {
   const { objects, users } = platformLoginsObjects(args, name);
   return {
-    ...{ place: args, objects },
+    place: args,
+    objects,
     outputs: ({ text }) => ({
       /** Users that log in by SCRAM, with what opens for each, the newest first. */
       users: Object.fromEntries(
@@ -39,7 +40,8 @@ export interface UserLogin extends described.UserLogin {
 export class KafkaUsers extends component("KafkaUsers", (args: KafkaUsersArgs, name: string) => {
   const { objects, sources, subject, logins } = usersObjects(args, name);
   return {
-    ...{ place: args, objects },
+    place: args,
+    objects,
     outputs: ({ text }) => ({
       sources,
       /** Changes with the users and with the generations of their passwords; plain. */

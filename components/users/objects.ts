@@ -121,7 +121,13 @@ export function usersObjects(args: Omit<KafkaUsersArgs, "namespace">, component 
       password: passwordOf(user, generation, team),
     }));
     files[user] = renderUserFile({
-      ...{ name: user, logins: own.map(({ login }) => login), accounts, state, acls, quotas, lent },
+      name: user,
+      logins: own.map(({ login }) => login),
+      accounts,
+      state,
+      acls,
+      quotas,
+      lent,
     });
     for (const { login, password } of own) passwords[login] = password;
     const [first] = own;
@@ -134,7 +140,11 @@ export function usersObjects(args: Omit<KafkaUsersArgs, "namespace">, component 
   for (const [user, open] of Object.entries(platform.users)) {
     const acls = platform.acls?.[user] ?? platformAcls(user);
     files[user] = renderUserFile({
-      ...{ name: user, logins: open.map(({ login }) => login), state: "present", acls, quotas: {} },
+      name: user,
+      logins: open.map(({ login }) => login),
+      state: "present",
+      acls,
+      quotas: {},
     });
     for (const { login, password } of open) passwords[login] = password;
   }

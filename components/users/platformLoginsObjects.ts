@@ -48,7 +48,9 @@ export function platformLoginsObjects(
   const names = platformSecrets(args.prefix);
   const open = (of: string) =>
     openLogins(of, args.passwords).map(({ username, file }) => ({
-      ...{ login: username, file, password: learned(`${component}-${file}`) },
+      login: username,
+      file,
+      password: learned(`${component}-${file}`),
     }));
   const [broker, controller, admin, verify] = [open("broker"), open("controller"), open("admin"), open("verify")];
   const parts = (args.parts ?? []).map((part) => [part, partSecret(args.prefix, part), open(part)] as const);

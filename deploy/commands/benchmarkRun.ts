@@ -99,7 +99,11 @@ export async function runBenchmark(access: ClusterAccess, settings: Settings, ru
   const pod = await agentPodOf(access, namespace.name, names.topicsJob);
   toBenchmark(pod, run, settings);
   return runOnce(access, {
-    ...{ namespace: namespace.name, name: "kafka-benchmark", pod, seconds: run.seconds },
-    ...{ tailLines: LINES, remove: true },
+    namespace: namespace.name,
+    name: "kafka-benchmark",
+    pod,
+    seconds: run.seconds,
+    tailLines: LINES,
+    remove: true,
   });
 }

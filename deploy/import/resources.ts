@@ -82,7 +82,12 @@ function resourceOf({ kind, metadata, spec }: Tree, file: string): Resource {
   if (typeof kind !== "string" || (typeof name !== "string" && typeof name !== "bigint"))
     throw new Error(`${file}: found a resource of Strimzi without kind or metadata.name, expected both`);
   return {
-    ...{ file, kind, name: String(name), labels: mapping(labels), annotations: mapping(annotations), spec },
+    file,
+    kind,
+    name: String(name),
+    labels: mapping(labels),
+    annotations: mapping(annotations),
+    spec,
     ...(typeof namespace === "string" ? { namespace } : {}),
   };
 }

@@ -27,8 +27,12 @@ export function deniedByHand(found: readonly Acl[]): Acl[] {
 }
 
 const everything = (resource: Resource, name: string): Acl => ({
-  ...{ permission: "deny", operation: "All", pattern: "literal", host: "*" },
-  ...{ resource, name },
+  permission: "deny",
+  operation: "All",
+  pattern: "literal",
+  host: "*",
+  resource,
+  name,
 });
 
 /** What ends all that a name does: brokers look at entries with every request, so that open connections are of no more use either. */

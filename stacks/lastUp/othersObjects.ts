@@ -108,7 +108,9 @@ function usedByOthers(name: string, found: Found | undefined, next: Settings): P
   if (other === undefined) return [];
   return [
     {
-      ...{ rule: RULE, severity: "error", path },
+      rule: RULE,
+      severity: "error",
+      path,
       found: `nothing, which deletes namespace ${name}, while the platform in namespace ${other} has clients there`,
       expected: "the namespace to stay",
       remedy: `set ${path}={ create: false } now, and take it out in the next up`,
@@ -117,7 +119,9 @@ function usedByOthers(name: string, found: Found | undefined, next: Settings): P
 }
 
 const notSeen = (reason: string): Problem => ({
-  ...{ rule: "owners-not-seen", severity: "warning", path: "clients.namespaces" },
+  rule: "owners-not-seen",
+  severity: "warning",
+  path: "clients.namespaces",
   found: `objects to make, where nobody could look whether others have them (${reason})`,
   expected: "an answer of the API server",
   remedy: "check the kubeconfig and its context",

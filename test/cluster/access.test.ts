@@ -151,7 +151,10 @@ describe("users, rights and limits on a real broker", function () {
       producer: user("producer", { topics: ["orders"], prefixes: ["team."] }),
       consumer: user("consumer", { role: "consumer", topics: ["orders"], prefixes: ["team."] }),
       streamProcessor: user("streams", {
-        ...{ role: "streamProcessor", topics: ["orders"], outputs: ["totals"], applicationId: "app" },
+        role: "streamProcessor",
+        topics: ["orders"],
+        outputs: ["totals"],
+        applicationId: "app",
       }),
       admin: user("manager", { role: "admin", topics: ["orders"], prefixes: ["team."] }),
     };

@@ -18,14 +18,23 @@ import { until } from "../support/kube.ts";
 
 const USERS = {
   producer: user("writer", {
-    ...{ topics: ["orders"], transactionalIds: ["pay-1"], transactionalIdPrefixes: ["tx-"] },
+    topics: ["orders"],
+    transactionalIds: ["pay-1"],
+    transactionalIdPrefixes: ["tx-"],
   }),
   consumer: user("reader", {
-    ...{ role: "consumer", topics: ["orders"], groups: ["billing"], groupPrefixes: ["team."] },
+    role: "consumer",
+    topics: ["orders"],
+    groups: ["billing"],
+    groupPrefixes: ["team."],
   }),
   streams: user("streams", { role: "streamProcessor", topics: ["orders"], applicationId: "app" }),
   admin: user("manager", {
-    ...{ role: "admin", topics: ["orders"], prefixes: ["team."], groups: ["billing"], groupPrefixes: ["team."] },
+    role: "admin",
+    topics: ["orders"],
+    prefixes: ["team."],
+    groups: ["billing"],
+    groupPrefixes: ["team."],
   }),
   verification: user(PLATFORM_USERS.verify, {}, { acls: platformAcls(PLATFORM_USERS.verify) }),
 };
@@ -113,7 +122,10 @@ describe("rights and limits on a real broker", function () {
     const options = broker.options(PLATFORM_USERS.verify);
     const [host = "", port] = options.brokers[0]?.split(":") ?? [];
     const spec: VerifySpec = {
-      ...{ mode: "kraft", brokers: 1, controllers: [0], roundTripTopic: ROUND_TRIP_TOPIC },
+      mode: "kraft",
+      brokers: 1,
+      controllers: [0],
+      roundTripTopic: ROUND_TRIP_TOPIC,
       services: [{ name: "kafka", host, port: Number(port) }],
       criticalTopics: [{ name: "orders", replicationFactor: 1, minInSyncReplicas: 1 }],
     };
@@ -125,7 +137,9 @@ describe("rights and limits on a real broker", function () {
       const records = { topic: ROUND_TRIP_TOPIC, records: 10 };
       assert.equal(await verify(context, records, openOutput(true, streams)), 0, said);
       assert.deepEqual(await operationsOn(cluster, ["orders", "app-store", "__consumer_offsets", ROUND_TRIP_TOPIC]), {
-        ...{ orders: SEEN, "app-store": SEEN, __consumer_offsets: SEEN },
+        orders: SEEN,
+        "app-store": SEEN,
+        __consumer_offsets: SEEN,
         [ROUND_TRIP_TOPIC]: `Read Write Create ${SEEN}`,
       });
     });

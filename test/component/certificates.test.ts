@@ -97,10 +97,18 @@ describe("KafkaCertificates", () => {
     const both = ["kafka-ca", "kafka-ca-2"];
     const trust = ["kafka-trust-2-1"];
     assert.deepEqual(await step(2, "trust"), {
-      ...{ authorities: both, protected: ["kafka-ca"], signs: ["kafka-ca"], leaves: first, trust },
+      authorities: both,
+      protected: ["kafka-ca"],
+      signs: ["kafka-ca"],
+      leaves: first,
+      trust,
     });
     assert.deepEqual(await step(2, "sign"), {
-      ...{ authorities: both, protected: ["kafka-ca-2"], signs: ["kafka-ca-2"], leaves: second, trust },
+      authorities: both,
+      protected: ["kafka-ca-2"],
+      signs: ["kafka-ca-2"],
+      leaves: second,
+      trust,
     });
     assert.deepEqual(await step(2, "done"), {
       authorities: ["kafka-ca-2"],

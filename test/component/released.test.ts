@@ -18,10 +18,7 @@ describe("components of released commits", () => {
   it("are there by their paths, each with objects that begin with the name that it was given", async () => {
     const hooks = registerHooks({
       resolve: (name, context, next) =>
-        next(
-          name.startsWith(OWN) ? import.meta.resolve(`../../${sourceOf(name)}`) : name,
-          context,
-        ),
+        next(name.startsWith(OWN) ? import.meta.resolve(`../../${sourceOf(name)}`) : name, context),
     });
     const { components } = await import("../released/components.ts");
     hooks.deregister();

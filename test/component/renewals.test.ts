@@ -22,7 +22,10 @@ const make = (change: Partial<KafkaRenewalsArgs> = {}) =>
         name: "kafka-renewals",
         sets: [
           {
-            ...{ name: "kafka-controller", replicas: 1, kind: "ensemble", ...times },
+            name: "kafka-controller",
+            replicas: 1,
+            kind: "ensemble",
+            ...times,
             certificate: { secret: "kafka-controller-certificate" },
           },
           { name: "kafka", replicas: 2, kind: "broker", ...times, certificate: { secret: "kafka-certificate" } },

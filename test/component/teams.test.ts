@@ -24,7 +24,10 @@ const USER: UserArgs = {
 const made = (users: Readonly<Record<string, UserArgs>>) =>
   world(() => {
     const { logins } = new KafkaUsers("users", {
-      ...{ namespace: "kafka", labels: labels("kafka-agent", identity), prefix: "kafka", clientPrefix: "kafka-client" },
+      namespace: "kafka",
+      labels: labels("kafka-agent", identity),
+      prefix: "kafka",
+      clientPrefix: "kafka-client",
       users,
       platform: { users: {}, passwords: { generation: 1, rotation: "done" } },
     });
@@ -32,7 +35,10 @@ const made = (users: Readonly<Record<string, UserArgs>>) =>
       labels: labels("kafka", identity),
       name: "kafka-client",
       connection: { brokers: BROKERS, bootstrap: BROKERS, securityProtocol: "SASL_PLAINTEXT" },
-      ...{ topics: ["all", "shop.orders"], producer: {}, consumer: {}, logins },
+      topics: ["all", "shop.orders"],
+      producer: {},
+      consumer: {},
+      logins,
       namespaces: { shop: { topics: ["shop.orders"] }, "shop-batch": {}, office: {} },
       platformNamespace: "kafka",
       deletionProtection: false,

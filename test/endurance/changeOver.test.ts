@@ -142,16 +142,28 @@ describe("applications change over between a Kafka of old and a stack", function
     const { text } = stackFileOf(await readBrokers(old.brokers.addresses, file));
     const { config } = parse(text) as { config: Record<string, object> };
     here = await PlatformUnderTest.open("moving-in", {
-      ...{ preset: "none", controllers: { mode: "combined" }, kafka: { replicas: 1 }, verify: { enabled: false } },
+      preset: "none",
+      controllers: { mode: "combined" },
+      kafka: { replicas: 1 },
+      verify: { enabled: false },
       security: { mode: "scram" },
-      ...{ topics: config["kafka-platform:topics"] ?? {}, users: config["kafka-platform:users"] ?? {} },
+      topics: config["kafka-platform:topics"] ?? {},
+      users: config["kafka-platform:users"] ?? {},
       mirrorMaker: {
-        ...{ enabled: true, alias: "here", replicas: 1, heap: "256m", tasks: 1 },
+        enabled: true,
+        alias: "here",
+        replicas: 1,
+        heap: "256m",
+        tasks: 1,
         resources: { requests: { cpu: "100m", memory: "640Mi" }, limits: { memory: "1Gi" } },
         clusters: {
           old: {
-            ...{ brokers: old.brokers.addresses.join(","), protocol: "SASL_PLAINTEXT", secret: LOGIN },
-            ...{ direction: "from", names: "same", replicationFactor: 1 },
+            brokers: old.brokers.addresses.join(","),
+            protocol: "SASL_PLAINTEXT",
+            secret: LOGIN,
+            direction: "from",
+            names: "same",
+            replicationFactor: 1,
           },
         },
       },

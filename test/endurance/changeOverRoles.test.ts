@@ -89,8 +89,12 @@ describe("clients that change over between two clusters", function () {
         adminJaas: here.jaas("root"),
         clusters: {
           old: {
-            ...{ brokers: old.brokers.addresses.join(","), protocol: "SASL_PLAINTEXT", secret: "old-login" },
-            ...{ direction: "from", names: "same", replicationFactor: 1 },
+            brokers: old.brokers.addresses.join(","),
+            protocol: "SASL_PLAINTEXT",
+            secret: "old-login",
+            direction: "from",
+            names: "same",
+            replicationFactor: 1,
           },
         },
       });
@@ -144,7 +148,10 @@ describe("clients that change over between two clusters", function () {
     const write = async (from: number, count: number) => {
       const { brokers, ...access } = old.login("shop");
       const producer = new Producer({
-        ...{ clientId: "fill", bootstrapBrokers: [...brokers], serializers: stringSerializers, ...access },
+        clientId: "fill",
+        bootstrapBrokers: [...brokers],
+        serializers: stringSerializers,
+        ...access,
       });
       const values = Array.from({ length: count }, (_, index) => String(from + index));
       await producer.send({ messages: values.map((value) => ({ topic: TOPIC, partition: 1, key: "late", value })) });

@@ -38,12 +38,24 @@ const ANSWER_SECONDS = 60;
 const PLACE = "test-many-teams";
 const namespaceOf = (name: string): string => `${PLACE}-${name}`;
 const PLATFORM: ServedPlatform = {
-  ...{ namespace: PLACE, prefix: "kafka", contact: null, grace: 0, topics: [], users: [], shared: {}, loans: [] },
+  namespace: PLACE,
+  prefix: "kafka",
+  contact: null,
+  grace: 0,
+  topics: [],
+  users: [],
+  shared: {},
+  loans: [],
   teams: TEAMS.map((name) => team(name, { namespaces: [namespaceOf(name)] })),
   asking: TEAMS,
   defaults: {
-    ...{ defaultPartitions: 1, replicationFactor: 1, minInSyncReplicas: 1, retention: 86_400_000 },
-    ...{ compression: "producer", config: {}, retentionBytes: "unlimited" },
+    defaultPartitions: 1,
+    replicationFactor: 1,
+    minInSyncReplicas: 1,
+    retention: 86_400_000,
+    compression: "producer",
+    config: {},
+    retentionBytes: "unlimited",
   },
 };
 
@@ -117,7 +129,10 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
     broker = await GuardedBroker.start("768m");
     await prepare();
     const options = {
-      ...{ platform: () => PLATFORM, key: () => "only-for-this-test", clusterId: undefined, interval: 15_000 },
+      platform: () => PLATFORM,
+      key: () => "only-for-this-test",
+      clusterId: undefined,
+      interval: 15_000,
       objects: teamObjects(await api(kubeconfig), PLACE),
       say: () => undefined,
     };

@@ -42,7 +42,9 @@ describe("other passwords for the nodes", function () {
     // Three rolls of six nodes take a while, and a load has an end.
     const load = await startLoad({
       ...(await platform.login("kafka-client-app")),
-      ...{ topic: TOPIC, ratePerSecond: 40, maxSeconds: 1_600 },
+      topic: TOPIC,
+      ratePerSecond: 40,
+      maxSeconds: 1_600,
     });
     await load.more(300);
     await step(2, "trust");

@@ -24,7 +24,8 @@ const FORBIDDEN: Readonly<
   capabilities: { container: { capabilities: { add: ["NET_ADMIN"] } }, says: /capabilities/ },
   root: { container: { runAsUser: 0, runAsNonRoot: false }, says: /runAs/ },
   "no seccomp profile": {
-    ...{ pod: { securityContext: { seccompProfile: { type: "Unconfined" } } }, says: /seccompProfile/ },
+    pod: { securityContext: { seccompProfile: { type: "Unconfined" } } },
+    says: /seccompProfile/,
   },
   "the node's network": { pod: { hostNetwork: true }, says: /host namespaces/ },
   "a folder of the node": { volumes: [{ name: "node", hostPath: { path: "/" } }], says: /hostPath/ },
@@ -38,7 +39,7 @@ const standalone = ({ resource, pod }: ReturnType<typeof pods>[number]) => {
   const claims = (at(resource, "spec.volumeClaimTemplates") ?? []) as { metadata: { name: string } }[];
   const claimed = claims.map(({ metadata: { name } }) => ({ name, persistentVolumeClaim: { claimName: name } }));
   const volumes: readonly object[] = [...(pod.volumes ?? []), ...claimed];
-  return { ...pod, volumes, ...{ serviceAccountName: undefined, priorityClassName: undefined } };
+  return { ...pod, volumes, serviceAccountName: undefined, priorityClassName: undefined };
 };
 
 describe("pods where the restricted standard is enforced", function () {

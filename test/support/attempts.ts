@@ -40,8 +40,13 @@ export const ATTEMPTS = {
   allow: send("CreateAcls", (principal) => [
     [
       {
-        ...{ resourceType: TOPIC, resourceName: "orders", resourcePatternType: 3 },
-        ...{ principal, host: "*", operation: 3, permissionType: 3 },
+        resourceType: TOPIC,
+        resourceName: "orders",
+        resourcePatternType: 3,
+        principal,
+        host: "*",
+        operation: 3,
+        permissionType: 3,
       },
     ],
   ]),

@@ -97,7 +97,9 @@ export class MemoryKafka {
     Metadata: (_broker, names: string[] | null) => ({
       brokers: BROKERS,
       topics: (names ?? [...this.topics.keys()]).map((name) => ({
-        ...{ name, errorCode: this.topics.has(name) ? 0 : 3, topicAuthorizedOperations: -1 },
+        name,
+        errorCode: this.topics.has(name) ? 0 : 3,
+        topicAuthorizedOperations: -1,
         partitions: this.topics.has(name) ? [{ partitionIndex: 0, leaderId: 0 }] : [],
       })),
     }),
@@ -120,7 +122,8 @@ export class MemoryKafka {
       results: asked
         .filter(({ resourceName }) => this.topics.has(resourceName))
         .map(({ resourceName }) => ({
-          ...{ resourceName, errorCode: 0 },
+          resourceName,
+          errorCode: 0,
           configs: Object.entries(this.configs).map(([name, value]) => ({ name, value })),
         })),
     }),
@@ -143,12 +146,15 @@ export class MemoryKafka {
     }),
     OffsetFetch: (_broker, asked: { groupId: string }[]) => ({
       groups: asked.map(({ groupId }) => ({
-        ...{ groupId, errorCode: 0 },
+        groupId,
+        errorCode: 0,
         topics: [...(this.groups.get(groupId) ?? [])].map(([name, offset]) => ({
           name,
           partitions: [
             {
-              ...{ partitionIndex: 0, committedOffset: BigInt(offset), errorCode: 0 },
+              partitionIndex: 0,
+              committedOffset: BigInt(offset),
+              errorCode: 0,
               metadata: this.#notes.get(`${groupId} ${name}`) ?? "",
             },
           ],
@@ -290,7 +296,11 @@ export async function changingKafkas() {
   };
   const retry = () => ({ deadline: Date.now() + 5_000, say: () => undefined });
   const scene: Scene = {
-    ...{ flow, from: old.cluster, to: here.cluster, retry, workers: { api: workers.api, retry } },
+    flow,
+    from: old.cluster,
+    to: here.cluster,
+    retry,
+    workers: { api: workers.api, retry },
     copiers: { from: "User:mover", to: "User:mirror" },
     out: { line: say, bad: say, progress: () => undefined, document: () => undefined, terminationMessage: [] },
   };

@@ -15,7 +15,11 @@ export function memoryLog(records: readonly (Written | null)[], start = 0, isTim
   );
   const end = start + records.length;
   return {
-    ...{ what: "orders/0", index: 0, start, end, isOpen: false },
+    what: "orders/0",
+    index: 0,
+    start,
+    end,
+    isOpen: false,
     since: (time) => Promise.resolve(seen.find((record) => record.time >= time)?.offset),
     records: async function* (from, to = end) {
       await Promise.resolve();

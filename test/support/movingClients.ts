@@ -99,8 +99,14 @@ export function startMovingWriter(where: Whereabouts, topic: string, partitions:
 
 const open = ({ brokers, ...access }: Client, clientId: string) =>
   new Producer({
-    ...{ clientId, bootstrapBrokers: [...brokers], serializers: stringSerializers, acks: ProduceAcks.ALL },
-    ...{ retries: 0, timeout: 3_000, connectTimeout: 1_000, metadataMaxAge: 1_000 },
+    clientId,
+    bootstrapBrokers: [...brokers],
+    serializers: stringSerializers,
+    acks: ProduceAcks.ALL,
+    retries: 0,
+    timeout: 3_000,
+    connectTimeout: 1_000,
+    metadataMaxAge: 1_000,
     ...access,
   });
 
@@ -126,8 +132,15 @@ export function startMovingReader(
     const at = where.at;
     const { brokers, ...access } = at;
     consumer = new Consumer({
-      ...{ clientId: group, groupId: group, bootstrapBrokers: [...brokers], deserializers: stringDeserializers },
-      ...{ sessionTimeout: 6_000, heartbeatInterval: 500, retries: 2, retryDelay: 200, connectTimeout: 1_000 },
+      clientId: group,
+      groupId: group,
+      bootstrapBrokers: [...brokers],
+      deserializers: stringDeserializers,
+      sessionTimeout: 6_000,
+      heartbeatInterval: 500,
+      retries: 2,
+      retryDelay: 200,
+      connectTimeout: 1_000,
       ...access,
     });
     const watch = setInterval(() => {

@@ -30,7 +30,10 @@ const jaas = (user: User): string => `${MODULE} required username="${user}" pass
 export async function startPlainKafka(libs: string, host?: string): Promise<PlainKafka> {
   const folder = mkdtempSync(join(tmpdir(), "plain-kafka-"));
   const brokers = await startBrokers({
-    ...{ folder: join(folder, "data"), libs, heap: "256m", users: USERS },
+    folder: join(folder, "data"),
+    libs,
+    heap: "256m",
+    users: USERS,
     ...(host === undefined ? {} : { host }),
     properties: {
       "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,CLIENT:SASL_PLAINTEXT",

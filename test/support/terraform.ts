@@ -55,7 +55,10 @@ export async function startAws(): Promise<Aws> {
   const services = ["s3", "s3control", "iam", "kms", "sts"].map((name) => [name, endpoint]);
   const skipped = ["credentials_validation", "metadata_api_check", "requesting_account_id", "region_validation"];
   const provider: Record<string, unknown> = {
-    ...{ region: "eu-central-1", access_key: "test", secret_key: "test", s3_use_path_style: true },
+    region: "eu-central-1",
+    access_key: "test",
+    secret_key: "test",
+    s3_use_path_style: true,
     ...(Object.fromEntries(skipped.map((name) => [`skip_${name}`, true])) as Record<string, boolean>),
     endpoints: Object.fromEntries(services),
   };

@@ -9,8 +9,12 @@ import type { Cluster } from "../../kafka/client/connection.ts";
 const REQUEST_TIMED_OUT = 7;
 const INVALID_REQUEST = 42;
 const reads = (pattern: Pattern, name: string): Acl => ({
-  ...{ permission: "allow", operation: "Read", resource: "topic", host: "*" },
-  ...{ pattern, name },
+  permission: "allow",
+  operation: "Read",
+  resource: "topic",
+  host: "*",
+  pattern,
+  name,
 });
 const ACTIONS = [
   { kind: "rights", login: "shop", add: [reads("prefixed", "orders.")], remove: [reads("literal", "orders.new")] },
@@ -59,10 +63,18 @@ describe("entries that deny something", () => {
   const denies = (name: string): Acl => ({ ...reads("literal", name), permission: "deny" });
   const texts = (acls: readonly Acl[] = []) => acls.map(aclText).sort();
   const NOTHING: ActualAccess = {
-    ...{ credentials: new Map(), fitting: new Set(), acls: new Map(), quotas: new Map(), others: [] },
+    credentials: new Map(),
+    fitting: new Set(),
+    acls: new Map(),
+    quotas: new Map(),
+    others: [],
   };
   const spec = (own: Partial<UserSpec>): UserSpec => ({
-    ...{ name: "shop", logins: ["shop"], state: "present", acls: [], quotas: {} },
+    name: "shop",
+    logins: ["shop"],
+    state: "present",
+    acls: [],
+    quotas: {},
     ...own,
   });
 

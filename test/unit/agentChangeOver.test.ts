@@ -100,7 +100,12 @@ describe("records and their copies", () => {
 
 const TOPIC = { resource: "topic", name: "orders" } as const;
 const acl = (change: Partial<Acl>): Acl => ({
-  ...{ permission: "allow", operation: "Read", resource: "topic", pattern: "literal", name: "orders", host: "*" },
+  permission: "allow",
+  operation: "Read",
+  resource: "topic",
+  pattern: "literal",
+  name: "orders",
+  host: "*",
   ...change,
 });
 

@@ -12,7 +12,12 @@ const latencies = (...ms: number[]) => {
   return count;
 };
 const fine: Figures = {
-  ...{ asked: 1000, rate: 999, failed: 0, unread: 0, ownDelay: 0.4, busy: 0.3 },
+  asked: 1000,
+  rate: 999,
+  failed: 0,
+  unread: 0,
+  ownDelay: 0.4,
+  busy: 0.3,
   writing: latencies(3).summary(10),
 };
 const volumes = { brokers: 3, copies: 3, recordBytes: 1024, throughput: 131_072_000 };

@@ -7,8 +7,14 @@ describe("what npm start says at its end", () => {
   const guide = (ui: boolean, input: SettingsInput = {}, uiPath?: string) =>
     connectionGuide(
       {
-        ...{ namespace: "events", brokers: "kafka-0:9092", bootstrap: "kafka:9092", settings: load(input).settings },
-        ...{ brokerSet: "kafka", verifyJob: "kafka-verify", ui, ...(uiPath === undefined ? {} : { uiPath }) },
+        namespace: "events",
+        brokers: "kafka-0:9092",
+        bootstrap: "kafka:9092",
+        settings: load(input).settings,
+        brokerSet: "kafka",
+        verifyJob: "kafka-verify",
+        ui,
+        ...(uiPath === undefined ? {} : { uiPath }),
       },
       { kubeconfig: "/home/me/.kube/config", context: "staging" },
       { stack: "staging" },

@@ -40,7 +40,10 @@ describe("import: sizes", () => {
       heap: "5120m",
       resources: { requests: { cpu: "4", memory: "16Gi" }, limits: { cpu: "4", memory: "16Gi" } },
       storage: { class: "fast", data: "2048Gi" },
-      ...{ networkThreads: 12, ioThreads: 24, minInSyncReplicas: 2, autoCreateTopics: true },
+      networkThreads: 12,
+      ioThreads: 24,
+      minInSyncReplicas: 2,
+      autoCreateTopics: true,
     });
     assert.deepEqual(file["rackAwareness"], { enabled: true });
   });

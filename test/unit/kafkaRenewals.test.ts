@@ -29,7 +29,7 @@ describe("restarts over renewed certificates", () => {
   it("R-TLS-03 are for nodes that trust what somebody else's issuer says, passwords or not", () => {
     const named = { ...security("scram-tls", "scram"), certificates: { issuer: { name: "company" } } };
     assert.deepEqual(names(named, controllers, brokers), ["kafka-controller", "kafka"]);
-    assert.deepEqual(names({ ...named, ...{ security: security("scram").security } }, controllers, brokers), []);
+    assert.deepEqual(names({ ...named, security: security("scram").security }, controllers, brokers), []);
   });
 
   it("leave out nodes on ZooKeeper, controllers that are stopped, and a node that is alone", () => {

@@ -50,7 +50,9 @@ describe("with network policies every pod of a stack", () => {
         const pods = podsOf(objects);
         assert.ok(pods.length > 5);
         const pod = (labels: Labels, namespace = own): Pod => ({
-          ...{ namespace, labels, ip: "10.0.0.1" },
+          namespace,
+          labels,
+          ip: "10.0.0.1",
           namespaceLabels: { "kubernetes.io/metadata.name": namespace },
         });
         const sources: Readonly<Record<string, Pod>> = {

@@ -122,7 +122,10 @@ describe("schemas of Confluent's registry", () => {
 const withoutReferences = (entry: SchemaEntry): SchemaEntry => ({
   ...entry,
   versions: entry.versions.map(({ version, id, type, schema, metadata, deleted }) => ({
-    ...{ version, id, type, schema },
+    version,
+    id,
+    type,
+    schema,
     ...(metadata ? { metadata } : {}),
     ...(deleted ? { deleted } : {}),
   })),

@@ -25,11 +25,18 @@ async function watched(id: number, place: Place, most = 20) {
   let behind = [...place.behind];
   const registered: number[] = [];
   const node: KafkaNode = {
-    ...{ id, kraft: true, broker: undefined, controller: undefined, voters: new Map() },
+    id,
+    kraft: true,
+    broker: undefined,
+    controller: undefined,
+    voters: new Map(),
     dynamic: bootstrap && { listener: "CONTROLLER", bootstrap },
   };
   const quorum: Quorum = {
-    ...{ leader: voters[0] ?? -1, lag: new Map(), observers: new Map(), endpoints: new Map() },
+    leader: voters[0] ?? -1,
+    lag: new Map(),
+    observers: new Map(),
+    endpoints: new Map(),
     replicas: [...replicas(voters, true), ...replicas(observers, false)],
   };
   const features: Features = {

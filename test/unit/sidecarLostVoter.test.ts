@@ -13,7 +13,11 @@ import { cluster } from "../support/fixtures.ts";
 import { quorumServer } from "../support/quorumServer.ts";
 
 const replica = (id: number, change: Partial<QuorumReplica> = {}): QuorumReplica => ({
-  ...{ id, directory: `a${id}`, votes: true, silent: 100, lag: 100 },
+  id,
+  directory: `a${id}`,
+  votes: true,
+  silent: 100,
+  lag: 100,
   ...change,
 });
 const view = (...replicas: QuorumReplica[]): Quorum => ({

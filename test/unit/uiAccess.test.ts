@@ -70,7 +70,11 @@ describe("who sees what in the web UI", () => {
     const { oidc } = settings.ui;
     assert.ok(oidc);
     const { file, variables } = uiSettings("kafbat", {
-      ...{ cluster: "kafka", brokers: "kafka:9092", protocol: "PLAINTEXT", login: "", asksForLogin: false },
+      cluster: "kafka",
+      brokers: "kafka:9092",
+      protocol: "PLAINTEXT",
+      login: "",
+      asksForLogin: false,
       services: servicesOn(settings),
       // Settings take https alone.
       oidc: { ...oidc, issuer: `http://127.0.0.1:${(issuer.address() as AddressInfo).port}/staff` },

@@ -132,7 +132,9 @@ const BESIDE: Readonly<Record<string, string>> = {
 
 /** Parts with ports in the table of policies, each as its page shows it first. */
 const WITH_PARTS = {
-  ...{ monitoring: { enabled: true }, schemaRegistry: { enabled: true }, connect: { enabled: true } },
+  monitoring: { enabled: true },
+  schemaRegistry: { enabled: true },
+  connect: { enabled: true },
   mirrorMaker: { enabled: true, clusters: { there: { brokers: "kafka.example.com:9092", secret: "there" } } },
 };
 

@@ -116,7 +116,13 @@ async function measure(
   const counts = shares(records, weights);
   const tasks = own.flatMap((partitions, index) => {
     const task = {
-      ...{ options: testTopic.options, topic: testTopic.topic, partitions, warmUp, size, acks, compression },
+      options: testTopic.options,
+      topic: testTopic.topic,
+      partitions,
+      warmUp,
+      size,
+      acks,
+      compression,
       rate: (rate * partitions.length) / testTopic.partitions.length,
       records: counts[index] ?? 0,
       patience: PATIENCE_MS,

@@ -69,7 +69,12 @@ async function write(task: Task): Promise<Omit<Done, "busy">> {
   const { options, topic, rate, records, size, acks, compression } = task;
   const producer = new Producer({
     ...clientOptions(options),
-    ...{ acks, compression, idempotent: false, autocreateTopics: false, retries: 10, retryDelay: 250 },
+    acks,
+    compression,
+    idempotent: false,
+    autocreateTopics: false,
+    retries: 10,
+    retryDelay: 250,
   });
   outliveLogins(producer);
   const pool = values(size);
@@ -183,17 +188,18 @@ async function read(task: Task): Promise<Omit<Done, "busy">> {
         {
           topicId: own[0]?.topicId ?? "",
           partitions: own.map(({ partition, next }) => ({
-            ...{ partition, fetchOffset: next, currentLeaderEpoch: -1, lastFetchedEpoch: -1 },
+            partition,
+            fetchOffset: next,
+            currentLeaderEpoch: -1,
+            lastFetchedEpoch: -1,
             partitionMaxBytes: 4 * BATCH_BYTES,
           })),
         },
       ],
-      ...{
-        isolationLevel: FetchIsolationLevels.READ_UNCOMMITTED,
-        minBytes: 1,
-        maxBytes: 64 * BATCH_BYTES,
-        maxWaitTime: 200,
-      },
+      isolationLevel: FetchIsolationLevels.READ_UNCOMMITTED,
+      minBytes: 1,
+      maxBytes: 64 * BATCH_BYTES,
+      maxWaitTime: 200,
     });
     end = since(begin);
     for (const { partitionIndex, records: batches } of responses.flatMap((response) => response.partitions)) {

@@ -32,7 +32,12 @@ const REFUSED = "CLUSTER_AUTHORIZATION_FAILED";
 const ENTRIES_PER_REQUEST = 1_000;
 
 const literal = ({ resource, name }: Fenced, operation: Operation, rest: Partial<Acl>): Acl => ({
-  ...{ permission: "deny", operation, resource, pattern: "literal", name, host: "*" },
+  permission: "deny",
+  operation,
+  resource,
+  pattern: "literal",
+  name,
+  host: "*",
   ...rest,
 });
 const denial = (what: Fenced): Entry => ({

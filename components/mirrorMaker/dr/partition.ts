@@ -75,7 +75,11 @@ export function openLogs(
       const own = logs.get(place.topic) ?? [];
       logs.set(place.topic, own);
       own.push({
-        ...{ what, index: place.index, start, end, isOpen: (all.get(what) ?? 0) > end },
+        what,
+        index: place.index,
+        start,
+        end,
+        isOpen: (all.get(what) ?? 0) > end,
         since: (time) =>
           ofLeader(cluster, place, retry, async () => {
             const found = (await offsetsAt(cluster, [place], BigInt(time), "committed")).get(what) ?? -1;

@@ -56,7 +56,11 @@ export async function compared(
   const [sum, keys] = [createHash("sha256"), new Set<string>()];
   let [records, twice] = [0, 0];
   const result = (problem?: string): Compared => ({
-    ...{ what: source.what, records, keys: keys.size, checksum: sum.copy().digest("hex").slice(0, 12), twice },
+    what: source.what,
+    records,
+    keys: keys.size,
+    checksum: sum.copy().digest("hex").slice(0, 12),
+    twice,
     ...(problem === undefined ? {} : { problem }),
   });
   if (first === undefined || first.offset >= copied) return result();

@@ -110,7 +110,10 @@ export async function closedAt({ from, retry }: Scene, topics: readonly string[]
 }
 
 export const endsOf = ({ flow, from, to, workers, retry }: Scene, topics: readonly string[]): Ends => ({
-  ...{ from, to, topics, retry },
+  from,
+  to,
+  topics,
+  retry,
   copyOf: (topic) => `${flow.prefix}${topic}`,
   noted: () => copiedTo(flow, workers),
 });

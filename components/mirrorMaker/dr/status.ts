@@ -30,14 +30,12 @@ export async function statusOf(ends: Ends): Promise<TopicStatus[]> {
   const copies = await openLogs(ends.to, ends.topics.map(ends.copyOf), ends.retry());
   const topics = [...sources].sort(([a], [b]) => (a < b ? -1 : 1));
   const rows = topics.map(([topic, logs]) => ({
-    ...{
-      topic,
-      partitions: logs.length,
-      behind: 0,
-      behindMs: 0,
-      foreign: 0,
-      isMissing: !copies.has(ends.copyOf(topic)),
-    },
+    topic,
+    partitions: logs.length,
+    behind: 0,
+    behindMs: 0,
+    foreign: 0,
+    isMissing: !copies.has(ends.copyOf(topic)),
   }));
   const noted = await notedOf(sources, ends);
   // What came since is in the copy as well.

@@ -21,7 +21,8 @@ export function rulesObject({ stack, labels }: PartInput<AlertStack>): PlatformO
   };
   return operator
     ? {
-        ...{ kind: "CustomResource", ...named },
+        kind: "CustomResource",
+        ...named,
         body: { apiVersion: "monitoring.coreos.com/v1", kind: "PrometheusRule", spec: { groups } },
       }
     : { kind: "ConfigMap", ...named, body: { data: { "kafka-rules.yaml": stringify({ groups }) } } };

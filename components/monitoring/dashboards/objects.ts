@@ -18,7 +18,9 @@ export function dashboardObjects({ stack, labels }: PartInput<MonitoredStack>): 
       const uid = `kafka-${key}-${owner}`;
       const text = textLater(() => JSON.stringify(grafanaDashboard(uid, DASHBOARDS[key], stack), null, 2));
       return {
-        ...{ kind: "ConfigMap", id: `dashboard-${key}`, name: dashboardName(brokers, key) },
+        kind: "ConfigMap",
+        id: `dashboard-${key}`,
+        name: dashboardName(brokers, key),
         labels: { ...labels(EXPORTER_APP), grafana_dashboard: "1" },
         body: { data: { [`${uid}.json`]: text } },
       };

@@ -46,7 +46,10 @@ export function confluent(ask: Ask): Transfer {
         const own = subjects.get(subject) ?? [];
         subjects.set(subject, own);
         own.push({
-          ...{ version, id, type: schemaType, schema },
+          version,
+          id,
+          type: schemaType,
+          schema,
           ...(references.length === 0 ? {} : { references }),
           ...(metadata ? { metadata } : {}),
           ...(there.has(`${version} ${subject}`) ? {} : { deleted: true }),

@@ -36,7 +36,9 @@ export function roleObjects(
   return [
     { kind: "Role", id: `${prefix}role`, ...metadata, body: { rules: [...rules] } },
     {
-      ...{ kind: "RoleBinding", id: `${prefix}binding`, ...metadata },
+      kind: "RoleBinding",
+      id: `${prefix}binding`,
+      ...metadata,
       body: {
         roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name },
         subjects: [{ kind: "ServiceAccount", name: account, namespace: accountIn ?? learned(NAMESPACE) }],

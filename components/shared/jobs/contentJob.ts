@@ -28,7 +28,10 @@ export interface JobArgs {
 }
 
 export const jobObject = ({ id, labels, name, digest, spec, after }: JobArgs): ObjectOf<"Job"> => ({
-  ...{ kind: "Job", id, name: `${name}-${digest}`, labels },
+  kind: "Job",
+  id,
+  name: `${name}-${digest}`,
+  labels,
   // A failed Job never runs again by itself: the next `up` replaces it, so that it resumes.
   annotations: { "pulumi.com/replaceUnready": "true" },
   body: { spec },

@@ -35,7 +35,10 @@ export class Memories {
       return [topic, { ...topicDescription(item), schemas: [] }] as const;
     });
     const catalogue: CatalogueWithMemory = {
-      ...{ team, platform: contact, topics: Object.fromEntries(topics), users: Object.keys(memory.users) },
+      team,
+      platform: contact,
+      topics: Object.fromEntries(topics),
+      users: Object.keys(memory.users),
       memory,
     };
     const data = { [catalogueFile(team.name)]: JSON.stringify(catalogue) };

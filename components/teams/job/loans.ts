@@ -56,7 +56,8 @@ export async function lend(cluster: Cluster, lent: readonly Lent[], retry: Retry
     return own.some((one) => aclText(one) === aclText(acl)) !== isGranted;
   });
   const actions = differs.map(({ login, acl, isGranted }) => ({
-    ...{ kind: "rights" as const, login },
+    kind: "rights" as const,
+    login,
     ...(isGranted ? { add: [acl], remove: [] } : { add: [], remove: [acl] }),
   }));
   if (actions.length === 0) return [];

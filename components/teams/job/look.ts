@@ -88,7 +88,12 @@ export class Ear {
     const id = `${namespace}/${name}`;
     const asked = {
       ...(text === undefined ? without(Object.keys(data)) : checked(parseRequest(text))),
-      ...{ id, namespace, name, uid, digest, created: creationTimestamp },
+      id,
+      namespace,
+      name,
+      uid,
+      digest,
+      created: creationTimestamp,
     };
     this.#known.set(uid, { version, asked });
     this.#say(`request ${id}, resourceVersion ${version}: text ${digest}`);
@@ -119,7 +124,7 @@ const ofAnswers = (metadata: Metadata): Asked =>
   });
 
 function unread({ namespace, name, uid, creationTimestamp: created }: Metadata, said: Said): Asked {
-  return { ...refused(said), ...{ id: `${namespace}/${name}`, namespace, name, uid, digest: "unread", created } };
+  return { ...refused(said), id: `${namespace}/${name}`, namespace, name, uid, digest: "unread", created };
 }
 
 type Said = Parameters<typeof refusal>[2];

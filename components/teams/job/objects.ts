@@ -45,7 +45,9 @@ const LONGEST_MESSAGE = 1_000;
 export function teamObjects({ send }: ApiServer, platform: string): TeamObjects {
   const api = "api/v1";
   const of = (kind: Kind, name: string, namespace: string | undefined) => ({
-    ...{ api, plural: kind, name },
+    api,
+    plural: kind,
+    name,
     ...(namespace === undefined ? {} : { namespace }),
   });
   const called = (kind: Kind, name: string, namespace = "the platform") => `${kind} ${name} of ${namespace}`;
@@ -80,8 +82,13 @@ export function teamObjects({ send }: ApiServer, platform: string): TeamObjects 
       const body = {
         metadata: { namespace, name: `${name}.${at.getTime().toString(16)}` },
         involvedObject: { apiVersion: "v1", kind: "ConfigMap", namespace, name, uid },
-        ...{ type, reason, message: message.slice(0, LONGEST_MESSAGE) },
-        ...{ firstTimestamp: time, lastTimestamp: time, count: 1, source: { component: "kafka-requests" } },
+        type,
+        reason,
+        message: message.slice(0, LONGEST_MESSAGE),
+        firstTimestamp: time,
+        lastTimestamp: time,
+        count: 1,
+        source: { component: "kafka-requests" },
       };
       accepted(await send("POST", { api, plural: "events", namespace }, body), `an event on ${name}`);
     },

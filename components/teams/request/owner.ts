@@ -34,7 +34,13 @@ export interface Team {
 
 /** A team without what else stands beside it. */
 export const declared = ({ name, contact, namespaces, prefixes, names, limits, configs }: Team): Team => ({
-  ...{ name, contact, namespaces, prefixes, names, limits, configs },
+  name,
+  contact,
+  namespaces,
+  prefixes,
+  names,
+  limits,
+  configs,
 });
 
 /** What two names have in common that Kafka refuses to have side by side: its metrics write `.` as `_`. */

@@ -64,8 +64,12 @@ export function rulesFor(
 /** A topic as limits see it, without what only a running platform knows. */
 export const limitedTopic = (name: string, topic: RequestTopic, defaults: TopicDefaults): LimitedTopic =>
   resolveTopic(name, statedTopic(topic), {
-    ...{ defaultPartitions: defaults.partitions, retention: defaults.retention },
-    ...{ replicationFactor: 1, minInSyncReplicas: 1, compression: "producer", config: {} },
+    defaultPartitions: defaults.partitions,
+    retention: defaults.retention,
+    replicationFactor: 1,
+    minInSyncReplicas: 1,
+    compression: "producer",
+    config: {},
   });
 
 /** Everything that is wrong with a request but for what its text has wrong. */

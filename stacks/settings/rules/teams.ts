@@ -37,7 +37,10 @@ const limitRule = (id: keyof typeof LIMIT_RULES): Rule => ({
       return limitProblems(team, own(settings), applied ? own(applied) : [], defaults)
         .filter(({ rule }) => rule === id)
         .map(({ at: [map = "", ...rest], severity, found, expected, remedy }) => ({
-          ...{ path: formatPath([map, "items", ...rest]), found, expected, remedy },
+          path: formatPath([map, "items", ...rest]),
+          found,
+          expected,
+          remedy,
           ...(severity === "warning" ? { severity } : {}),
         }));
     }),

@@ -146,8 +146,12 @@ function inFolder({ path, team, inFolder: isBelow }: TeamFile, teams: readonly T
   const found = "a file in a folder, which is not read";
   return [
     {
-      ...{ rule: "team-file-unused", severity: "warning", path, found },
-      ...{ expected: `one file of each team, ${own}`, remedy: `put its text into ${own}` },
+      rule: "team-file-unused",
+      severity: "warning",
+      path,
+      found,
+      expected: `one file of each team, ${own}`,
+      remedy: `put its text into ${own}`,
     },
   ];
 }

@@ -12,7 +12,10 @@ const copiesFrom = {
 } as const;
 
 const OIDC = {
-  ...{ issuer: "https://id.test", clientId: "ui", secret: "ui", url: "https://ui.test" },
+  issuer: "https://id.test",
+  clientId: "ui",
+  secret: "ui",
+  url: "https://ui.test",
   groups: { platform: { topics: ["*"] } },
 };
 

@@ -20,12 +20,19 @@ import { team } from "./support.ts";
 
 const HOUR = 3_600_000;
 const INVOICES: Acl = {
-  ...{ permission: "allow", operation: "Read", resource: "topic", pattern: "literal" },
-  ...{ name: "billing.invoices", host: "*" },
+  permission: "allow",
+  operation: "Read",
+  resource: "topic",
+  pattern: "literal",
+  name: "billing.invoices",
+  host: "*",
 };
 const DESK = { user: "office.desk", team: "office", logins: ["office.desk"] };
 const PLATFORM: ServedPlatform = {
-  ...{ namespace: "kafka", prefix: "kafka", contact: "#kafka", grace: 24 * HOUR },
+  namespace: "kafka",
+  prefix: "kafka",
+  contact: "#kafka",
+  grace: 24 * HOUR,
   teams: [team("shop", { limits: { partitions: 10 } }), team("billing"), team("office")],
   asking: ["shop", "billing"],
   topics: ["audit"],
@@ -33,14 +40,19 @@ const PLATFORM: ServedPlatform = {
   loans: [{ ...DESK, acls: [INVOICES] }],
   shared: { "office.news": { team: "office", readers: ["shop"], writers: [], usedBy: [] } },
   defaults: {
-    ...{ defaultPartitions: 3, replicationFactor: 3, minInSyncReplicas: 2, retention: 7 * 24 * HOUR },
-    ...{ compression: "producer", config: {}, retentionBytes: "unlimited" },
+    defaultPartitions: 3,
+    replicationFactor: 3,
+    minInSyncReplicas: 2,
+    retention: 7 * 24 * HOUR,
+    compression: "producer",
+    config: {},
+    retentionBytes: "unlimited",
   },
 };
 
 const asked = (id: string, text: string, created = "2026-01-01T00:00:00Z"): Asked => {
   const [namespace = "", name = ""] = id.split("/");
-  return { ...parseRequest(text), ...{ id, namespace, name, uid: id, digest: "0123abcd", created } };
+  return { ...parseRequest(text), id, namespace, name, uid: id, digest: "0123abcd", created };
 };
 const heard = (...requests: Asked[]): Heard => ({ requests, isWhole: true });
 
@@ -207,7 +219,9 @@ users:
   it("take over from a file: what it had stays as it is, and who is forgotten is locked in the end", () => {
     const next = rounds({
       shop: ofFile({
-        ...{ team: team("shop"), platform: null, users: ["app", "old"] },
+        team: team("shop"),
+        platform: null,
+        users: ["app", "old"],
         topics: { "shop.orders": { schemas: [] }, "shop.older": { schemas: [] } },
       }),
     });
@@ -235,7 +249,10 @@ users:
     assert.ok(accounts);
     const acls = ["one", "two", "three"].map((name) => [account(name), [INVOICES]] as const);
     const actual = {
-      ...{ credentials: new Map(), fitting: new Set<string>(), others: [], quotas: new Map() },
+      credentials: new Map(),
+      fitting: new Set<string>(),
+      others: [],
+      quotas: new Map(),
       acls: new Map([...acls, ["system:serviceaccount:office:desk", [INVOICES]]]),
     };
     const changed = (kept: readonly string[]) =>
@@ -422,8 +439,11 @@ describe("a team with a file", () => {
     const spec = parseUserFile(name, written);
     for (const acls of [spec.acls, [...spec.acls, INVOICES]]) {
       const actual = {
-        ...{ credentials: new Map([[name, "open" as const]]), fitting: new Set([name]), others: [] },
-        ...{ acls: new Map([[name, acls]]), quotas: new Map() },
+        credentials: new Map([[name, "open" as const]]),
+        fitting: new Set([name]),
+        others: [],
+        acls: new Map([[name, acls]]),
+        quotas: new Map(),
       };
       assert.deepEqual(planAccess([spec], actual).actions, []);
       const former = parseUserFile(name, written.replace(/^lent .*\n/m, ""));

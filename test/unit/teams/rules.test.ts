@@ -174,7 +174,8 @@ describe("limits of teams", () => {
   it("name a size that fits where a topic has none", () => {
     const remedy = (partitions: number, storage: string) =>
       limitProblems(team("shop", { limits: { storage } }), [topic("a", partitions, { "retention.bytes": "-1" })], [], {
-        ...{ retentionBytes: "unlimited", contact: "#kafka" },
+        retentionBytes: "unlimited",
+        contact: "#kafka",
       }).map((problem) => problem.remedy);
     assert.deepEqual(remedy(12, "100Gi"), ["set it, such as 1Gi: 12 partitions, 100 GiB left"]);
     assert.deepEqual(remedy(500, "100Gi"), ["set it, such as 128Mi: 500 partitions, 100 GiB left"]);

@@ -11,11 +11,24 @@ import type { Cluster } from "../../../kafka/client/connection.ts";
 import { team } from "./support.ts";
 
 const PLATFORM: ServedPlatform = {
-  ...{ namespace: "kafka", prefix: "kafka", contact: null, grace: 1_000, topics: [], users: [], shared: {}, loans: [] },
-  ...{ teams: [team("shop"), team("billing")], asking: ["shop", "billing"] },
+  namespace: "kafka",
+  prefix: "kafka",
+  contact: null,
+  grace: 1_000,
+  topics: [],
+  users: [],
+  shared: {},
+  loans: [],
+  teams: [team("shop"), team("billing")],
+  asking: ["shop", "billing"],
   defaults: {
-    ...{ defaultPartitions: 3, replicationFactor: 3, minInSyncReplicas: 2, retention: -1 },
-    ...{ compression: "producer", config: {}, retentionBytes: "unlimited" },
+    defaultPartitions: 3,
+    replicationFactor: 3,
+    minInSyncReplicas: 2,
+    retention: -1,
+    compression: "producer",
+    config: {},
+    retentionBytes: "unlimited",
   },
 };
 const ORDERS = "topics: { shop.orders: {} }\nusers: { app: { reads: [shop.orders] } }";
@@ -76,7 +89,11 @@ function program(world: ReturnType<typeof cluster>, platform = () => PLATFORM) {
   const open = () =>
     new TeamServer(
       {
-        ...{ platform, key: () => "key", objects: world.api, clusterId: undefined, interval: 1 },
+        platform,
+        key: () => "key",
+        objects: world.api,
+        clusterId: undefined,
+        interval: 1,
         say: (line) => said.push(line),
       },
       (_, wanted) => {
