@@ -113,13 +113,13 @@ function topics({ settings, steps, movesReplicas, topics: { objects } }: Stack) 
 }
 
 function clients({ settings, labels, access }: Stack) {
-  const { connection, logins, door, ca, truststore } = access;
+  const { connection, logins, saslEndpoint, ca, truststore } = access;
   const objects = clientsObjects({
     labels: labels("kafka"),
     name: settings.names.client,
     connection,
     logins,
-    door,
+    door: saslEndpoint,
     ca,
     truststore,
     topics: settings.topics.items.filter(({ state }) => state === "present").map(({ name }) => name),

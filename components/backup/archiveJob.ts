@@ -12,7 +12,7 @@ import { type BucketSource, openRegistry } from "./variables.ts";
 interface Help extends Pick<RoleContext, "runAction" | "connected" | "env"> {
   readonly registryOptions: (command: Command) => Command;
   readonly open: (place: BucketSource, retry: () => RetryOptions) => Promise<Store>;
-  readonly patienceOf: (options: Common, out: Output) => RetryOptions;
+  readonly retryOptions: (options: Common, out: Output) => RetryOptions;
 }
 
 const OBJECT = 4 * 2 ** 20;
@@ -22,7 +22,7 @@ const HALF_AN_HOUR = 1_800_000;
 /** @param at makes a role that knows the bucket */
 export function addArchiveRoles(
   at: (name: string) => Command,
-  { runAction, connected, env, registryOptions, open, patienceOf }: Help,
+  { runAction, connected, env, registryOptions, open, retryOptions }: Help,
 ): void {
   at("archive")
     .description("Write what was committed to topics since the last run to a bucket")
@@ -37,7 +37,7 @@ export function addArchiveRoles(
       runAction(options, async (out) => {
         const { archive } = await import("./archive/archive.ts");
         // A run may last for hours; what it waits for may not.
-        const retry = () => patienceOf(options, out);
+        const retry = () => retryOptions(options, out);
         const store = await open(options, retry);
         const { topic: topics } = options;
         return connected(options, (cluster) => archive(cluster, store, { ...options, topics, retry }, out));
@@ -62,7 +62,7 @@ export function addArchiveRoles(
           import("./drill/told.ts"),
           import("../shared/runtime/apiServer.ts"),
         ]);
-        const retry = () => patienceOf(options, out);
+        const retry = () => retryOptions(options, out);
         const { topic: topics, configMap } = options;
         const tell = async (topic: string, at: Date) => {
           if (configMap !== undefined) await tellProven(ownApi(env), configMap, topic, at, retry());
@@ -84,7 +84,7 @@ export function addArchiveRoles(
     .action((options: BucketSource & Omit<RestoreRecordsOptions, "retry" | "registry">) =>
       runAction(options, async (out) => {
         const { restoreRecords } = await import("./archive/restore.ts");
-        const retry = () => patienceOf(options, out);
+        const retry = () => retryOptions(options, out);
         const store = await open(options, retry);
         const registry = await openRegistry(options);
         return connected(options, (cluster) => restoreRecords(cluster, store, { ...options, registry, retry }, out));

@@ -27,7 +27,7 @@ export function addBackupRoles(
     at(name)
       .argument("[id]", "of a backup; default the newest one", "latest")
       .option("--only <kinds>", `some of ${NAMES}`, kinds, new Set(KINDS));
-  const patienceOf = ({ timeout }: Common, out: Output): RetryOptions => ({
+  const retryOptions = ({ timeout }: Common, out: Output): RetryOptions => ({
     deadline: Date.now() + timeout,
     say: out.progress,
   });
@@ -53,7 +53,7 @@ export function addBackupRoles(
           import("../shared/runtime/apiServer.ts"),
         ]);
         const make = async () => {
-          const retry = patienceOf(options, out);
+          const retry = retryOptions(options, out);
           const store = await open(options, retry);
           const registry = await openRegistry(options);
           return connected(options, (cluster) => backup(cluster, store, { ...options, registry, retry }, out));
@@ -77,7 +77,7 @@ export function addBackupRoles(
           import("./metadata/look.ts"),
           import("./archive/look.ts"),
         ]);
-        const store = await open(options, patienceOf(options, out));
+        const store = await open(options, retryOptions(options, out));
         const code = await list(store, out);
         await listArchives(store, out);
         return code;
@@ -92,7 +92,7 @@ export function addBackupRoles(
           import("./metadata/look.ts"),
           import("./archive/look.ts"),
         ]);
-        const store = await open(options, patienceOf(options, out));
+        const store = await open(options, retryOptions(options, out));
         return id === "latest" || isId(id) ? show(store, id, options.only, out) : showArchive(store, id, out);
       }),
     );
@@ -102,7 +102,7 @@ export function addBackupRoles(
     .action((id: string, options: Chosen) =>
       runAction(options, async (out) => {
         const { diff, open: read } = await import("./metadata/look.ts");
-        const retry = patienceOf(options, out);
+        const retry = retryOptions(options, out);
         const found = await read(await open(options, retry), id);
         const registry = await openRegistry(options);
         return connected(options, (cluster) => diff(cluster, found, { only: options.only, registry, retry }, out));
@@ -126,7 +126,7 @@ export function addBackupRoles(
           topics: options.topics === undefined ? [] : readTopicFolder(options.topics),
           users: options.users === undefined ? [] : readUserFolder(options.users),
         };
-        const retry = patienceOf(options, out);
+        const retry = retryOptions(options, out);
         const { manifest, snapshot } = await read(await open(options, retry), id);
         const registry = await openRegistry(options);
         return connected(options, (cluster) =>
@@ -135,7 +135,7 @@ export function addBackupRoles(
       }),
     );
 
-  addArchiveRoles(at, { runAction, connected, env, registryOptions, open: openLong, patienceOf });
+  addArchiveRoles(at, { runAction, connected, env, registryOptions, open: openLong, retryOptions });
 }
 
 function kinds(text: string): ReadonlySet<Kind> {

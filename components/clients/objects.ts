@@ -74,7 +74,7 @@ const loginsOf = ({ logins = [] }: KafkaClientsArgs, namespace: string): UserLog
 
 /** What one namespace gets. */
 function inClientNamespace(name: string, client: ClientNamespace, args: KafkaClientsArgs): PlatformObject[] {
-  const { labels, door = args.connection, ca } = args;
+  const { labels, door: endpoint = args.connection, ca } = args;
   const isOwn = name === args.platformNamespace;
   const place = { namespace: isOwn ? name : inNamespace(name), labels };
   const trust = trustStoreFiles(args.truststore);
@@ -120,12 +120,12 @@ function inClientNamespace(name: string, client: ClientNamespace, args: KafkaCli
     ...(client.requests
       ? [{ ...secret("logins", args.teamLogins ?? "", {}), options: { ignoreChanges: ["data", "stringData"] } }]
       : []),
-    ...teamLogins(logins, { ...door, ca, trust }, { id: `${name}-logins`, ...place }),
+    ...teamLogins(logins, { ...endpoint, ca, trust }, { id: `${name}-logins`, ...place }),
     ...logins
       .filter(({ ofTeam }) => ofTeam === undefined)
       .map((login) =>
         secret(`user-${login.user}`, login.secret, {
-          stringData: { ...userFiles(login, { ...door, ca }), ...trust.text },
+          stringData: { ...userFiles(login, { ...endpoint, ca }), ...trust.text },
           ...trust.binary,
         }),
       ),

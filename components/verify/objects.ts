@@ -26,7 +26,7 @@ export interface KafkaVerifyArgs {
 
 const INPUTS = "/etc/kafka-platform/verify";
 const SPEC_FILE = "spec.json";
-const PATIENCE_SECONDS = 150;
+const TIMEOUT_SECONDS = 150;
 const DEADLINE_SECONDS = 300;
 
 export function verifyObjects(args: Omit<KafkaVerifyArgs, "namespace">): PlatformObject[] {
@@ -38,7 +38,7 @@ export function verifyObjects(args: Omit<KafkaVerifyArgs, "namespace">): Platfor
     args: [
       ...["--spec", `${INPUTS}/${SPEC_FILE}`, "--topics", topics, "--round-trip", args.spec.roundTripTopic],
       // Brokers that have just begun on a busy machine take a minute to load what groups and transactions need.
-      ...["--timeout", `${PATIENCE_SECONDS}s`],
+      ...["--timeout", `${TIMEOUT_SECONDS}s`],
     ],
     brokers: args.brokers,
     inputs: { [INPUTS]: [name], [topics]: args.topicFiles },

@@ -17,7 +17,7 @@ export interface MigrationScriptInput {
   /** Host names of the controllers' pods. */
   readonly controllers: readonly string[];
   /** Seconds to wait at most; default 600. */
-  readonly patience?: number;
+  readonly timeout?: number;
 }
 
 /** Seconds between two looks: each is a JVM of a second. */
@@ -25,14 +25,14 @@ const PAUSE = 5;
 
 const SHELL = join(import.meta.dirname, "shell");
 
-function migrationScript(file: string, { distribution, access, controllers, patience = 600 }: MigrationScriptInput) {
+function migrationScript(file: string, { distribution, access, controllers, timeout = 600 }: MigrationScriptInput) {
   const values: Values = {
     ...zookeeperValues(distribution, access),
     PROPERTY: access.tls?.map(propertyLine),
     CONTROLLERS: controllers.join(" "),
-    PATIENCE: patience,
+    TIMEOUT: timeout,
     PAUSE,
-    LOOKS: Math.ceil(patience / PAUSE),
+    LOOKS: Math.ceil(timeout / PAUSE),
   };
   return `${shellText(file, values, { clientTls: access.tls !== undefined }, SHELL)}\n`;
 }

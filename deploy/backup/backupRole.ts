@@ -15,7 +15,7 @@ const LONGEST: Readonly<Record<string, number>> = {
 };
 const WHOLE_LOG = 1_000_000;
 /** How long a server that gives no answer is asked again, while somebody waits; what changes the cluster takes its own time. */
-const PATIENCE = ["--timeout", "60s"];
+const TIMEOUT = ["--timeout", "60s"];
 
 /** Whose pod runs a role: one that knows what it needs. */
 const HOSTS: Readonly<Record<string, string>> = {
@@ -40,7 +40,7 @@ export async function runBackupRole(access: ClusterAccess, asked: RoleRun): Prom
   const pod = await scheduledPodOf(access, namespace, host);
   const [container] = pod.containers;
   const command = container?.command ?? [];
-  const args = [...asked.args, ...(changes ? [] : PATIENCE)];
+  const args = [...asked.args, ...(changes ? [] : TIMEOUT)];
   // Arguments of another role's pod fit no other role.
   const own = role === host && role !== "backup" ? [...command, ...args] : commandOf(command, role, args);
   if (container) container.command = own;

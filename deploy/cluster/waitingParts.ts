@@ -43,7 +43,7 @@ const TRIALS: readonly Trial[] = [
 ];
 
 const SECONDS = 90;
-const PATIENCE = ["--timeout", "30s"];
+const TIMEOUT = ["--timeout", "30s"];
 
 /** How to run pods in a cluster; for tests. */
 export interface TrialCluster {
@@ -92,7 +92,7 @@ export async function failingParts(
       const pod = await podOf(access, namespace, host);
       const [container] = pod?.containers ?? [];
       if (!pod || !container) return [`${what}: namespace ${namespace} has no CronJob for them`];
-      container.command = commandOf(container.command ?? [], role, PATIENCE);
+      container.command = commandOf(container.command ?? [], role, TIMEOUT);
       const { succeeded, log } = await run(access, { namespace, name: role, pod, seconds: SECONDS, remove: true });
       return succeeded ? [] : [[`${what}: ${lastLine(log)}`, harm?.(settings) ?? []].flat().join(". ")];
     } catch (error) {

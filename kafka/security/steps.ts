@@ -53,10 +53,10 @@ export function stepAdvice(open: Open & { readonly alongside: ModeListeners }): 
 /** As a stack file says it. */
 export function openText({ used, alongside }: Open): string {
   const { mode, listeners } = used;
-  return `security.mode=${mode}, listeners=${portsText(listeners)}, security.alongside=${alongside === null ? "null" : doorsText(alongside)}`;
+  return `security.mode=${mode}, listeners=${portsText(listeners)}, security.alongside=${alongside === null ? "null" : listenersText(alongside)}`;
 }
 
 const portsText = (ports: ListenerPorts): string =>
   `{ ${LISTENER_KEYS.map((one) => `${one}: { port: ${ports[one].port} }`).join(", ")} }`;
-const doorsText = ({ mode, listeners }: ModeListeners): string =>
+const listenersText = ({ mode, listeners }: ModeListeners): string =>
   `{ mode: ${mode}, listeners: ${portsText(listeners)} }`;

@@ -40,8 +40,8 @@ describe("a controller that has left the quorum", function () {
     // As a node of Kafka 4.2 registers.
     const former = finalisedFeatures("4.2-IV1")[METADATA_VERSION] ?? 0;
     await clusterView.askLeader(registerController(FORMER, new Map([[METADATA_VERSION, [7, former]]])));
-    const raise = async (patience: number) => {
-      const retry = { deadline: Date.now() + patience, say: () => undefined };
+    const raise = async (timeout: number) => {
+      const retry = { deadline: Date.now() + timeout, say: () => undefined };
       return raiseFeatures(cluster, await changesOfFeatures(cluster, "4.3-IV0"), retry);
     };
     const [refusal] = (await raise(0)).failures;

@@ -161,7 +161,7 @@ async function read(
   { brokers, ...access }: Client,
   topic: string,
   most: number,
-  patience = 20_000,
+  timeout = 20_000,
 ): Promise<Message<string, string, string, string>[]> {
   const consumer = new Consumer({
     clientId: "shop",
@@ -180,13 +180,13 @@ async function read(
     fallbackMode: "earliest",
     autocommit: false,
   });
-  let idle = setTimeout(() => void stream.close(), patience);
+  let idle = setTimeout(() => void stream.close(), timeout);
   for await (const message of stream) {
     clearTimeout(idle);
     records.push(message);
     await message.commit();
     if (records.length === most) break;
-    idle = setTimeout(() => void stream.close(), patience);
+    idle = setTimeout(() => void stream.close(), timeout);
   }
   clearTimeout(idle);
   await consumer.close(true);

@@ -122,7 +122,7 @@ describe("the scripts between two phases", () => {
     for (const [name, text] of Object.entries(tools)) writeFileSync(join(root, name), text, { mode: 0o755 });
     const access = { servers: "zookeeper-0:2181", chroot: "/kafka", shell: join(root, "shell.sh") };
     const controllers = ["controller-0.example", "controller-1.example"];
-    const text = script({ distribution: "apache", access, controllers, patience: 20 });
+    const text = script({ distribution: "apache", access, controllers, timeout: 20 });
     const env = { PATH: `${root}:${process.env["PATH"] ?? ""}` };
     const result = spawnSync("sh", ["-c", text], { encoding: "utf8", env });
     return { ...result, commands: readFileSync(join(root, "commands"), "utf8") };

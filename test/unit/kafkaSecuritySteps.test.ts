@@ -129,21 +129,26 @@ describe("from one security mode to another", () => {
   }
 
   it("applications log in at the listeners in use where these ask for it, else at those alongside", () => {
-    const doors = way(INPUT, "plaintext", "scram-tls").map((state) => {
-      const door = saslEndpoint(state);
-      return door && [door.protocol, door.port, door.used];
+    const listeners = way(INPUT, "plaintext", "scram-tls").map((state) => {
+      const endpoint = saslEndpoint(state);
+      return endpoint && [endpoint.protocol, endpoint.port, endpoint.used];
     });
-    assert.deepEqual(doors, [undefined, ["SASL_SSL", 9192, false], ["SASL_SSL", 9192, true], ["SASL_SSL", 9192, true]]);
+    assert.deepEqual(listeners, [
+      undefined,
+      ["SASL_SSL", 9192, false],
+      ["SASL_SSL", 9192, true],
+      ["SASL_SSL", 9192, true],
+    ]);
   });
 
   it("has no step to a third mode but by way of what is in use", () => {
-    const doors = (mode: SecurityMode, client: number): Open["used"] => ({
+    const listeners = (mode: SecurityMode, client: number): Open["used"] => ({
       mode,
       listeners: { client: { port: client }, replication: { port: client - 1 }, controller: { port: client + 1 } },
     });
-    const half: Open = { used: doors("plaintext", 9092), alongside: doors("scram", 9192) };
+    const half: Open = { used: listeners("plaintext", 9092), alongside: listeners("scram", 9192) };
     assert.deepEqual(nextStep(half, "scram-tls"), { used: half.used, alongside: null });
-    assert.equal(isStep(half, { used: half.used, alongside: doors("scram-tls", 9192) }), false);
-    assert.equal(isStep(half, { used: doors("scram", 9192), alongside: null }), false);
+    assert.equal(isStep(half, { used: half.used, alongside: listeners("scram-tls", 9192) }), false);
+    assert.equal(isStep(half, { used: listeners("scram", 9192), alongside: null }), false);
   });
 });

@@ -52,7 +52,7 @@ const HEAD_START = 200_000_000n;
 const WARM_UP_MS = 5_000;
 /** A warm-up is no longer than this share of the run. */
 const WARM_UP_SHARE = 0.2;
-const PATIENCE_MS = 15_000;
+const ACK_TIMEOUT_MS = 15_000;
 /** Milliseconds that count as late where the stack has no target for them. */
 const LATE_MS = 1_000;
 
@@ -64,9 +64,9 @@ export async function benchmark(
   out: Output,
 ): Promise<ExitCode> {
   const reports: Report[] = [];
-  const patience = { deadline: asked.deadline, say: out.progress };
+  const retry = { deadline: asked.deadline, say: out.progress };
   for (const compression of asked.compression) {
-    const testTopic = await prepare(cluster, options, asked.like, patience);
+    const testTopic = await prepare(cluster, options, asked.like, retry);
     const { partitions, copies, brokers } = testTopic;
     out.progress(
       `${asked.records} records at ${asked.rate}/s, ${asked.size} B each, ${compression}, on ${partitions.length} partitions with replication factor ${copies}, as ${asked.like} has them`,
@@ -125,7 +125,7 @@ async function measure(
       compression,
       rate: (rate * partitions.length) / testTopic.partitions.length,
       records: counts[index] ?? 0,
-      patience: PATIENCE_MS,
+      timeout: ACK_TIMEOUT_MS,
     };
     return [{ ...task, does: "write" } as const, { ...task, does: "read" } as const];
   });

@@ -23,7 +23,7 @@ export interface Task {
   readonly rate: number;
   readonly records: number;
   /** How long after its last record is due the thread gives up, in milliseconds. */
-  readonly patience: number;
+  readonly timeout: number;
   /** Records that are due before do not count: connections open, and code is compiled. Milliseconds since the begin. */
   readonly warmUp: number;
   readonly size: number;
@@ -127,7 +127,7 @@ async function write(task: Task): Promise<Omit<Done, "busy">> {
     to.inFlight -= 1;
   };
 
-  const last = (records / rate) * 1e9 + task.patience * NS_PER_MS;
+  const last = (records / rate) * 1e9 + task.timeout * NS_PER_MS;
   while (lanes.some(({ lane, inFlight }) => lane.sent < lane.records || inFlight > 0)) {
     const now = since(begin);
     if (now > last) break;
@@ -175,7 +175,7 @@ async function read(task: Task): Promise<Omit<Done, "busy">> {
   const positions = task.partitions.map((one) => ({ ...one, next: 0n }));
   let [seen, end] = [0, 0];
   let problem: string | undefined;
-  const last = (records / task.rate) * 1e9 + task.patience * NS_PER_MS;
+  const last = (records / task.rate) * 1e9 + task.timeout * NS_PER_MS;
   const { brokers } = await cluster.call("any", "Metadata", [topic], false, false);
   const begin = await ready();
   const goesOn = () => seen < records && since(begin) < last;

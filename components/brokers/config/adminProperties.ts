@@ -15,7 +15,7 @@ import { TLS_FILES } from "../../../kafka/security/tls.ts";
 type BrokerEndpoint = "CLIENT" | "CONTROLLER";
 
 /** Controllers know nodes alone, so there tools are one. */
-const DOORS = {
+const LISTENERS = {
   CLIENT: { file: "admin.properties", option: "bootstrap.servers", mechanism: "SCRAM-SHA-512", as: "admin" },
   CONTROLLER: {
     file: "admin-controller.properties",
@@ -37,22 +37,19 @@ const DOORS = {
 >;
 
 /** Where tools find a file: in the mounted ConfigMap itself, so that it follows the settings while the pod runs. */
-export const adminFile = (brokerEndpoint: BrokerEndpoint): string =>
-  `${NODE_PATHS.config}/${DOORS[brokerEndpoint].file}`;
+export const adminFile = (listener: BrokerEndpoint): string => `${NODE_PATHS.config}/${LISTENERS[listener].file}`;
 
 /** Files of the ConfigMap by name: one for each of the node's listeners that tools dial. */
 export function adminFiles(input: SecurityInput, role: NodeRole): Record<string, Properties> {
   const purposes = nodeListeners(role, listenerSets(input)).map(({ purpose }) => purpose);
-  const doors = (["CLIENT", "CONTROLLER"] as const).filter((brokerEndpoint) => purposes.includes(brokerEndpoint));
-  return Object.fromEntries(
-    doors.map((brokerEndpoint) => [DOORS[brokerEndpoint].file, adminProperties(input, brokerEndpoint)]),
-  );
+  const listeners = (["CLIENT", "CONTROLLER"] as const).filter((listener) => purposes.includes(listener));
+  return Object.fromEntries(listeners.map((listener) => [LISTENERS[listener].file, adminProperties(input, listener)]));
 }
 
-function adminProperties(input: SecurityInput, brokerEndpoint: BrokerEndpoint): Properties {
-  const protocol = listenerProtocols(input)[brokerEndpoint];
-  const { port } = brokerEndpoint === "CLIENT" ? input.listeners.client : input.listeners.controller;
-  const { option } = DOORS[brokerEndpoint];
+function adminProperties(input: SecurityInput, listener: BrokerEndpoint): Properties {
+  const protocol = listenerProtocols(input)[listener];
+  const { port } = listener === "CLIENT" ? input.listeners.client : input.listeners.controller;
+  const { option } = LISTENERS[listener];
   return [
     {
       why: "Where: this node, at the listener that the platform itself uses.",
@@ -64,12 +61,12 @@ function adminProperties(input: SecurityInput, brokerEndpoint: BrokerEndpoint): 
     ...(protocol.endsWith("SSL") ? [{ why: "Trust: the authority of the nodes.", entries: trust }] : []),
     ...(protocol === "SSL" ? [{ why: "Login: by the certificate of the node.", entries: certificate }] : []),
     ...(protocol.startsWith("SASL")
-      ? [{ why: "Login: the password stands in a mounted file.", entries: byPassword(input, DOORS[brokerEndpoint]) }]
+      ? [{ why: "Login: the password stands in a mounted file.", entries: byPassword(input, LISTENERS[listener]) }]
       : []),
   ];
 }
 
-function byPassword(input: SecurityInput, { mechanism, as }: (typeof DOORS)[BrokerEndpoint]): Property[] {
+function byPassword(input: SecurityInput, { mechanism, as }: (typeof LISTENERS)[BrokerEndpoint]): Property[] {
   const { username, file } = loginInUse(as, passwordsOf(input));
   return [
     ...secretProvider(),

@@ -19,7 +19,7 @@ export interface KeySet {
 
 /** Milliseconds between two questions, and between those before the first answer. */
 const PERIOD = { later: 10_000, first: 1_000 };
-const PATIENCE = 30_000;
+const TIMEOUT = 30_000;
 const NONE = '{"keys":[]}';
 /** Issuer of no token. */
 const NOBODY = "none";
@@ -27,18 +27,12 @@ const NOBODY = "none";
 /**
  * Keeps the keys of each listener, for as long as something else keeps the process alive.
  * @param folder that of the files
- * @param patience milliseconds after which the server starts without keys: clients with passwords need none
+ * @param timeout milliseconds after which the server starts without keys: clients with passwords need none
  */
-export function keepTokenKeys(
-  sources: KeySources,
-  folder: string,
-  access: string,
-  log: Log,
-  patience = PATIENCE,
-): void {
+export function keepTokenKeys(sources: KeySources, folder: string, access: string, log: Log, timeout = TIMEOUT): void {
   for (const [listener, source] of Object.entries(sources)) {
     const ask = questionFor(source, folder, access, log);
-    void keep({ file: join(folder, TOKEN_FILES.keys(listener)), ask }, log, patience);
+    void keep({ file: join(folder, TOKEN_FILES.keys(listener)), ask }, log, timeout);
   }
 }
 
@@ -71,7 +65,7 @@ function questionFor(source: KeySource, folder: string, access: string, log: Log
   return async () => look().keys();
 }
 
-async function keep({ file, ask }: KeySet, log: Log, patience: number): Promise<never> {
+async function keep({ file, ask }: KeySet, log: Log, timeout: number): Promise<never> {
   let said = "";
   const once = (line: string) => {
     if (line !== said) log(line);
@@ -81,7 +75,7 @@ async function keep({ file, ask }: KeySet, log: Log, patience: number): Promise<
   let kept: string | undefined;
   for (;;) {
     kept = await refresh({ file, ask }, kept, once);
-    if (kept === undefined && Date.now() - begin >= patience && !existsSync(file)) write(file, NONE);
+    if (kept === undefined && Date.now() - begin >= timeout && !existsSync(file)) write(file, NONE);
     await sleep(kept === undefined ? PERIOD.first : PERIOD.later, undefined, { ref: false });
   }
 }

@@ -21,12 +21,12 @@ export interface TopicStatus {
 }
 
 /** What is written in the moment of asking gets so long to arrive. */
-const PATIENCE_MS = 5_000;
+const TIMEOUT_MS = 5_000;
 
 /** @returns the topics in order, and the first offset after each partition of the source, as they were when it began */
 export async function statusOf(ends: Ends): Promise<TopicStatus[]> {
   const sources = await openLogs(ends.from, ends.topics, ends.retry());
-  const { left } = await arrival(sources, ends, Date.now() + PATIENCE_MS, true);
+  const { left } = await arrival(sources, ends, Date.now() + TIMEOUT_MS, true);
   const copies = await openLogs(ends.to, ends.topics.map(ends.copyOf), ends.retry());
   const topics = [...sources].sort(([a], [b]) => (a < b ? -1 : 1));
   const rows = topics.map(([topic, logs]) => ({

@@ -108,14 +108,14 @@ export async function spread(cluster: Cluster, replicas: number, options: Reassi
     const remedy = "grow kafka.storage.data, or leave replicas where they are by kafka.rebalance.onScaleUp";
     throw new TransientError(`too little room for an even share: ${some(full)}; ${remedy}`);
   });
-  return carryOut(cluster, plan, options);
+  return executeMoves(cluster, plan, options);
 }
 
 /**
  * Makes one plan, begins its moves, and waits until nothing moves any more.
  * @returns partitions that were moved
  */
-export async function carryOut(
+export async function executeMoves(
   cluster: Cluster,
   plan: (state: ClusterState) => readonly Move[],
   options: ReassignOptions,
@@ -136,7 +136,7 @@ export async function carryOut(
 
 /** Waits for reassignments that run already. */
 export async function awaitRunning(cluster: Cluster, options: ReassignOptions): Promise<void> {
-  await carryOut(cluster, () => [], options);
+  await executeMoves(cluster, () => [], options);
 }
 
 /** Repeats a step until it leaves no partition to wait for, and tells how far it is; then takes throttles away. */

@@ -4,7 +4,7 @@ import type { Cluster } from "../../../kafka/client/connection.ts";
 import { TransientError } from "../../../kafka/client/retry.ts";
 import { count } from "../../topics/job/format.ts";
 import { type BoundedPlan, planReplicationFactors } from "./plan.ts";
-import { carryOut, type ReassignOptions } from "./reassign.ts";
+import { executeMoves, type ReassignOptions } from "./reassign.ts";
 import { withoutRoom } from "./room.ts";
 import { type ClusterState, observeCluster, partitionName, some } from "./state.ts";
 
@@ -57,5 +57,5 @@ export function bring(cluster: Cluster, copies: Copies, options: ReassignOptions
     if (few !== undefined) throw new TransientError(few);
     return planned.moves;
   };
-  return carryOut(cluster, moves, options);
+  return executeMoves(cluster, moves, options);
 }

@@ -36,7 +36,7 @@ export async function changesOfFeatures(cluster: Cluster, metadataVersion: strin
  * Milliseconds for which the controller may refuse a level that some node does not read: voters tell a new leader late what they read, and
  * sidecars see to controllers that are gone.
  */
-const PATIENCE = 60_000;
+const TIMEOUT = 60_000;
 
 /** Sets features in one request, and again for as long as a refusal may pass. @returns refusals that stay; none where all are set */
 export async function updateFeatures(
@@ -49,7 +49,7 @@ export async function updateFeatures(
     maxVersionLevel,
     upgradeType: FeatureUpgradeTypes.UPGRADE,
   }));
-  const end = Date.now() + PATIENCE;
+  const end = Date.now() + TIMEOUT;
   let refusals: readonly string[] = [];
   const attempt = async () => {
     refusals = [];

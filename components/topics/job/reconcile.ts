@@ -188,19 +188,19 @@ export async function reconcile(
       const why = `failed: the brokers do not accept ${count(rehearsal.failures.length, "change")}`;
       return endWithLocks("failed", why, rehearsal.failures);
     }
-    const carryOut = async (actions: readonly Action[]) =>
+    const execute = async (actions: readonly Action[]) =>
       total([
         await configure(actions, false),
         await apply(cluster, { ...plan, actions }, retry),
         ...(access ? [await applyAccess(cluster, { ...plan, actions }, access, retry)] : []),
       ]);
     const { before, after } = inStages(plan.actions, seen.topics);
-    let applied = rehearsal.raced ? rehearsal : await carryOut(before);
+    let applied = rehearsal.raced ? rehearsal : await execute(before);
     const isDone = () => applied.failures.length === 0 && !applied.raced;
     if (isDone() && options.wait) await awaitLeaders(cluster, plan, seen.brokers, retry);
     if (isDone() && wanted.size + after.length > 0) {
       await bring(cluster, wanted, { retry, throttle: copies?.throttle });
-      applied = await carryOut(after);
+      applied = await execute(after);
     }
     if (applied.failures.length > 0) {
       const line = `failed: ${applied.failures.length} of ${count(plan.actions.length, "change")}`;

@@ -18,6 +18,6 @@ field() {
 # once_more <what>: waits a little, or gives up.
 once_more() {
   left=$((left - 1))
-  [ "$left" -gt 0 ] || { echo "$1 after __PATIENCE__ s: see docs/guides/zookeeper-to-kraft.md" >&2; exit 1; }
+  [ "$left" -gt 0 ] || { echo "$1 after __TIMEOUT__ s: see docs/guides/zookeeper-to-kraft.md" >&2; exit 1; }
   sleep __PAUSE__
 }

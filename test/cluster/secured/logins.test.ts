@@ -45,16 +45,16 @@ describe("three brokers where everybody logs in", function () {
   it("R-LSN-02 nobody is let in without a login, with another password or another's", async () => {
     const [mine, others] = [await platform().login(SECRET), await admin()];
     assert.ok((await listing(mine)).includes(TOPIC));
-    const { sasl: known, ...door } = mine;
+    const { sasl: known, ...endpoint } = mine;
     const sasl = (username: string | undefined, password: string | undefined) =>
-      ({ ...door, sasl: { mechanism: "SCRAM-SHA-512", username, password } }) as Client;
+      ({ ...endpoint, sasl: { mechanism: "SCRAM-SHA-512", username, password } }) as Client;
     const attempts: Record<string, Client> = {
-      "no login": door,
+      "no login": endpoint,
       "no password": sasl("app", ""),
       "a wrong password": sasl("app", "wrong"),
       "another's password": sasl("kafka-admin", known?.password as string),
       "another's name": sasl("app", others.sasl?.password as string),
-      "another mechanism": { ...door, sasl: { ...known, mechanism: "PLAIN" } },
+      "another mechanism": { ...endpoint, sasl: { ...known, mechanism: "PLAIN" } },
     };
     for (const [what, client] of Object.entries(attempts)) await assert.rejects(listing(client), Error, what);
   });
