@@ -1,7 +1,6 @@
 /** Who the KRaft voters are: the set follows from the settings. A static one stays as it began, a dynamic one can change (KIP-853). */
 
-import { type EnsembleInput, members } from "../components/zookeeper/zookeeper.ts";
-import { type CoordinationInput, phaseFacts } from "./coordination.ts";
+import type { CoordinationInput } from "./coordination.ts";
 import { type ListenerPorts, type NamespaceAddress, podHost } from "./listeners.ts";
 import { versionFacts } from "./versions.ts";
 
@@ -60,7 +59,11 @@ export function voters(input: QuorumInput): Voter[] {
 }
 
 /** The first pods of a set, whether they are there or not; default that of the voters. */
-function firstPods(input: QuorumInput, length: number, dedicated = input.controllers.mode === "dedicated"): Voter[] {
+export function firstPods(
+  input: QuorumInput,
+  length: number,
+  dedicated = input.controllers.mode === "dedicated",
+): Voter[] {
   const { names, listeners, namespace } = input;
   const set = dedicated ? names.controllers : names.brokers;
   const headless = dedicated ? names.controllersHeadless : names.headless;
@@ -100,17 +103,4 @@ export function podAfterVoters(input: QuorumInput): string {
 /** How many of `members` must agree, and so must stay up. */
 export function majority(members: number): number {
   return Math.floor(members / 2) + 1;
-}
-
-/** Pods that vote: on metadata, or in a ZooKeeper ensemble. Controllers that wait for a migration keep nothing yet. */
-export function votingPods(
-  input: QuorumInput &
-    EnsembleInput & { readonly names: QuorumInput["names"]; readonly coordination: CoordinationInput },
-): string[] {
-  const { ensemble, controllers } = phaseFacts(input.coordination);
-  const onQuorum = controllers === "kraft" || controllers === "kraft-dual-write";
-  const brokers = input.controllers.joining === true ? firstPods(input, input.kafka.replicas, false) : [];
-  return [...(ensemble ? members(input) : []), ...(onQuorum ? [...brokers, ...voters(input)] : [])].map(
-    ({ pod }) => pod,
-  );
 }

@@ -4,11 +4,12 @@
  */
 import * as pulumi from "@pulumi/pulumi";
 import { CLUSTER, drawnId } from "../../components/brokers/clusterIdObjects.ts";
+import { votingPods } from "../../components/brokers/votingPods.ts";
 import type { Settings } from "../../components/settings.ts";
 import type { DrawnValues } from "../../components/shared/drawn.ts";
 import { secretPatch } from "../../components/shared/register.ts";
 import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
-import { isDynamic, majority, type QuorumKind, voters, votingPods } from "../../kafka/quorum.ts";
+import { isDynamic, majority, type QuorumKind, voters } from "../../kafka/quorum.ts";
 import type { Providers } from "../provider.ts";
 import { isKnown } from "./engineCalls.ts";
 import { IDENTITY, type LastUp, type RolloutRecord } from "./read.ts";

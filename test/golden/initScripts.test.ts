@@ -1,6 +1,6 @@
 /** What runs at each start of a Kafka pod, written out: a changed line shows where it lands. */
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { lineDiff } from "../support/golden.ts";
 import { initScripts } from "../support/initScripts.ts";
 
@@ -23,7 +23,7 @@ describe("the init script of a node", () => {
 
   it("is expected with each line that it can have", () => {
     const all = Object.values(scripts).join("");
-    for (const file of readdirSync(SOURCES)) {
+    for (const file of globSync("**/*.sh", { cwd: SOURCES })) {
       const lines = readFileSync(new URL(file, SOURCES), "utf8").split("\n");
       const fixed = lines.filter((line) => !/^ *(##|# shellcheck|:) |__[A-Z]|\. \.\//.test(line));
       assert.deepEqual(

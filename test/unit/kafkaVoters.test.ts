@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
+import { votingPods } from "../../components/brokers/votingPods.ts";
 import { PHASES } from "../../kafka/coordination.ts";
-import { bootstrapControllers, votingPods } from "../../kafka/quorum.ts";
+import { bootstrapControllers } from "../../kafka/quorum.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
 
 const THREE = (name: string) => [0, 1, 2].map((ordinal) => `${name}-${ordinal}`);

@@ -1,11 +1,12 @@
 /** The way from ZooKeeper to KRaft: what each phase of it needs. Which phase may follow which is a rule of changes. */
 
 import { phaseFacts } from "../../../kafka/coordination.ts";
-import { isDynamic, majority, votingPods } from "../../../kafka/quorum.ts";
+import { isDynamic, majority } from "../../../kafka/quorum.ts";
 import { versionFacts } from "../../../kafka/versions.ts";
 import { ERROR, type Rule, WARNING } from "../../rule.ts";
 import type { Finding } from "../../shared/settings/problem.ts";
 import { members } from "../../zookeeper/zookeeper.ts";
+import { votingPods } from "../votingPods.ts";
 
 /** Where voters can change, an empty one takes its place by itself. All may begin anew, as one alone does whose volume is lost. */
 function dynamicVoters(pods: readonly string[], emptyVoters: readonly string[]): Finding[] {
