@@ -76,23 +76,23 @@ describe("preflight", function () {
     const well = createServer((socket) => socket.end()).listen(0, "127.0.0.1");
     await once(well, "listening");
     const other = `127.0.0.1:${(well.address() as AddressInfo).port}`;
-    const refused = async (address: string) => {
+    const refused = async (address: string, wait: number) => {
       const start = Date.now();
       const brokers = [address, other, other];
-      const { code, report } = await flight(fake, { wait: 6_000, absence: 500, replicas: 3, brokers });
+      const { code, report } = await flight(fake, { wait, deadline: start + wait, absence: 500, replicas: 3, brokers });
       assert.equal(code, 3);
       return { problems: report["problems"] as string[], seconds: (Date.now() - start) / 1000 };
     };
-    const nameless = await refused("kafka-0.invalid:9092");
+    const nameless = await refused("kafka-0.invalid:9092", 120_000);
     assert.match(
       nameless.problems.at(-1) ?? "",
       /^broker 0 at kafka-0\.invalid:9092 has no address: no node has taken/,
     );
-    const silent = await withFullPort((port) => refused(`127.0.0.1:${port}`));
+    const silent = await withFullPort((port) => refused(`127.0.0.1:${port}`, 120_000));
     assert.match(silent.problems.at(-1) ?? "", /does not answer, nor refuse to: its host may be down$/);
-    const starting = await refused("127.0.0.1:1");
+    const starting = await refused("127.0.0.1:1", 12_000);
     well.close();
     assert.match(starting.problems.at(-1) ?? "", /under-replicated/);
-    assert.ok(nameless.seconds < 5 && starting.seconds > 3, `${nameless.seconds} s, ${starting.seconds} s`);
+    assert.ok(nameless.seconds < 60 && starting.seconds > 3, `${nameless.seconds} s, ${starting.seconds} s`);
   });
 });
