@@ -19,6 +19,8 @@ export interface Found {
   readonly labels: Readonly<Record<string, string>>;
   /** Namespaces of the platforms that it belongs to, as far as it tells them. */
   readonly platforms: readonly string[];
+  /** Of the stack's own namespace: whether it has no pod, Service or claim, as one that was created for the stack's Secrets. */
+  readonly isEmpty?: boolean;
 }
 /** Undefined for what is not there. */
 export type Find = (settings: Settings, objects: readonly PlacedObject[]) => Promise<readonly (Found | undefined)[]>;
@@ -30,7 +32,7 @@ const MARK = Object.entries(ownPods({}));
 const textOf = ({ kind, namespace, name }: PlacedObject): string => [kind, namespace, name].join(" ");
 
 /**
- * @returns warnings, where nobody could look
+ * @returns warnings, where nobody could look or an empty namespace is taken over
  * @throws SettingsError that names what is somebody else's
  */
 export async function checkOwners(last: LastUp, next: Settings, find: Find = findInCluster): Promise<Problem[]> {
@@ -57,8 +59,8 @@ export async function checkOwners(last: LastUp, next: Settings, find: Find = fin
   ];
   // One reason a setting: of a namespace that is another platform's, its contents are too.
   const first = problems.filter(({ path }, index) => problems.findIndex((other) => other.path === path) === index);
-  if (first.length > 0) throw new SettingsError(first);
-  return [];
+  if (first.some(({ severity }) => severity === "error")) throw new SettingsError(first);
+  return first;
 }
 
 const sameValues = ({ applied = {} }: LastUp, next: Settings): boolean => {
@@ -91,9 +93,18 @@ function problemOf(one: Named, found: Found | undefined, { namespace }: Settings
   const said = { rule: RULE, severity: "error", found: `a ${kind} ${name}${place} ${owner}` } as const;
   if (kind === "Namespace") {
     const path = name === namespace.name ? "namespace.create" : formatPath(["clients", "namespaces", name, "create"]);
-    return [
-      { ...said, path, expected: "false, by which it is used as it is and never deleted", remedy: `set ${path}=false` },
-    ];
+    const expected = "false, by which it is used as it is and never deleted";
+    const refusal = { ...said, path, expected, remedy: `set ${path}=false` };
+    // A recovery creates it for the keys to the bucket, and people do for other Secrets that the first pods need.
+    return found.isEmpty === true
+      ? [
+          {
+            ...refusal,
+            severity: "warning",
+            found: `an empty Namespace ${name}, which the stack takes over and deletes with itself`,
+          },
+        ]
+      : [refusal];
   }
   // Names of the cluster's objects begin with the namespace, which is not to change.
   const path =
@@ -140,6 +151,15 @@ export const findInCluster: Find = async (settings, objects) => {
   ]);
   const [core, rbac] = [config.makeApiClient(CoreV1Api), config.makeApiClient(RbacAuthorizationV1Api)];
   const labelSelector = MARK.map((one) => one.join("=")).join();
+  const isEmpty = async (namespace: string): Promise<boolean> => {
+    const one = { namespace, limit: 1 };
+    const lists = await Promise.all([
+      core.listNamespacedPod(one, soon),
+      core.listNamespacedService(one, soon),
+      core.listNamespacedPersistentVolumeClaim(one, soon),
+    ]);
+    return lists.every(({ items }) => items.length === 0);
+  };
   const readers: Readonly<Record<string, (one: PlacedObject) => Promise<Found>>> = {
     Namespace: async ({ name }) => {
       const found = await core.readNamespace({ name }, soon);
@@ -148,7 +168,9 @@ export const findInCluster: Find = async (settings, objects) => {
         core.listNamespacedService({ namespace: name, labelSelector }, soon),
       ]);
       const itself = services.items.length > 0 ? [name] : [];
-      return told(found, [...itself, ...maps.items.flatMap(({ data }) => platformOf(data))]);
+      const platforms = [...itself, ...maps.items.flatMap(({ data }) => platformOf(data))];
+      const mayBeEmpty = name === settings.namespace.name && platforms.length === 0;
+      return { ...told(found, platforms), isEmpty: mayBeEmpty && (await isEmpty(name)) };
     },
     ConfigMap: async (one) => {
       const found = await core.readNamespacedConfigMap(one, soon);

@@ -68,6 +68,16 @@ describe("what is there before a stack makes it", () => {
     }
   });
 
+  it("is taken over with a warning where it is the stack's own namespace and empty, as a recovery leaves it", async () => {
+    const find: Find = (_, objects) =>
+      Promise.resolve(
+        objects.map(({ name }) => (name === "kafka" ? { labels: {}, platforms: [], isEmpty: true } : undefined)),
+      );
+    const [warning, ...more] = await checkOwners({}, settings(shop(true)), find);
+    assert.deepEqual([warning?.severity, warning?.remedy, more], ["warning", "set namespace.create=false", []]);
+    assert.match(warning?.found ?? "", /^an empty Namespace kafka, which the stack takes over and deletes with itself/);
+  });
+
   it("is refused where somebody made it by hand", async () => {
     const byHand: Found = { labels: { team: "shop" }, platforms: [] };
     for (const name of ["Namespace shop", "Namespace kafka", "Secret shop/kafka-client-orders"])
