@@ -28,22 +28,31 @@ export interface EngineOptions {
   readonly create?: boolean;
 }
 
+/** Where the engine looks for the stack file, which need not exist. That of `organization/project/dev` is that of `dev`. */
+export const stackFileOf = (stack: string, { workDir = PROJECT_ROOT, configFile }: EngineOptions): string =>
+  resolve(configFile ?? join(workDir, `Pulumi.${basename(stack)}.yaml`));
+
 /**
  * The file with a stack's settings. To the engine a stack without it is one of defaults, and an `up` would make that of it.
- * @param stated the caller's own; default the one of this checkout, where that of `organization/project/dev` is that of `dev`
+ * @param stated the caller's own; default the one of this checkout
  * @throws SettingsNotFoundError
  */
 export function settingsFile(stack: string, stated?: string): string {
-  const file = resolve(stated ?? join(PROJECT_ROOT, `Pulumi.${basename(stack)}.yaml`));
+  const file = stackFileOf(stack, stated === undefined ? {} : { configFile: stated });
   if (!existsSync(file)) throw new SettingsNotFoundError(stack, file);
   return file;
+}
+
+/** What the SDK's types leave out of a PulumiCommand. */
+export interface Command {
+  run(args: string[], ...others: readonly unknown[]): Promise<{ readonly stdout: string; readonly stderr: string }>;
 }
 
 /** By PATH: each asks the CLI for its version. */
 const commands = new Map<string, Promise<PulumiCommand>>();
 
 /** The CLI that the environment's PATH leads to; the Automation API on its own looks at this process's PATH alone. */
-function command(path: string): Promise<PulumiCommand> {
+export function command(path: string): Promise<PulumiCommand> {
   const found = commands.get(path) ?? findCommand(path);
   commands.set(path, found);
   // It may be installed meanwhile.

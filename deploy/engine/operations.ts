@@ -3,7 +3,9 @@
  * Each operation is one child process of the engine, so a service can run them for different stacks side by side; what a preview has
  * found out is kept with its result alone, for the `up` that gets it. Failures are the typed errors of errors.ts.
  */
-import { resolve } from "node:path";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
 import type { EngineEvent, OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
 import { CHANGED_MEANWHILE, KEEPS_TO_PREVIEW } from "../../stacks/lastUp/asPreviewed.ts";
 import { type PodWatch, podWatch } from "../cluster/podWatch.ts";
@@ -19,6 +21,7 @@ import { classify, type FailureContext } from "./classify.ts";
 import { type Collected, collector } from "./collect.ts";
 import { type EngineOptions, type OpenedStack, openStack, settingsFile } from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
+import { escDefinition } from "./esc.ts";
 import { connected, type ProgramProcess, withProgram } from "./programProcess.ts";
 import { redact } from "./redact.ts";
 import type { DeployEvent, Operation, OperationResult, Outputs, UpResult } from "./results.ts";
@@ -149,7 +152,8 @@ async function run<T>(
     options.signal?.throwIfAborted();
     const found = former ?? (await openStack(name, options));
     const { isNew } = found;
-    const address = await options.program?.address;
+    // A program that the engine starts by itself inherits what ESC environments set; one that runs already does not.
+    const address = escDefinition(name, options) === undefined ? await options.program?.address : undefined;
     const stack = address === undefined ? found.stack : connected(found.stack, address);
     opened = true;
     // The engine hears of a stop from the moment on that it runs.
@@ -225,9 +229,21 @@ export async function preview(stack: string, options: DeployOptions = {}): Promi
 /** Brings the stack to its settings. */
 export async function up(stack: string, options: UpOptions = {}): Promise<UpResult> {
   requireSettings(stack, options);
+  if (options.approved !== undefined) return approvedUp(stack, options);
   if (options.plan?.isUpToDate) return checkedUp(stack, options);
-  const env = options.approved === undefined ? {} : { env: { ...options.env, [KEEPS_TO_PREVIEW]: "true" } };
-  return withProgram({ ...options, ...env }, (own) => checkedUp(stack, own));
+  return withProgram(options, (own) => checkedUp(stack, own));
+}
+
+/** The program notes in a file what its preview found, and refuses an `up` that finds anything else. */
+async function approvedUp(stack: string, options: UpOptions): Promise<UpResult> {
+  const folder = mkdtempSync(join(tmpdir(), "kafka-platform-approved-"));
+  const env = { ...options.env, [KEEPS_TO_PREVIEW]: join(folder, "previewed") };
+  try {
+    // A process that the caller shares was started without that variable.
+    return await withProgram({ ...options, env, program: undefined }, (own) => checkedUp(stack, own));
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
 }
 
 async function checkedUp(stack: string, options: UpOptions): Promise<UpResult> {

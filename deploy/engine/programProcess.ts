@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { parseDocument } from "yaml";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { type EngineOptions, engineEnvironment } from "./engine.ts";
+import { type Command, type EngineOptions, engineEnvironment } from "./engine.ts";
 
 /** The program of a project that `kafka-platform init` has written. */
 export const MAIN = "index.mjs";
@@ -75,11 +75,6 @@ function isPackageAlone(workDir: string): boolean {
 
 /** Operations that run the program. */
 const RUNNING: ReadonlySet<string | undefined> = new Set(["preview", "up"]);
-
-/** Left out of the SDK's types. */
-interface Command {
-  run(args: string[], ...others: readonly unknown[]): Promise<unknown>;
-}
 
 /** The stack, whose operations have the engine run the program at this address. */
 export function connected(stack: Stack, address: string): Stack {

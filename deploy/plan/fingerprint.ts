@@ -12,11 +12,11 @@ import { whyItMatters } from "./dataLoss.ts";
 
 /** What can differ, in the order of what explains the next: other settings make other steps. */
 const PARTS = {
-  target: "it is another cluster or another state",
+  target: "the cluster or the state backend is another one",
   versions: "kafka-platform, Pulumi or a provider has another version",
-  settings: "its settings are others",
-  state: "it was changed meanwhile",
-  steps: "other steps follow",
+  settings: "the settings differ",
+  state: "the stack was changed after the preview",
+  steps: "the planned steps differ",
 } as const;
 export type FingerprintPart = keyof typeof PARTS;
 const NAMES = Object.keys(PARTS) as FingerprintPart[];

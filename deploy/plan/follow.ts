@@ -28,6 +28,7 @@ export function follow(progress: Progress, event: DeployEvent): Progress {
   }
   if (isComponent(event.step)) return progress;
   const what = label(event.step);
-  if (event.kind === "started") return { done, log, now: [...now, { what, since: Date.now() }] };
-  return { done: done + 1, log, now: now.filter((one) => one.what !== what) };
+  const others = now.filter((one) => one.what !== what);
+  if (event.kind === "started") return { done, log, now: [...others, { what, since: Date.now() }] };
+  return { done: done + 1, log, now: others };
 }

@@ -1,10 +1,14 @@
 /** Where a plan would be carried out: the state that it belongs to, and the cluster, whichever name a kubeconfig has for it. */
+import { basename } from "node:path";
 import { CoreV1Api } from "@kubernetes/client-node";
 import type { Workspace } from "@pulumi/pulumi/automation/index.js";
-import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
+import { valueAt } from "../../components/shared/settings/path.ts";
+import { defaultKubeconfig, loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
+import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
+import { readStackFile } from "../../stacks/settings/files/stackFile.ts";
 import { ask } from "../cluster/ask.ts";
-import { stackAccess } from "../cluster/stackAccess.ts";
-import type { EngineOptions } from "../engine/engine.ts";
+import { type EngineOptions, stackFileOf } from "../engine/engine.ts";
+import { escDefinition } from "../engine/esc.ts";
 
 /** Lives as long as its cluster does. */
 const OLDEST = "kube-system";
@@ -12,11 +16,18 @@ const OLDEST = "kube-system";
 /** What can't be found out is told apart from what can: an approval does not pass from one to the other. */
 export async function planTarget(stack: string, options: EngineOptions, workspace: Workspace): Promise<unknown> {
   const backend = { ...process.env, ...options.env }["PULUMI_BACKEND_URL"] || workspace.whoAmI().then(({ url }) => url);
-  return Promise.all([backend, clusterOf(stack, options)].map((one) => Promise.resolve(one).catch(() => "unknown")));
+  const environments = Promise.resolve().then(() => escDefinition(stack, options));
+  const parts = [backend, clusterOf(stack, options), environments];
+  return Promise.all(parts.map((one) => Promise.resolve(one).catch(() => "unknown")));
 }
 
+/** By the key `kubernetes` alone: other settings may name files that only the program finds, and must not make the cluster unknown. */
 async function clusterOf(stack: string, options: EngineOptions): Promise<string | undefined> {
-  const core = loadKubeconfig(stackAccess(stack, options).access).makeApiClient(CoreV1Api);
+  const { input } = readStackFile(options.workDir ?? PROJECT_ROOT, basename(stack), stackFileOf(stack, options), true);
+  const [stated, context] = ["kubeconfig", "context"].map((key) => valueAt(input, ["kubernetes", key]));
+  const kubeconfig = typeof stated === "string" ? stated : defaultKubeconfig({ ...process.env, ...options.env });
+  const access = typeof context === "string" ? { kubeconfig, context } : { kubeconfig };
+  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
   const { metadata } = await ask(() => core.readNamespace({ name: OLDEST }));
   return metadata?.uid;
 }

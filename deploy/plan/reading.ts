@@ -13,8 +13,12 @@ export interface PlanPart {
   readonly kind: "danger" | "change" | "detail";
 }
 
+/** Whether the plan closes a listener. */
+export const cutsClientsOff = ({ warnings }: OperationResult): boolean =>
+  warnings.some(({ text }) => text.includes("[clients-cut-off]"));
+
 /** @param closing connections that the plan ends, of {@link connections} */
-export function planParts(plan: OperationResult, closing: readonly Connection[] = []): PlanPart[] {
+export function planParts(plan: OperationResult, closing: readonly Connection[] | "unknown" = []): PlanPart[] {
   const lost = losesData(plan.steps).map((step) => `${step.op} ${label(step)}: ${whyItMatters(step.type)}`);
   const resources = plan.steps
     .filter((step) => !isComponent(step))
@@ -22,19 +26,19 @@ export function planParts(plan: OperationResult, closing: readonly Connection[] 
   // What the plans of pods and topics have said is not said again.
   const isSaid = (line: string) => line.startsWith("topics.items") || plan.restartPlan.includes(`  ${line}`);
   const settings = plan.settingsPlan?.filter((line) => !isSaid(line)) ?? [];
+  const clients =
+    closing === "unknown"
+      ? [`A listener closes, and its clients could not be listed. See them by: deploy connections ${plan.stack}`]
+      : closing.map(({ from, port }) => `${from}, port ${port}`);
   const parts: PlanPart[] = [
     { kind: "danger", title: "Data that is lost", lines: lost },
-    {
-      kind: "danger",
-      title: "Clients that are cut off",
-      lines: closing.map(({ from, port }) => `${from}, port ${port}`),
-    },
+    { kind: "danger", title: "Clients that are cut off", lines: clients },
     { kind: "change", title: "Pods", lines: plan.restartPlan },
     { kind: "change", title: "Topics", lines: plan.topicPlan },
     { kind: "change", title: "Users", lines: plan.userPlan ?? [] },
     { kind: "change", title: "Volumes", lines: plan.volumePlan },
     { kind: "change", title: "Other settings", lines: settings },
-    { kind: "change", title: "Worth a look", lines: plan.warnings.map(({ text }) => text) },
+    { kind: "change", title: "Warnings", lines: plan.warnings.map(({ text }) => text) },
     { kind: "detail", title: "Resources", lines: resources },
   ];
   return parts.filter(({ lines }) => lines.length > 0);
@@ -42,8 +46,8 @@ export function planParts(plan: OperationResult, closing: readonly Connection[] 
 
 /** A refusal, with what to type in. */
 export const problemParts = (problems: readonly RefusedProblem[]): PlanPart[] =>
-  problems.map(({ path, found, expected, remedy }) => ({
+  problems.map(({ rule, path, found, expected, remedy }) => ({
     kind: "danger",
-    title: path,
-    lines: [`found ${found}, expected ${expected}`, remedy],
+    title: `Refused by rule ${rule}`,
+    lines: [`${path}: found ${found}, expected ${expected}`, remedy],
   }));
