@@ -7,21 +7,21 @@ runtime:
     typescript: false
 # Read from 3.219 on; older ones are told by stacks/engineVersion.ts.
 requiredPulumiVersion: ">=3.217.0"
-# Every key of a stack file, as `kafka-platform:<key>`. An empty default says nothing: the value comes from the preset, its
-# environment and components/defaults.ts, and a stack's mapping is merged over them key by key.
+# Every key of a stack file, as `kafka-platform:<key>`, written by `npm run schema`. An empty default says nothing: the value comes from the
+# preset, its environment and the components' defaults, and a stack's mapping is merged over them key by key.
 # `npm run config -- explain <stack>` prints every value that comes out, and where it is from.
 config:
   preset:
     type: string
-    description: "System to start from: none, selfmonitor, voicecore, llm-analytics-hub or amazon-api"
+    description: "System to start from: none, selfmonitor, voicecore, llm-analytics-hub, amazon-api"
     default: none
   environment:
     type: string
-    description: "Size of the system: dev, staging or prod"
+    description: "Size of the system: dev, staging, prod"
     default: dev
   profile:
     type: string
-    description: "development or production, which turns warnings of the safety rules into refusals; empty as the environment has it"
+    description: "Strictness of the rules, by default that of the environment: development, production"
     default: ""
   labels:
     type: object
@@ -29,114 +29,113 @@ config:
     default: {}
   kubernetes:
     type: object
-    description: "Cluster to deploy to: context, kubeconfig"
+    description: "Kubernetes cluster to deploy to: context, kubeconfig"
     default: {}
   namespace:
     type: object
-    description: "Namespace: name, create, clusterDomain, istioInjection, podSecurity, quota, limitRange, imagePullSecrets"
+    description: "Namespace of the platform: name, create, clusterDomain, istioInjection, podSecurity, quota, limitRange, imagePullSecrets"
     default: {}
   coordination:
     type: object
-    description: "Where cluster metadata lives: mode kraft or zookeeper, phase of the way from one to the other"
+    description: "Where cluster metadata lives, KRaft or ZooKeeper: mode, phase, quorum, clusterId, emptyVoters"
     default: {}
   kafka:
     type: object
-    description: "Brokers: version, replicas, heap, resources, storage, threads, topic defaults, config, jvmOptions"
+    description: "Brokers: version, metadataVersion, distribution, image, replicas, heap, resources, storage, networkThreads, ioThreads, compression, autoCreateTopics, defaultPartitions, replicationFactor, minInSyncReplicas, retention, retentionBytes, terminationGrace, startupBudget, load, rebalance, config, jvmOptions"
     default: {}
   listeners:
     type: object
-    description: "Ports: client.port, replication.port, controller.port"
+    description: "Ports of the listeners: client, replication, controller"
     default: {}
   controllers:
     type: object
-    description: "KRaft voters: mode combined or dedicated, replicas, heap, resources, storage"
+    description: "KRaft controllers: mode, joining, replicas, heap, jvmOptions, resources, storage"
     default: {}
   zookeeper:
     type: object
-    description: "ZooKeeper ensemble: version, replicas, heap, resources, storage"
+    description: "ZooKeeper ensemble: version, image, replicas, heap, chroot, resources, storage"
     default: {}
   topics:
     type: object
-    description: "Topics: items by name, deadLetter, drift"
+    description: "Topics: items, deadLetter, drift"
     default: {}
   names:
     type: object
-    description: "Names of Kubernetes objects: brokers, headless, bootstrap, controllers, jobs, aliases"
+    description: "Names of Kubernetes objects: brokers, headless, bootstrap, controllers, controllersHeadless, zookeeper, zookeeperClient, topicsJob, verifyJob, preflightJob, settleJob, volumesJob, client, aliases"
     default: {}
   security:
     type: object
-    description: "Security: mode plaintext, scram or scram-tls; betweenNodes; platformPasswords; networkPolicies"
+    description: "Authentication, encryption and network policies: mode, betweenNodes, alongside, platformPasswords, tokens, networkPolicies"
     default: {}
   certificates:
     type: object
-    description: "Certificates of scram-tls: issuer, duration, renewBefore"
+    description: "Certificates of scram-tls: certManager, issuer, authority, jks, duration, renewBefore"
     default: {}
   users:
     type: object
-    description: "Users by name: roles over topics, further ACLs, quotas, which password is valid"
+    description: "Users with their roles, ACLs, quotas and passwords: items"
     default: {}
   teams:
     type: object
-    description: "Teams that declare their own topics and users: items by name, each with namespaces, prefixes and limits; folder of their files; defaults for all"
+    description: "Teams that declare their own topics and users: folder, grace, defaults, items"
     default: {}
   externalAccess:
     type: object
-    description: "Access from outside the cluster: enabled, type, port, hosts, addresses, source ranges"
+    description: "Access from outside the Kubernetes cluster: enabled, type, port, advertisedPort, hostTemplate, bootstrapHost, annotations, sourceRanges, addresses, nodePorts, trafficPolicy"
     default: {}
   rackAwareness:
     type: object
     description: "Replicas spread over zones by broker.rack: enabled, zones"
     default: {}
+  monitoring:
+    type: object
+    description: "Metrics, alerts and dashboards: enabled, prometheus, operator, labels, interval, nodes, exporter, allAlerts, alerts, dashboards, notify, runbooks"
+    default: {}
   schemaRegistry:
     type: object
-    description: "Schema Registry: enabled, schemas, compatibility, distribution, replicas, resources …"
+    description: "Schema Registry: enabled, distribution, image, replicas, resources, compatibility, applicationsRegister, schemas, aliases"
     default: {}
   connect:
     type: object
-    description: "Kafka Connect: enabled, replicas, resources, plugins, connectors by name"
-    default: {}
-  ksqldb:
-    type: object
-    description: "ksqlDB: enabled, replicas, resources, storage, reads, writes, namespaces"
-    default: {}
-  ui:
-    type: object
-    description: "Web UI: enabled, product, image, resources, login, namespaces, contextPath"
-    default: {}
-  monitoring:
-    type: object
-    description: "Exporters, alerts and dashboards: enabled, prometheus, operator, labels, interval, nodes, exporter"
+    description: "Kafka Connect: enabled, replicas, heap, resources, aliases, accountAnnotations, config, plugins, connectors"
     default: {}
   mirrorMaker:
     type: object
-    description: "MirrorMaker 2: enabled"
+    description: "MirrorMaker 2: enabled, alias, replicas, heap, resources, tasks, topics, groups, config, clusters"
+    default: {}
+  ksqldb:
+    type: object
+    description: "ksqlDB: enabled, image, replicas, resources, storage, reads, writes, namespaces, aliases"
+    default: {}
+  ui:
+    type: object
+    description: "Web UI: enabled, product, image, resources, login, oidc, namespaces, aliases, contextPath"
     default: {}
   backup:
     type: object
-    description: "Backups of metadata to S3: bucket, region, endpoint, schedule, keep …"
+    description: "Backups to S3: enabled, bucket, region, endpoint, secret, oidcProvider, kmsKey, prefix, schedule, keep, topics, archiveEvery, drill"
     default: {}
   benchmark:
     type: object
-    description: "What the brokers are to keep up with, and how it is measured: target, recordBytes, duration, threads, acks"
+    description: "Throughput target of the brokers, and how it is measured: target, recordBytes, duration, threads, acks, compression, volumeThroughput, resources"
     default: {}
   clients:
     type: object
-    description: "Namespaces whose applications connect, and the client properties recommended to them"
+    description: "Namespaces of applications, and their client properties: namespaces, producer, consumer"
     default: {}
   scheduling:
     type: object
-    description: "Placement: antiAffinity, zoneSpread, nodeSelector, tolerations, priorityClass"
+    description: "Placement of pods: antiAffinity, zoneSpread, nodeSelector, tolerations, priorityClass"
     default: {}
   agent:
     type: object
-    description: "Jobs inside the cluster: image, resources"
+    description: "Jobs and sidecars inside the cluster: image, resources, sidecarResources"
     default: {}
   verify:
     type: object
     description: "Verification Job after each change: enabled"
     default: {}
   deletionProtection:
-    # A string, because a boolean has no way to say nothing; true and false are accepted as they are.
     type: string
     description: "true: Pulumi refuses to delete what holds data; empty as the environment has it"
     default: ""
@@ -144,5 +143,5 @@ config:
     type: array
     items:
       type: object
-    description: "Rules that this stack breaks on purpose: rule, reason, until"
+    description: Rules that this stack breaks on purpose
     default: []

@@ -1,10 +1,12 @@
-/** What a rule is: data with one pure check. The summary is its documentation. */
+/** Rules that see all settings, and their helpers. Those of an optional component see its own part: `PartRule`. */
 import { phaseFacts } from "../kafka/coordination.ts";
 import { heapBytes, quantityBytes } from "../kafka/values/units.ts";
 import type { ParsedSettings } from "./schema.ts";
 import type { Settings, TopicSettings, UserSettings } from "./settings.ts";
+import type { RuleOn } from "./shared/rule.ts";
 import { formatPath } from "./shared/settings/path.ts";
-import type { Finding, Severity } from "./shared/settings/problem.ts";
+
+export { ERROR, PRODUCTION_ERROR, PRODUCTION_WARNING, STRICT, WARNING } from "./shared/rule.ts";
 
 export interface RuleContext {
   /** The tree before derived values: what was written. */
@@ -19,24 +21,7 @@ export interface RuleContext {
   readonly running: () => Settings | undefined;
 }
 
-export interface Rule {
-  /** In kebab case; `allowUnsafe` names it. */
-  readonly id: string;
-  /** By profile; `off` where the rule does not speak. */
-  readonly severity: Readonly<Record<ParsedSettings["profile"], Severity | "off">>;
-  /** Whether `allowUnsafe` may override it; false where the stack could not work. */
-  readonly overridable: boolean;
-  /** What the rule demands and why, in one sentence. */
-  readonly summary: string;
-  check(settings: Settings, context: RuleContext): readonly Finding[];
-}
-
-export const ERROR = { development: "error", production: "error" } as const;
-export const WARNING = { development: "warning", production: "warning" } as const;
-/** A warning that production does not accept. */
-export const STRICT = { development: "warning", production: "error" } as const;
-export const PRODUCTION_ERROR = { development: "off", production: "error" } as const;
-export const PRODUCTION_WARNING = { development: "off", production: "warning" } as const;
+export type Rule = RuleOn<Settings, RuleContext>;
 
 /** Bytes of a size or heap that the schema accepted. */
 export const bytes = (text: string): number => quantityBytes(text) ?? heapBytes(text) ?? 0;

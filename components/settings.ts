@@ -2,10 +2,12 @@
  * What the rest of the program sees: the parsed tree with everything that follows from other settings filled in. Plain,
  * frozen data. Durations are milliseconds, retention -1 is unlimited, sizes are text as written.
  */
+
 import type { Tokens } from "../kafka/security/tokens.ts";
 import type { TopicSettings } from "../kafka/topicSettings.ts";
-import type { ParsedSettings } from "./schema.ts";
+import type { ParsedSettings, ResolvedSections } from "./schema.ts";
 import type { Tree } from "./shared/settings/path.ts";
+import type { DeepReadonly } from "./shared/settings/section.ts";
 import type { TeamsSettings } from "./teams/resolve.ts";
 import type { UserSettings } from "./users/resolve.ts";
 
@@ -14,44 +16,20 @@ export type { UserSettings } from "./users/resolve.ts";
 
 type Filled<T, K extends keyof T> = Omit<T, K> & { readonly [P in K]-?: Exclude<T[P], undefined> };
 
-export type Settings = DeepReadonly<
-  Omit<
-    ParsedSettings,
-    | "coordination"
-    | "kafka"
-    | "controllers"
-    | "schemaRegistry"
-    | "security"
-    | "teams"
-    | "topics"
-    | "ui"
-    | "users"
-    | "zookeeper"
-  > & {
-    coordination: Filled<ParsedSettings["coordination"], "phase">;
-    kafka: Filled<
-      ParsedSettings["kafka"],
-      "version" | "metadataVersion" | "image" | "heap" | "replicationFactor" | "minInSyncReplicas"
-    >;
-    controllers: Filled<ParsedSettings["controllers"], "replicas">;
-    zookeeper: Filled<ParsedSettings["zookeeper"], "image" | "heap">;
-    schemaRegistry: Filled<ParsedSettings["schemaRegistry"], "replicas">;
-    security: Omit<ParsedSettings["security"], "tokens"> & { tokens?: Tokens };
-    topics: Omit<ParsedSettings["topics"], "items"> & { items: readonly TopicSettings[] };
-    ui: Omit<Filled<ParsedSettings["ui"], "image">, "oidc"> & {
-      oidc?: Filled<NonNullable<ParsedSettings["ui"]["oidc"]>, "scopes" | "claim">;
-    };
-    users: { items: Readonly<Record<string, UserSettings>> };
-    /** Left out where there are none. */
-    teams?: TeamsSettings;
-  }
->;
+export type Settings = Omit<ResolvedSections, keyof AcrossSections> & DeepReadonly<AcrossSections>;
 
-export type DeepReadonly<T> = T extends readonly (infer U)[]
-  ? readonly DeepReadonly<U>[]
-  : T extends object
-    ? { readonly [K in keyof T]: DeepReadonly<T[K]> }
-    : T;
+/** Sections whose values follow from other sections too (stacks/settings/resolve.ts). */
+interface AcrossSections {
+  kafka: Filled<
+    ParsedSettings["kafka"],
+    "version" | "metadataVersion" | "image" | "heap" | "replicationFactor" | "minInSyncReplicas"
+  >;
+  security: Omit<ParsedSettings["security"], "tokens"> & { tokens?: Tokens };
+  topics: Omit<ParsedSettings["topics"], "items"> & { items: readonly TopicSettings[] };
+  users: { items: Readonly<Record<string, UserSettings>> };
+  /** Left out where there are none. */
+  teams?: TeamsSettings;
+}
 
 /** Settings as one tree, topics by name. */
 export function resolvedTree(settings: Omit<Settings, "kubernetes">): Tree {

@@ -1,46 +1,11 @@
 /** Where backups of a stack go, and what is missing for them. */
+
 import { type Acl, CLUSTER_NAME, distinct } from "../../kafka/access/acl.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
+import type { BackupSettings } from "./settings.ts";
 
-export interface BackupSettings {
-  readonly enabled: boolean;
-  readonly bucket: string | null;
-  readonly region: string | null;
-  readonly endpoint: string | null;
-  readonly secret: string | null;
-  readonly oidcProvider: string | null;
-  readonly kmsKey: string | null;
-  readonly prefix: string | null;
-  readonly schedule: string;
-  /** Milliseconds. */
-  readonly keep: number;
-  /** Topics whose records are archived too. */
-  readonly topics: readonly string[];
-  readonly archiveEvery: ArchiveInterval;
-  /** Restores a sample of each archived topic, to see that it can be done. */
-  readonly drill: { readonly enabled: boolean; readonly schedule: string; readonly sample: string };
-}
-
-/** Times between two runs of the archive, and when CronJobs run it: spans that fit into an hour or a day, off the full hour. */
-export const ARCHIVE_SCHEDULES = {
-  "5m": "*/5 * * * *",
-  "10m": "*/10 * * * *",
-  "15m": "*/15 * * * *",
-  "30m": "*/30 * * * *",
-  "1h": "7 * * * *",
-  "2h": "7 */2 * * *",
-  "4h": "7 */4 * * *",
-  "6h": "7 */6 * * *",
-  "12h": "7 */12 * * *",
-  "1d": "7 1 * * *",
-} as const;
-export type ArchiveInterval = keyof typeof ARCHIVE_SCHEDULES;
-
-/** Partition, account and issuer of `arn:aws:iam::123456789012:oidc-provider/oidc.eks.eu-central-1.amazonaws.com/id/ABC`. */
-export const OIDC_PROVIDER = /^arn:(aws[a-z-]*):iam::(\d{12}):oidc-provider\/(.+)$/;
-
-/** Of a key, not of an alias: policies name keys alone. */
-export const KMS_KEY = /^arn:aws[a-z-]*:kms:[a-z0-9-]+:\d{12}:key\/[\w-]+$/;
+export { ARCHIVE_SCHEDULES, OIDC_PROVIDER } from "./values.ts";
+export type { BackupSettings };
 
 export interface Missing {
   readonly key: "region" | "bucket" | "secret" | "oidcProvider";
@@ -129,3 +94,12 @@ export const BACKUP_RIGHTS: readonly Acl[] = distinct(
     ),
   ),
 );
+
+/** Names of its objects, by that of the brokers' StatefulSet. */
+export const backupNames = (brokers: string) => ({
+  backup: `${brokers}-backup`,
+  restore: `${brokers}-restore`,
+  archive: `${brokers}-archive`,
+  /** Also of the ConfigMap that says when restores were last proven. */
+  drill: `${brokers}-drill`,
+});

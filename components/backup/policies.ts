@@ -1,5 +1,5 @@
 /** What AWS lets the backups' role do, and what it refuses everybody. */
-import { OIDC_PROVIDER } from "./location.ts";
+import { OIDC_PROVIDER } from "./values.ts";
 
 interface Statement {
   readonly Sid?: string;

@@ -2,8 +2,8 @@
 import { Role } from "@pulumi/aws/iam/role.js";
 import { RolePolicy } from "@pulumi/aws/iam/rolePolicy.js";
 import * as pulumi from "@pulumi/pulumi";
-import { OIDC_PROVIDER } from "./location.ts";
 import { oneAccount, ownBackups } from "./policies.ts";
+import { OIDC_PROVIDER } from "./values.ts";
 
 export interface BackupRoleArgs {
   readonly role: pulumi.Input<string>;

@@ -1,61 +1,98 @@
 /** The part of the schema that says where backups go, of what, how often, and how long they stay. */
+
 import * as z from "zod";
+import type { RegistryKind } from "../schemaRegistry/distributions.ts";
+import type { PartStack } from "../shared/part.ts";
+import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
 import { duration, existingSecret, quantity } from "../shared/settings/values.ts";
-import { ARCHIVE_SCHEDULES, type ArchiveInterval, KMS_KEY, OIDC_PROVIDER } from "./location.ts";
+import { ARCHIVE_SCHEDULES, type ArchiveInterval, KMS_KEY, OIDC_PROVIDER } from "./values.ts";
 
 /** Names that S3 takes, and its servers of other makers. */
 const BUCKET = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/;
 
-export const backup = {
-  bucket: z
-    .string()
-    .regex(BUCKET, { error: 'expected the name of a bucket such as "kafka-backups"' })
-    .nullable()
-    .meta({ description: "S3 bucket that exists; null makes one on AWS" }),
-  region: z
-    .string()
-    .regex(/^[\w.-]+$/, { error: 'expected a region such as "eu-central-1", or "fr-par" of another server' })
-    .nullable()
-    .meta({
-      description: "Region of the bucket, as its server calls it: eu-central-1, fr-par, garage; null where it has none",
+export const backupSettings = section({
+  key: "backup",
+  description: "Backups to S3",
+  schema: switchable({
+    bucket: z
+      .string()
+      .regex(BUCKET, { error: 'expected the name of a bucket such as "kafka-backups"' })
+      .nullable()
+      .meta({ description: "S3 bucket that exists; null makes one on AWS" }),
+    region: z
+      .string()
+      .regex(/^[\w.-]+$/, { error: 'expected a region such as "eu-central-1", or "fr-par" of another server' })
+      .nullable()
+      .meta({
+        description:
+          "Region of the bucket, as its server calls it: eu-central-1, fr-par, garage; null where it has none",
+      }),
+    endpoint: z
+      .string()
+      .regex(/^https?:\/\/[^/\s]+\/?$/, { error: 'expected a URL such as "https://s3.example.com"' })
+      .nullable()
+      .meta({ description: "S3 API of another server than AWS, as pods reach it; null for AWS" }),
+    secret: existingSecret.nullable().meta({
+      description:
+        "Secret in the platform's namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; null: use an IAM role (IRSA)",
     }),
-  endpoint: z
-    .string()
-    .regex(/^https?:\/\/[^/\s]+\/?$/, { error: 'expected a URL such as "https://s3.example.com"' })
-    .nullable()
-    .meta({ description: "S3 API of another server than AWS, as pods reach it; null for AWS" }),
-  secret: existingSecret.nullable().meta({
-    description:
-      "Secret in the platform's namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; null has AWS lend a role",
-  }),
-  oidcProvider: z
-    .string()
-    .regex(OIDC_PROVIDER, { error: 'expected an ARN such as "arn:aws:iam::123456789012:oidc-provider/…"' })
-    .nullable()
-    .meta({ description: "IAM OIDC provider of the EKS cluster, by which AWS lends the role; null for none" }),
-  kmsKey: z
-    .string()
-    .regex(KMS_KEY, { error: 'expected an ARN such as "arn:aws:kms:eu-central-1:123456789012:key/…"' })
-    .nullable()
-    .meta({ description: "KMS key that encrypts the bucket on AWS, which the role may use; null for S3's own keys" }),
-  prefix: z.string().nullable().meta({ description: "Folder in the bucket; null for <environment>/<namespace>" }),
-  schedule: z.string().meta({ description: "When a backup is made, as CronJobs have it, in UTC" }),
-  keep: duration.meta({
-    description: "How long backups of metadata stay; the newest seven stay in any case, and so do archived records",
-  }),
-  topics: z
-    .array(z.string().min(1))
-    .meta({ description: "Topics whose records are archived in the bucket too, by their names" }),
-  archiveEvery: z
-    .enum(Object.keys(ARCHIVE_SCHEDULES) as [ArchiveInterval, ...ArchiveInterval[]])
-    .meta({ description: "Time between two runs of the archive: what came since the last one is in Kafka alone" }),
-  drill: z.strictObject({
-    enabled: z.boolean().meta({
-      description: "Restore a sample of each archived topic by schedule, compare it, and delete it again",
+    oidcProvider: z
+      .string()
+      .regex(OIDC_PROVIDER, { error: 'expected an ARN such as "arn:aws:iam::123456789012:oidc-provider/…"' })
+      .nullable()
+      .meta({ description: "IAM OIDC provider of the EKS cluster, for the IAM role (IRSA); null for none" }),
+    kmsKey: z
+      .string()
+      .regex(KMS_KEY, { error: 'expected an ARN such as "arn:aws:kms:eu-central-1:123456789012:key/…"' })
+      .nullable()
+      .meta({ description: "KMS key that encrypts the bucket on AWS, which the role may use; null for S3's own keys" }),
+    prefix: z.string().nullable().meta({ description: "Folder in the bucket; null for <environment>/<namespace>" }),
+    schedule: z.string().meta({ description: "When a backup is made, as CronJobs have it, in UTC" }),
+    keep: duration.meta({
+      description: "How long backups of metadata stay; the newest seven stay in any case, and so do archived records",
     }),
-    schedule: z.string().meta({ description: "When, as CronJobs have it, in UTC" }),
-    sample: quantity.meta({
-      description: "About how much of each topic's archive is restored at a time; the next run continues after it",
+    topics: z
+      .array(z.string().min(1))
+      .meta({ description: "Topics whose records are archived in the bucket too, by their names" }),
+    archiveEvery: z
+      .enum(Object.keys(ARCHIVE_SCHEDULES) as [ArchiveInterval, ...ArchiveInterval[]])
+      .meta({ description: "Time between two runs of the archive: what came since the last one is in Kafka alone" }),
+    drill: z.strictObject({
+      enabled: z.boolean().meta({
+        description: "Restore a sample of each archived topic by schedule, compare it, and delete it again",
+      }),
+      schedule: z.string().meta({ description: "When, as CronJobs have it, in UTC" }),
+      sample: quantity.meta({
+        description: "About how much of each topic's archive is restored at a time; the next run continues after it",
+      }),
     }),
   }),
-};
+  defaults: {
+    enabled: false,
+    bucket: null,
+    region: null,
+    endpoint: null,
+    secret: null,
+    oidcProvider: null,
+    kmsKey: null,
+    prefix: null,
+    // Ours: by night in Europe and America, off the full hour; a month of backups.
+    schedule: "17 2 * * *",
+    keep: "30d",
+    topics: [],
+    archiveEvery: "1h", // ours: a run makes an object a partition, and thousands of them a day serve nobody
+    drill: { enabled: true, schedule: "47 3 * * *", sample: "64Mi" }, // ours: after the backup, and some seconds a topic
+  },
+});
+
+export type BackupSettings = SettingsOf<typeof backupSettings>;
+
+export interface BackupStack extends PartStack {
+  readonly backup: BackupSettings;
+  readonly environment: string;
+  readonly schemaRegistry: {
+    readonly enabled: boolean;
+    readonly distribution: RegistryKind;
+    readonly applicationsRegister: boolean;
+  };
+}

@@ -3,8 +3,8 @@
 import type { Distribution } from "../../kafka/versions.ts";
 import type { IssuerChoice } from "../certificates/objects.ts";
 import type { ExternalServices } from "../externalAccess/objects.ts";
+import type { NodeStorage } from "../shared/statefulSets.ts";
 import type { PropertiesInput } from "./config/serverProperties.ts";
-import type { NodeStorage } from "./nodeSetArgs.ts";
 
 /** The shape of a cluster; plain, because it decides how many resources there are. Durations in milliseconds. */
 export interface ClusterShape extends PropertiesInput {

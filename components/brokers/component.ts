@@ -70,6 +70,7 @@ export class KafkaSidecar extends component("KafkaSidecar", (args: KafkaSidecarA
   state: () => ({ configMap: args.name }),
 })) {}
 
+export { votersName } from "../shared/statefulSets.ts";
 export * from "./votersObjects.ts";
 
 export class KafkaVoters extends component("KafkaVoters", (args: KafkaVotersArgs) => ({

@@ -1,4 +1,5 @@
 /** The pod of a Kafka node: the sidecar, and the server, whose container prepares configuration and storage first. */
+
 import type { types } from "@pulumi/kubernetes";
 import type { Listener, ListenerPurpose } from "../../kafka/listeners.ts";
 import { NODE_PATHS } from "../../kafka/paths.ts";
@@ -8,20 +9,17 @@ import { seconds } from "../shared/availability.ts";
 import { initEnvironment, serverEnvironment } from "../shared/jvm.ts";
 import { CLUSTER_ID, learned } from "../shared/learned.ts";
 import { hardenedContainer, hardenedPod, placement, scratch } from "../shared/pod.ts";
+import { configName, configVolume } from "../shared/statefulSets.ts";
 import { metricsParts } from "./metricsObjects.ts";
 import type { NodeSetArgs } from "./nodeSetArgs.ts";
 import { sidecarContainer, sidecarVolume } from "./sidecarObjects.ts";
 import { nodeProbes, stopGate } from "./start/probes.ts";
 import { initCommand, startCommand } from "./start/startScripts.ts";
 import { tokenParts } from "./tokenKeys.ts";
-import { configVolume } from "./votersObjects.ts";
 import { zoneContainer, zoneVolume } from "./zone.ts";
 
 /** Annotation that changes with whatever a running server reads at its start alone. */
 export const REVISION = "kafka-platform/config";
-
-/** Name of the ConfigMap that belongs to a set of nodes. */
-export const configName = (set: string): string => `${set}-config`;
 
 export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
   const metrics = metricsParts(args.metrics, args.sidecar.resources);

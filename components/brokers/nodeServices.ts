@@ -5,13 +5,6 @@ import { portName } from "./nodePod.ts";
 
 type ServiceSpec = types.input.core.v1.ServiceSpec;
 
-/**
- * Pulumi would wait for ready pods behind a Service; its pods are made after it, so the wait could only end in a time-out.
- * The StatefulSet is waited for. A headless one is not waited for anyway, but without this the provider may keep what its watch knew
- * of the Service before the change, and the next preview shows the same change again.
- */
-export const withoutAwait = { "pulumi.com/skipAwait": "true" };
-
 /** Names of single pods: nodes must find each other before any of them is ready. */
 export function headlessService(
   selector: Readonly<Record<string, string>>,

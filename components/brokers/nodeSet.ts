@@ -3,19 +3,17 @@
  * and storage an init script prepares, and which come up, stop and roll one at a time without losing data.
  */
 import type { types } from "@pulumi/kubernetes";
-import type * as pulumi from "@pulumi/pulumi";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { NODE_METRICS } from "../../kafka/metrics.ts";
 import { FILES } from "../../kafka/paths.ts";
 import { renderProperties } from "../../kafka/properties.ts";
-import { awaitTimes, type NodeTimes, seconds } from "../shared/availability.ts";
 import { shortDigest } from "../shared/digest.ts";
-import type { Labels } from "../shared/labels.ts";
 import { loggingConfig } from "../shared/logging.ts";
 import { ROLLING_UPDATE } from "../shared/pod.ts";
+import { claims } from "../shared/statefulSets.ts";
 import { splitDynamic } from "./config/serverProperties.ts";
 import { logsOf, nodePod, REVISION } from "./nodePod.ts";
-import type { NodeSetArgs, NodeStorage } from "./nodeSetArgs.ts";
+import type { NodeSetArgs } from "./nodeSetArgs.ts";
 import { SIDECAR } from "./sidecarContract.ts";
 import { initScript } from "./start/startScripts.ts";
 import { zoneScript } from "./start/zone.ts";
@@ -105,54 +103,4 @@ function restartDigest(args: NodeSetArgs): string {
   });
 }
 
-/**
- * Options of a StatefulSet that holds data.
- * @param deletionProtection refuse to delete or replace it
- */
-export function nodeSetOptions(args: NodeTimes, deletionProtection: boolean): pulumi.CustomResourceOptions {
-  const times = awaitTimes(args);
-  return {
-    protect: deletionProtection,
-    // Claim templates cannot change in place, and replacing the set would stop every node at once: growing volumes is a
-    // step of its own.
-    ignoreChanges: ["spec.volumeClaimTemplates"],
-    customTimeouts: {
-      create: `${seconds(times.create)}s`,
-      update: `${seconds(times.update)}s`,
-      delete: `${seconds(times.delete)}s`,
-    },
-  };
-}
-
-/**
- * How a deletion of the StatefulSet treats its pods. Under protection they are left running, so that a set which must be
- * made anew (new claim templates) takes its own pods over; it counts only if it is on the old object already. Without
- * protection they go too, or `destroy` would leave them behind. Never `foreground`: some networks cut a pod off before it
- * has shut down (Strimzi proposal 139).
- */
-export const deletionPropagation = (deletionProtection: boolean): Record<string, string> => ({
-  "pulumi.com/deletionPropagationPolicy": deletionProtection ? "orphan" : "background",
-});
-
-/** The sizes that the settings ask for, so that an edit of them shows in the plan although claim templates are left alone. */
-export const volumeSizes = (storage: NodeStorage): Record<string, string> => ({
-  "kafka-platform/volumes": volumes(storage)
-    .map(([name, size]) => `${name}=${size}`)
-    .join(","),
-});
-
-/** Claim templates of a set's volumes. */
-export function claims(storage: NodeStorage, labels: Labels): types.input.core.v1.PersistentVolumeClaim[] {
-  return volumes(storage).map(([name, size]) => ({
-    metadata: { name, labels },
-    spec: {
-      accessModes: ["ReadWriteOnce"],
-      ...(storage.class === null ? {} : { storageClassName: storage.class }),
-      resources: { requests: { storage: size } },
-    },
-  }));
-}
-
-export function volumes(storage: NodeStorage): (readonly [name: string, size: string])[] {
-  return [["data", storage.data], ...(storage.logs ? [["logs", storage.logs] as const] : [])];
-}
+export { volumes } from "../shared/statefulSets.ts";

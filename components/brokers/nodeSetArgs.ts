@@ -1,4 +1,5 @@
 /** What the set of pods of Kafka nodes is made of. */
+
 import type * as pulumi from "@pulumi/pulumi";
 import type { NodeCoordination } from "../../kafka/coordination.ts";
 import type { Listener } from "../../kafka/listeners.ts";
@@ -10,6 +11,7 @@ import type { NodeCertificate } from "../certificates/objects.ts";
 import type { NodeKind } from "../shared/availability.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { ContainerResources, Scheduling } from "../shared/pod.ts";
+import type { NodeStorage } from "../shared/statefulSets.ts";
 import type { ZooKeeperAccess } from "../zookeeper/zookeeperStorage.ts";
 import type { NodeMetrics } from "./metricsObjects.ts";
 import type { SidecarRuntime } from "./sidecarObjects.ts";
@@ -77,10 +79,4 @@ export interface NodeSetArgs {
   readonly certificate?: NodeCertificate;
 }
 
-export interface NodeStorage {
-  /** StorageClass; null for the cluster's default. */
-  readonly class: string | null;
-  readonly data: string;
-  /** A second volume for application, GC and audit logs; null for scratch space. */
-  readonly logs?: string | null;
-}
+export type { NodeStorage };

@@ -8,6 +8,7 @@ import { keySources } from "../../kafka/security/tokens.ts";
 import { nodeCertificate } from "../certificates/objects.ts";
 import { externalPort } from "../externalAccess/listener.ts";
 import { type Labels, selector } from "../shared/labels.ts";
+import { votersName } from "../shared/statefulSets.ts";
 import { zookeeperAccess } from "../zookeeper/zookeeperStorage.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
 import type { ClusterShape } from "./cluster.ts";
@@ -20,7 +21,6 @@ import {
 } from "./config/serverProperties.ts";
 import { nodeMetrics } from "./metricsObjects.ts";
 import type { NodeSetArgs } from "./nodeSetArgs.ts";
-import { votersName } from "./votersObjects.ts";
 
 /** Controllers stop in seconds, once they may: half of it is for waiting. Milliseconds. */
 const TERMINATION_GRACE = 120_000;

@@ -1,30 +1,27 @@
-/** The part of the schema that describes nodes: brokers, controllers, ZooKeeper and the ports that they listen on. */
+/** Settings of Kafka nodes: brokers, controllers, their quorum, zones and listeners. */
+
 import * as z from "zod";
 import { TOPIC_COMPRESSIONS } from "../../kafka/compressions.ts";
+import { PHASES } from "../../kafka/coordination.ts";
 import { kafkaRelease } from "../../kafka/images.ts";
+import { QUORUM_KINDS } from "../../kafka/quorum.ts";
 import { defaultVersion } from "../../kafka/versions.ts";
+import { section, switchable } from "../shared/settings/section.ts";
 import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
 import {
-  className,
   count,
   duration,
   heap,
   image,
+  nodeStorage,
   port,
   propertyMap,
-  quantity,
   rate,
   resources,
   retention,
   retentionBytes,
   serverTime,
 } from "../shared/settings/values.ts";
-
-const volumes = {
-  class: className.nullable().meta({ description: "StorageClass name; null uses the cluster's default class" }),
-  data: quantity.meta({ description: "Size of the data volume, e.g. 500Gi; may grow, never shrink" }),
-  logs: quantity.nullable().meta({ description: "Size of a second volume for logs; null for none" }),
-};
 
 const brokers = z.strictObject({
   version: z
@@ -46,7 +43,7 @@ const brokers = z.strictObject({
     .optional()
     .meta({ description: "Broker JVM heap (-Xms = -Xmx); default half of the memory request, 6g at most" }),
   resources,
-  storage: z.strictObject(volumes),
+  storage: nodeStorage,
   networkThreads: count.meta({ description: "num.network.threads; default 3" }),
   ioThreads: count.meta({ description: "num.io.threads; default 8" }),
   compression: z
@@ -97,7 +94,33 @@ export const kafka = brokers.overwrite((stated) => {
   return release === undefined ? stated : { ...stated, version: release };
 });
 
-export const controllers = z.strictObject({
+export const kafkaSettings = section({
+  key: "kafka",
+  description: "Brokers",
+  schema: kafka,
+  defaults: {
+    distribution: "apache",
+    replicas: 3,
+    // Ours. No CPU limit: throttling makes a broker fall out of the ISR.
+    resources: { requests: { cpu: "500m", memory: "2Gi" }, limits: { memory: "2Gi" } },
+    storage: { class: null, data: "20Gi", logs: null },
+    networkThreads: 3, // Kafka's default
+    ioThreads: 8, // Kafka's default
+    compression: "producer", // Kafka's default
+    autoCreateTopics: false, // Kafka's default is true; it hides misspelt names
+    defaultPartitions: 1, // Kafka's default
+    retention: "7d", // Kafka's default
+    retentionBytes: "unlimited", // Kafka's default
+    terminationGrace: "300s", // ours: a broker moves its leaders away before it stops
+    startupBudget: "1h", // ours: the port opens only after log recovery (KAFKA-14658)
+    load: null,
+    rebalance: { throttle: "50Mi", timeout: "4h", onScaleUp: "spread" }, // ours: less than half of a 1 Gbit/s link
+    config: {},
+    jvmOptions: [],
+  },
+});
+
+const controllers = z.strictObject({
   mode: z
     .enum(["combined", "dedicated"])
     .meta({ description: "combined: brokers are the voters; dedicated: own pods" }),
@@ -111,7 +134,25 @@ export const controllers = z.strictObject({
   heap: heap.meta({ description: "Controller JVM heap, e.g. 512m" }),
   jvmOptions: z.array(z.string()).meta({ description: "JVM flags of dedicated controllers, after the program's own" }),
   resources,
-  storage: z.strictObject(volumes),
+  storage: nodeStorage,
+});
+
+export const controllersSettings = section({
+  key: "controllers",
+  description: "KRaft controllers",
+  schema: controllers,
+  defaults: {
+    mode: "dedicated",
+    // Ours: metadata of some thousand partitions fits many times over.
+    heap: "512m",
+    jvmOptions: [],
+    resources: { requests: { cpu: "250m", memory: "1Gi" }, limits: { memory: "1Gi" } },
+    storage: { class: null, data: "10Gi", logs: null },
+  },
+  resolve: (own, { kafka: { replicas } }) => ({
+    ...own,
+    replicas: own.replicas ?? (own.mode === "combined" || replicas === 1 ? replicas : 3),
+  }),
 });
 
 const listener = z.strictObject({ port: port.meta({ description: "TCP port, 1024 to 65535" }) });
@@ -121,16 +162,61 @@ export const listeners = z.strictObject({
   controller: listener.meta({ description: "Between brokers and controllers; default 9093" }),
 });
 
-export const zookeeper = z.strictObject({
-  version: z.string().meta({ description: "Apache ZooKeeper version, of the lines 3.8 and 3.9" }),
-  image: image.optional().meta({ description: "Image reference; default the official one of the version" }),
-  replicas: sharedByNodes(count.meta({ description: "Nodes of the ensemble; odd" })),
-  heap: heap.optional().meta({ description: "ZooKeeper JVM heap; default half of the memory request" }),
-  chroot: z
-    .string()
-    .regex(/^(?:\/[A-Za-z0-9._-]+)+$/, "expected a path such as /kafka")
-    .nullable()
-    .meta({ description: "Path in ZooKeeper for Kafka's data, e.g. /kafka; null for the root" }),
-  resources,
-  storage: z.strictObject(volumes),
+export const listenersSettings = section({
+  key: "listeners",
+  description: "Ports of the listeners",
+  schema: sharedByNodes(listeners),
+  defaults: { client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } },
+});
+
+export const coordinationSettings = section({
+  key: "coordination",
+  description: "Where cluster metadata lives, KRaft or ZooKeeper",
+  schema: z.strictObject({
+    mode: z
+      .enum(["kraft", "zookeeper"])
+      .meta({ description: "Where cluster metadata lives; ZooKeeper ends with Kafka 3.9" }),
+    // Nothing leads back from the last phase; of the others the preflight asks the brokers how far they are.
+    phase: sharedByNodes(
+      z
+        .enum(PHASES)
+        .optional()
+        .meta({ description: "Phase of the migration from ZooKeeper to KRaft; default zookeeper, the start" }),
+      { only: '"kraft"' },
+    ),
+    quorum: z.enum(QUORUM_KINDS).nullable().meta({
+      description:
+        "dynamic: the number of voters can change, and a voter that lost its volume is replaced (Kafka 4.1 and newer); null keeps what a running stack has, and is dynamic for a new one; `npm run render` can't tell, and makes a static one",
+    }),
+    clusterId: z
+      .string()
+      .regex(/^[\w-]{22}$/, { error: "expected 22 letters, digits, - and _, as meta.properties has them" })
+      .optional()
+      .meta({
+        description:
+          "Id of the cluster whose volumes the namespace has; default the id in Secret kafka-identity, else a new one",
+      }),
+    emptyVoters: z
+      .array(z.string())
+      .meta({ description: "Voters that have lost their volume and may start again with an empty one" }),
+  }),
+  defaults: { mode: "kraft", quorum: null, emptyVoters: [] },
+  // A KRaft cluster is at the end of the migration, a ZooKeeper cluster at its start.
+  resolve: (own) => ({ ...own, phase: own.phase ?? own.mode }),
+});
+
+const zoneName = z
+  .string()
+  .regex(/^[A-Za-z0-9._-]+$/, { error: 'expected the name of a zone such as "eu-central-1a"' });
+
+export const rackAwarenessSettings = section({
+  key: "rackAwareness",
+  description: "Replicas spread over zones by broker.rack",
+  schema: switchable({
+    zones: z.array(zoneName).meta({
+      description:
+        "Zones of the brokers by ordinal, in turn, for a cluster that lets no program read nodes; empty reads each node's",
+    }),
+  }),
+  defaults: { enabled: false, zones: [] },
 });

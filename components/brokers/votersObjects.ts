@@ -19,9 +19,6 @@ export interface KafkaVotersArgs {
   readonly mayBeEmpty: readonly string[];
 }
 
-/** Name of the ConfigMap of the cluster whose brokers are so named. */
-export const votersName = (brokers: string): string => `${brokers}-voters`;
-
 /** On what must not be there before the nodes have started: plain manifests would bring it at once. */
 export const AFTER_FIRST_START = "kafka-platform/after-first-start";
 
@@ -44,9 +41,3 @@ export const votersObjects = ({
     },
   },
 ];
-
-/** A pod's own ConfigMap and, where it is there, that of the voters, in one folder. */
-export const configVolume = (config: string, voters: string) => ({
-  name: "config",
-  projected: { sources: [{ configMap: { name: config } }, { configMap: { name: voters, optional: true } }] },
-});

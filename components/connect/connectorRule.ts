@@ -1,7 +1,8 @@
 /** What rules about connectors are made of. */
 
 import { nearest } from "../../kafka/values/nearest.ts";
-import type { PartFinding, PartRule } from "../shared/part.ts";
+import type { PartRule } from "../shared/part.ts";
+import type { Finding } from "../shared/settings/problem.ts";
 import type { DeclaredConnector } from "./config/connector.ts";
 import type { ConnectStack } from "./stack.ts";
 
@@ -9,13 +10,7 @@ export const at = (connector: string, key: string): string =>
   `connect.connectors.${/^[\w-]+$/.test(connector) ? connector : `["${connector}"]`}.${key}`.replace(".[", "[");
 
 /** A word that is none of those there are: which of them it may have been. */
-export function unknown(
-  path: string,
-  found: string,
-  known: readonly string[],
-  of: string,
-  remedy: string,
-): PartFinding {
+export function unknown(path: string, found: string, known: readonly string[], of: string, remedy: string): Finding {
   const [similar] = nearest(found, known);
   return {
     path,
@@ -28,8 +23,8 @@ export function unknown(
 /** A rule about connectors that are to exist; a warning can be overridden. */
 export const ofConnectors = (
   severity: "error" | "warning",
-  rule: Omit<PartRule, "severity" | "overridable" | "check">,
-  check: (name: string, connector: DeclaredConnector, stack: ConnectStack) => readonly PartFinding[],
+  rule: Omit<PartRule<ConnectStack>, "severity" | "overridable" | "check">,
+  check: (name: string, connector: DeclaredConnector, stack: ConnectStack) => readonly Finding[],
 ): PartRule<ConnectStack> => ({
   ...rule,
   severity: { development: severity, production: severity },

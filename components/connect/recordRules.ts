@@ -1,6 +1,7 @@
 /** Rules of what connectors write and read: topics that keep it, and converters that both ends understand. */
 
-import type { PartFinding, PartRule } from "../shared/part.ts";
+import type { PartRule } from "../shared/part.ts";
+import type { Finding } from "../shared/settings/problem.ts";
 import type { DeclaredConnector } from "./config/connector.ts";
 import {
   type Converter,
@@ -53,12 +54,12 @@ function readingAs(side: "key" | "value", [sink, reader]: Named, [source, writer
     : `write ${key} and its settings as in ${at(source, "config")}`;
 }
 
-function historyProblems(topic: string, { topics, kafka }: ConnectStack): PartFinding[] {
+function historyProblems(topic: string, { topics, kafka }: ConnectStack): Finding[] {
   const declared = topics.items.find(({ name, state }) => name === topic && state === "present");
   if (declared === undefined) return [];
   const { config } = declared;
   const ms = Number(config["retention.ms"] ?? 0);
-  const problem = (key: string, found: string, value: string): PartFinding => ({
+  const problem = (key: string, found: string, value: string): Finding => ({
     path: item(topic, key),
     found,
     expected: "all of the schema history: without its beginning the connector does not start again",
@@ -134,7 +135,7 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
     },
     (name, connector, stack) => {
       if (!NEEDS_SCHEMAS.test(connector.class)) return [];
-      const finding = (one: string, { config = {} }: DeclaredConnector, expected: string): PartFinding => {
+      const finding = (one: string, { config = {} }: DeclaredConnector, expected: string): Finding => {
         const off =
           config["value.converter.schemas.enable"] === "false" && config["value.converter"] === JSON_CONVERTER;
         const path = at(one, `config["value.converter${off ? ".schemas.enable" : ""}"]`);

@@ -2,6 +2,7 @@
 
 import { mayBeSecret, NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
 import type { PartRule } from "../shared/part.ts";
+import { WARNING } from "../shared/rule.ts";
 import { foreignReferences, OWNED_CONNECTOR_KEYS, secretsIn, topicsOf } from "./config/declared.ts";
 import { hasSource } from "./config/plugins.ts";
 import { ownedWorkerKey } from "./config/workerSettings.ts";
@@ -11,7 +12,7 @@ import type { ConnectStack } from "./stack.ts";
 export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
   {
     id: "connect-plugin-waits",
-    severity: { development: "warning", production: "warning" },
+    severity: WARNING,
     overridable: true,
     summary: "Each plugin has an image or archives: its connectors aren't created before.",
     check: ({ connect, environment }, { own }) =>

@@ -1,5 +1,7 @@
 /** The part of the schema that describes Kafka Connect: its workers, their plugins, and the connectors that they run. */
+
 import * as z from "zod";
+import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
 import { count, existingSecret, heap, image, propertyMap, resources, SUBDOMAIN } from "../shared/settings/values.ts";
 import { CONNECTOR_STATES } from "./config/connector.ts";
 
@@ -69,20 +71,38 @@ const connector = z.strictObject({
     .meta({ description: "absent deletes it; under the same name it would go on where it was" }),
 });
 
-export const connect = {
-  replicas: count.meta({ description: "Workers" }),
-  heap: heap.meta({ description: "JVM heap of each worker" }),
-  resources,
-  aliases: z
-    .array(z.string().max(63).regex(SUBDOMAIN, { error: "expected the name of a Service" }))
-    .meta({ description: "Further names of the Service kafka-connect" }),
-  accountAnnotations: z.record(z.string(), z.string()).meta({
-    description:
-      "On the workers' ServiceAccount, by which a cloud lends them a role, e.g. eks.amazonaws.com/role-arn for S3",
+export const connectSettings = section({
+  key: "connect",
+  description: "Kafka Connect",
+  schema: switchable({
+    replicas: count.meta({ description: "Workers" }),
+    heap: heap.meta({ description: "JVM heap of each worker" }),
+    resources,
+    aliases: z
+      .array(z.string().max(63).regex(SUBDOMAIN, { error: "expected the name of a Service" }))
+      .meta({ description: "Further names of the Service kafka-connect" }),
+    accountAnnotations: z.record(z.string(), z.string()).meta({
+      description:
+        "On the workers' ServiceAccount, by which a cloud lends them a role, e.g. eks.amazonaws.com/role-arn for S3",
+    }),
+    config: propertyMap.meta({ description: "Further properties of the workers" }),
+    plugins: z.record(short("debezium"), plugin).meta({ description: "What the workers have beside Kafka's own" }),
+    connectors: z
+      .record(name("orders-to-s3"), connector)
+      .meta({ description: "Connectors that the workers run, by name" }),
   }),
-  config: propertyMap.meta({ description: "Further properties of the workers" }),
-  plugins: z.record(short("debezium"), plugin).meta({ description: "What the workers have beside Kafka's own" }),
-  connectors: z
-    .record(name("orders-to-s3"), connector)
-    .meta({ description: "Connectors that the workers run, by name" }),
-};
+  // Sizes of the preset voicecore, the only one that states any.
+  defaults: {
+    enabled: false,
+    replicas: 2,
+    heap: "2g", // ours: half, as sinks that write files keep what they gather beside it
+    resources: { requests: { cpu: "2", memory: "4Gi" }, limits: { memory: "4Gi" } },
+    aliases: [],
+    accountAnnotations: {},
+    config: {},
+    plugins: {},
+    connectors: {},
+  },
+});
+
+export type ConnectSettings = SettingsOf<typeof connectSettings>;

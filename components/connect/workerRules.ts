@@ -1,8 +1,11 @@
 /** Rules of the workers' own properties, which the stack file has in `connect.config`. */
+
 import { clientKeys, clientsOf } from "../../kafka/catalogue/catalogue.ts";
 import { editDistance } from "../../kafka/values/nearest.ts";
 import { NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
-import type { PartFinding, PartRule } from "../shared/part.ts";
+import type { PartRule } from "../shared/part.ts";
+import { ERROR, WARNING } from "../shared/rule.ts";
+import type { Finding } from "../shared/settings/problem.ts";
 import { ownedWorkerKey, unresolvedReferences } from "./config/workerSettings.ts";
 import type { ConnectStack } from "./stack.ts";
 
@@ -24,8 +27,8 @@ function meant(key: string): string | undefined {
 
 /** A rule of each property that the program does not set itself. */
 const ofProperties = (
-  rule: Omit<PartRule, "check">,
-  check: (key: string, value: string) => Omit<PartFinding, "path"> | undefined,
+  rule: Omit<PartRule<ConnectStack>, "check">,
+  check: (key: string, value: string) => Omit<Finding, "path"> | undefined,
 ): PartRule<ConnectStack> => ({
   ...rule,
   check: ({ connect: { enabled, config } }) =>
@@ -39,7 +42,7 @@ export const WORKER_RULES: readonly PartRule<ConnectStack>[] = [
   ofProperties(
     {
       id: "connect-key-owned",
-      severity: { development: "error", production: "error" },
+      severity: ERROR,
       overridable: false,
       summary: "Worker properties that are derived from other settings aren't set in connect.config.",
     },
@@ -53,7 +56,7 @@ export const WORKER_RULES: readonly PartRule<ConnectStack>[] = [
   ofProperties(
     {
       id: "connect-secret-in-config",
-      severity: { development: "error", production: "error" },
+      severity: ERROR,
       overridable: true,
       summary:
         "The workers' own properties hold no secret: they stand in a ConfigMap, and only connectors refer to Secrets.",
@@ -72,7 +75,7 @@ export const WORKER_RULES: readonly PartRule<ConnectStack>[] = [
   ofProperties(
     {
       id: "connect-key-misplaced",
-      severity: { development: "warning", production: "warning" },
+      severity: WARNING,
       overridable: true,
       summary: "Clients of connectors take their properties from keys that begin with producer. or consumer.",
     },

@@ -3,25 +3,11 @@
  * the very broker that leads a partition. Addresses of load balancers are unknown before they exist, so brokers advertise
  * names by a template, and DNS leads those to the Services; or addresses that were reserved beforehand.
  */
+
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
+import type { ExternalAccess } from "../shared/ports.ts";
 
-export type ExternalType = "loadBalancer" | "nodePort";
-
-/** Settings of the access; {@link Settings}.externalAccess fits. */
-export interface ExternalAccess {
-  readonly enabled: boolean;
-  readonly type: ExternalType;
-  /** Port of the listener in each pod, and of load balancers. */
-  readonly port: number;
-  /** Port of load balancers, and of what stands before them; null for that of the listener. */
-  readonly advertisedPort: number | null;
-  /** Addresses of load balancers by ordinal, which brokers advertise where they have no names. */
-  readonly addresses: { readonly brokers: readonly string[] };
-  /** Host that a broker advertises; `{id}` stands for its node id. Null where access is off, or goes by addresses. */
-  readonly hostTemplate: string | null;
-  /** Ports of the nodes: of the bootstrap Service, and of broker 0, from which the others count. */
-  readonly nodePorts: { readonly bootstrap: number | null; readonly first: number | null };
-}
+export type { ExternalAccess };
 
 const ID = "{id}";
 

@@ -1,9 +1,9 @@
 /** The Services by which clients outside the cluster reach the brokers: one to begin with, and one a broker. */
 
 import type { types } from "@pulumi/kubernetes";
-import { withoutAwait } from "../brokers/nodeServices.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
+import { withoutAwait } from "../shared/partObjects.ts";
 import { type ExternalAccess, externalHost, externalPort, externalService } from "./listener.ts";
 
 export interface ExternalServices extends ExternalAccess {

@@ -1,11 +1,10 @@
 /** What is known of ksqlDB: its properties, the topic that it keeps its statements in, and what it may do on the brokers. */
 
-import { type Acl, CLUSTER_NAME } from "../../kafka/access/acl.ts";
+import { type Acl, CLUSTER_NAME, may } from "../../kafka/access/acl.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import type { Properties, Property } from "../../kafka/properties.ts";
 import { TRUST_STORE } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
-import { may } from "../connect/config/workers.ts";
 import { SERVICES, type servicesOn } from "../shared/services.ts";
 import { shellText, type Values } from "../shared/shellText.ts";
 

@@ -2,15 +2,18 @@
  * MirrorMaker 2 as connectors: what copies topics, their settings and the positions of consumer groups from one cluster to another.
  * Source and checkpoint connector agree on names and filters, as the second finds by them what the first has copied.
  */
+
 import type { Acl } from "../../kafka/access/acl.ts";
+import { may } from "../../kafka/access/acl.ts";
 import { BUFFER_BYTES } from "../../kafka/recordSizes.ts";
 import type { Connector } from "../connect/config/connector.ts";
 import { MIRROR_METRICS } from "../connect/config/workerMetrics.ts";
-import { type ClusterAccess, clientProperties, may } from "../connect/config/workers.ts";
+import { type ClusterAccess, clientProperties } from "../connect/config/workers.ts";
+import { SERVICES } from "../shared/services.ts";
 import { groupsLeftOut, INTERNAL_NAMES, joined, TOPICS_LEFT_OUT } from "./filters.ts";
 
 /** Name of the workers, and of all that belongs to them. */
-export const MIRROR_MAKER = "kafka-mirror-maker";
+export const MIRROR_MAKER = SERVICES.mirrorMaker.app;
 
 /** One end of a copy. */
 export interface MirrorEnd extends ClusterAccess {

@@ -2,6 +2,7 @@
 
 import { durationMs, humanDuration } from "../../kafka/values/units.ts";
 import type { PartRule } from "../shared/part.ts";
+import { ERROR, WARNING } from "../shared/rule.ts";
 import { clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
 import { fits, listed } from "./filters.ts";
 import { at, copied, meant, once, topicsPath } from "./topicChoice.ts";
@@ -30,7 +31,7 @@ function overlap(one: string, other: string): boolean {
 export const LOSS_RULES: readonly PartRule<MirrorMakerStack>[] = [
   {
     id: "mirror-two-ways",
-    severity: { development: "error", production: "error" },
+    severity: ERROR,
     overridable: true,
     summary:
       "Of two entries for one cluster, to it and from it, one at most leaves names as they are: else each record would be copied back and forth for ever.",
@@ -61,7 +62,7 @@ export const LOSS_RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-behind-retention",
-    severity: { development: "warning", production: "warning" },
+    severity: WARNING,
     overridable: true,
     summary:
       "Topics that are copied retain records for a day at least: a copy that stands still for longer loses none.",

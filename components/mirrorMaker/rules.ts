@@ -4,7 +4,9 @@ import { RECORD_LIMITS, USUAL_RECORD } from "../../kafka/recordSizes.ts";
 import { nearest } from "../../kafka/values/nearest.ts";
 import { show } from "../../kafka/values/plainSecrets.ts";
 import { requireVersion } from "../../kafka/versions.ts";
-import type { PartFinding, PartRule } from "../shared/part.ts";
+import type { PartRule } from "../shared/part.ts";
+import { ERROR, WARNING } from "../shared/rule.ts";
+import type { Finding } from "../shared/settings/problem.ts";
 import { copyKeyProblem } from "./config.ts";
 import { changesOver, clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
 import { leftOut, listed, nameThere } from "./filters.ts";
@@ -38,7 +40,7 @@ const COUNTED = /\{(\d+),(\d*)\}/;
 const JAVA_ALONE = /\(\?|[*+?}]\+|&&|\\[QEAzZGhHRX]/;
 
 /** What is wrong with a pattern as one of a list that Kafka splits at every comma. */
-function patternProblem(pattern: string): Pick<PartFinding, "expected" | "remedy"> | undefined {
+function patternProblem(pattern: string): Pick<Finding, "expected" | "remedy"> | undefined {
   const [counted, least = "", most = ""] = COUNTED.exec(pattern) ?? [];
   if (counted !== undefined) {
     const expected = "no comma in it: Kafka splits the list there";
@@ -62,7 +64,7 @@ function patternProblem(pattern: string): Pick<PartFinding, "expected" | "remedy
 export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   {
     id: "mirror-maker-without-cluster",
-    severity: { development: "warning", production: "warning" },
+    severity: WARNING,
     overridable: true,
     summary: "MirrorMaker 2 has another cluster: nothing is copied before.",
     check: (stack) =>
@@ -79,7 +81,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-without-login",
-    severity: { development: "error", production: "error" },
+    severity: ERROR,
     overridable: false,
     summary: "A cluster with authentication has a Secret with the credentials.",
     check: ({ mirrorMaker }) =>
@@ -98,7 +100,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-alias-hides-topic",
-    severity: { development: "error", production: "error" },
+    severity: ERROR,
     overridable: false,
     summary:
       "The alias of a cluster is no part of a topic's name before a dot: MirrorMaker takes such a topic for one that came from there, and skips it.",
@@ -117,7 +119,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-endless",
-    severity: { development: "error", production: "error" },
+    severity: ERROR,
     overridable: false,
     summary: "Copies in both directions rename topics: else each record would be copied back and forth for ever.",
     check: ({ mirrorMaker }) =>
@@ -136,7 +138,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-pattern-invalid",
-    severity: { development: "error", production: "error" },
+    severity: ERROR,
     overridable: false,
     summary: "Patterns of topics and groups are regular expressions, without a comma in one: Kafka splits lists there.",
     check: (stack) =>
@@ -147,7 +149,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-topic-unknown",
-    severity: { development: "warning", production: "warning" },
+    severity: WARNING,
     overridable: true,
     summary: "Topics that are copied by their names are spelt as they are declared: a misspelt one would never arrive.",
     check: (stack) => {
@@ -168,7 +170,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-topic-left-out",
-    severity: { development: "warning", production: "warning" },
+    severity: WARNING,
     overridable: true,
     summary: "A topic that is to be copied has no name of those that MirrorMaker leaves out, or changes.",
     check: (stack) => {
@@ -203,7 +205,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   ...LOSS_RULES,
   {
     id: "mirror-record-limit",
-    severity: { development: "warning", production: "warning" },
+    severity: WARNING,
     overridable: true,
     summary:
       "Records above Kafka's default of 1 MiB are allowed by their topics: a copy gets its topic's settings, and not those of the brokers.",
@@ -224,7 +226,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-config-unknown",
-    severity: { development: "error", production: "error" },
+    severity: ERROR,
     overridable: false,
     summary: "Further settings are ones that MirrorMaker and its clients know, and that follow from nothing else.",
     check: ({ mirrorMaker }) => {

@@ -1,7 +1,10 @@
 /** The part of the schema that describes copies to and from other clusters. */
+
 import * as z from "zod";
 import { CONNECTOR_STATES } from "../connect/config/connector.ts";
 import { SASL_MECHANISMS } from "../connect/config/workers.ts";
+import type { PartStack } from "../shared/part.ts";
+import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
 import { count, existingSecret, heap, propertyMap, resources } from "../shared/settings/values.ts";
 
 const alias = z
@@ -46,19 +49,44 @@ const cluster = z.strictObject({
     .meta({ description: "As mirrorMaker.config, for replication to and from that cluster" }),
 });
 
-export const mirrorMaker = {
-  alias: alias.meta({ description: "What other clusters know this one by" }),
-  replicas: count.meta({ description: "Workers" }),
-  heap: heap.meta({ description: "JVM heap of each worker" }),
-  resources,
-  tasks: count.meta({ description: "Tasks that share the partitions of one copy" }),
-  topics: patterns("the topics that are copied"),
-  groups: patterns("the consumer groups whose offsets are replicated"),
-  config: propertyMap.meta({
-    description:
-      "Further settings of MirrorMaker's connectors, such as offset.lag.max; producer.<key> and consumer.<key> for the clients that write and read records",
+export const mirrorMakerSettings = section({
+  key: "mirrorMaker",
+  description: "MirrorMaker 2",
+  schema: switchable({
+    alias: alias.meta({ description: "What other clusters know this one by" }),
+    replicas: count.meta({ description: "Workers" }),
+    heap: heap.meta({ description: "JVM heap of each worker" }),
+    resources,
+    tasks: count.meta({ description: "Tasks that share the partitions of one copy" }),
+    topics: patterns("the topics that are copied"),
+    groups: patterns("the consumer groups whose offsets are replicated"),
+    config: propertyMap.meta({
+      description:
+        "Further settings of MirrorMaker's connectors, such as offset.lag.max; producer.<key> and consumer.<key> for the clients that write and read records",
+    }),
+    clusters: z
+      .record(alias, cluster)
+      .meta({ description: "The other clusters, by the name that this one knows them by" }),
   }),
-  clusters: z
-    .record(alias, cluster)
-    .meta({ description: "The other clusters, by the name that this one knows them by" }),
-};
+  defaults: {
+    enabled: false,
+    alias: "source",
+    // Ours: one worker carries some ten MiB a second; the second takes over when it goes.
+    replicas: 2,
+    heap: "1g",
+    resources: { requests: { cpu: "500m", memory: "1536Mi" }, limits: { memory: "1536Mi" } },
+    tasks: 4,
+    topics: [".*"],
+    groups: [".*"],
+    config: {},
+    clusters: {},
+  },
+});
+
+export type MirrorMakerSettings = SettingsOf<typeof mirrorMakerSettings>;
+export type OtherCluster = MirrorMakerSettings["clusters"][string];
+
+export interface MirrorMakerStack extends PartStack {
+  readonly kafka: PartStack["kafka"] & { readonly config: Readonly<Record<string, string>> };
+  readonly mirrorMaker: MirrorMakerSettings;
+}

@@ -1,7 +1,7 @@
 /** Which topics a stack means to have copied, for rules to judge. */
 
 import { REGISTRY_TOPICS } from "../schemaRegistry/distributions.ts";
-import type { PartFinding } from "../shared/part.ts";
+import type { Finding } from "../shared/settings/problem.ts";
 import { clustersOf, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
 import { fits } from "./filters.ts";
 
@@ -15,7 +15,7 @@ export const namesIn = (patterns: readonly string[]): string[] =>
   patterns.map((pattern) => pattern.replaceAll("\\.", ".")).filter((name) => /^[\w.-]+$/.test(name));
 
 /** Copies may share a list: what is wrong with it is said once. */
-export const once = (findings: readonly PartFinding[]): PartFinding[] =>
+export const once = (findings: readonly Finding[]): Finding[] =>
   findings.filter(({ path, found }, index) => {
     const first = findings.findIndex((one) => one.path === path && one.found === found);
     return first === index;

@@ -1,8 +1,8 @@
 /** KafkaMonitoring for programs that use it alone. */
 import { component } from "../shared/component.ts";
 import type { PartContext } from "../shared/part.ts";
-import { exporterUrl, monitoringObjects } from "./objects.ts";
-import type { MonitoredStack } from "./part.ts";
+import { monitoringObjects } from "./objects.ts";
+import { exporterUrl, type MonitoredStack } from "./part.ts";
 
 export class KafkaMonitoring extends component("KafkaMonitoring", (context: PartContext<MonitoredStack>) => ({
   place: context,

@@ -4,9 +4,9 @@
  */
 
 import { METRICS_PORT } from "../../kafka/metrics.ts";
-import type { PartPods } from "../networkPolicies/flows.ts";
 import { activeFlows, type PortsInput, partFlows } from "../networkPolicies/flows.ts";
 import { ownPods, selector } from "../shared/labels.ts";
+import type { PartPods } from "../shared/part.ts";
 
 export interface ScrapeTarget {
   /** Value of its pods' label `app`. */

@@ -3,7 +3,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { component } from "../shared/component.ts";
 import type { Labels } from "../shared/labels.ts";
 import { idsOf } from "../shared/objects.ts";
-import type { PartPods } from "./flows.ts";
+import type { PartPods } from "../shared/part.ts";
 import { policiesObjects } from "./objects.ts";
 import type { PoliciesInput } from "./policies.ts";
 

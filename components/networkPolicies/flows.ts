@@ -7,10 +7,11 @@ import { phaseFacts } from "../../kafka/coordination.ts";
 import { type ListenerPurpose, nodeListeners } from "../../kafka/listeners.ts";
 import { NODE_METRICS } from "../../kafka/metrics.ts";
 import { listenerSets } from "../../kafka/security/modes.ts";
-import type { PropertiesInput } from "../brokers/config/propertyGroups.ts";
 import { brokerRole } from "../brokers/config/serverProperties.ts";
 import { SIDECAR } from "../brokers/sidecarContract.ts";
 import type { App } from "../shared/labels.ts";
+import type { PartPods } from "../shared/part.ts";
+import type { PortsInput } from "../shared/ports.ts";
 import { ENSEMBLE_TLS, ensembleTls } from "../zookeeper/ensembleTls.ts";
 import { ensemblePorts } from "../zookeeper/zookeeper.ts";
 
@@ -93,7 +94,7 @@ export const FLOWS: readonly Flow[] = [
     to: "kafka",
     ports: ["client"],
     policy: PLATFORM_ACCESS,
-    why: "Jobs reconcile topics, move replicas, look for drift and verify the cluster.",
+    why: "Jobs reconcile topics, move replicas, detect drift and verify the cluster.",
   },
   {
     from: ["kafka", "kafka-controller"],
@@ -123,7 +124,7 @@ export const FLOWS: readonly Flow[] = [
     ports: ["sidecar"],
     policy: "kafka-controller-access",
     whileJoining: true,
-    why: "The same the other way.",
+    why: "Sidecars of brokers that vote agree with new controllers on who may stop.",
   },
   {
     from: ["kafka", "kafka-controller", "kafka-agent"],
@@ -138,7 +139,7 @@ export const FLOWS: readonly Flow[] = [
     to: "zookeeper",
     ports: ["secure"],
     policy: "zookeeper-access",
-    why: "The same, with certificates.",
+    why: "Brokers keep metadata there, over mutual TLS.",
   },
   {
     from: ["zookeeper"],
@@ -177,11 +178,7 @@ export const FLOWS: readonly Flow[] = [
   },
 ];
 
-/** What the pods and their ports follow from; {@link Settings} fits. */
-export type PortsInput = Pick<
-  PropertiesInput,
-  "coordination" | "controllers" | "listeners" | "externalAccess" | "security" | "monitoring"
->;
+export type { PortsInput };
 
 const APPS: readonly App[] = ["kafka", "kafka-controller", "kafka-agent", "zookeeper"];
 
@@ -242,22 +239,6 @@ export function activeFlows(input: PortsInput): ActiveFlow[] {
       };
     })
     .filter(({ from, ports }) => from.length > 0 && ports.length > 0);
-}
-
-/** Where connections to a part come from: applications, Prometheus, anything outside, or pods by their label `app`. */
-export interface PartPort {
-  readonly port: number;
-  readonly from: readonly string[];
-  /** What would no longer work without it. */
-  readonly why: string;
-}
-
-/** Pods of a component beside the brokers, by their label `app`. */
-export interface PartPods {
-  readonly app: string;
-  /** Default true. */
-  readonly usesBrokers?: boolean;
-  readonly ports: readonly PartPort[];
 }
 
 /** All pods of a stack, by their label `app`. */

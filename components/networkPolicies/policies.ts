@@ -6,7 +6,7 @@
  */
 
 import { type Labels, ownPods, selector } from "../shared/labels.ts";
-import type { PartPods } from "./flows.ts";
+import type { PartPods } from "../shared/part.ts";
 import { accessTo, activeFlows, appsOf, PLATFORM_ACCESS, type PortsInput, partFlows } from "./flows.ts";
 
 interface Selector {

@@ -2,12 +2,14 @@
  * The two registries that a stack may have, both with Confluent's API: where they keep schemas, what they may do on the brokers, and by
  * which variables they are set up.
  */
+
 import type { Acl } from "../../kafka/access/acl.ts";
+import { may } from "../../kafka/access/acl.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { TLS_FILES } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { requireVersion } from "../../kafka/versions.ts";
-import { may, stateTopic } from "../connect/config/workers.ts";
+import { stateTopic } from "../connect/config/workers.ts";
 
 export const REGISTRIES = ["apicurio", "confluent"] as const;
 export type RegistryKind = (typeof REGISTRIES)[number];

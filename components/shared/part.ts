@@ -1,15 +1,17 @@
-/**
- * What a component beside the brokers is. A part is a folder of its own and a line in parts.ts. This side of it imports no Pulumi, so
- * that settings can be checked without an engine; its objects are a row in stacks/parts.ts.
- */
+/** What an optional component (a part) is: a folder of its own, and a line in components/index.ts. */
 import type * as pulumi from "@pulumi/pulumi";
 import type { Acl } from "../../kafka/access/acl.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import type { Distribution } from "../../kafka/versions.ts";
-import type { PartPods, PortsInput } from "../networkPolicies/flows.ts";
+import type { Alert } from "./alert.ts";
 import type { AgentRuntime } from "./jobs/agentPod.ts";
 import type { Labels } from "./labels.ts";
+import type { Text } from "./learned.ts";
+import type { PlatformObject } from "./objects.ts";
 import type { ContainerResources, Scheduling, StatedResources } from "./pod.ts";
+import type { PortsInput } from "./ports.ts";
+import type { RuleOn } from "./rule.ts";
+import type { Section } from "./settings/section.ts";
 
 /** What a part sees of its stack; the settings fit. A part adds what it needs, its own settings among it. */
 export interface PartStack extends PortsInput {
@@ -37,22 +39,23 @@ export interface PartStack extends PortsInput {
   readonly security: PortsInput["security"] & { readonly networkPolicies: boolean };
 }
 
-/** What was found wrong with a part's settings. */
-export interface PartFinding {
-  readonly path: string;
-  readonly found: string;
-  readonly expected: string;
-  readonly remedy: string;
+/** A rule of a part's own settings, checked whether the part is on or not. `own` is what the stack's own file has at a path. */
+export type PartRule<Stack> = RuleOn<Stack, { readonly own: (path: readonly string[]) => unknown }>;
+
+/** A port of a part. `from`: `clients`, `prometheus`, `outside`, or pods by their label `app`. */
+export interface PartPort {
+  readonly port: number;
+  readonly from: readonly string[];
+  /** What would no longer work without it. */
+  readonly why: string;
 }
 
-/** A rule of a part's own settings; docs/rules.md lists it beside the others. */
-export interface PartRule<Stack extends PartStack = PartStack> {
-  readonly id: string;
-  readonly severity: Readonly<Record<"development" | "production", "error" | "warning" | "off">>;
-  readonly overridable: boolean;
-  readonly summary: string;
-  /** @param context what the stack's own file has at a path, without preset and defaults */
-  check(stack: Stack, context: { readonly own: (path: readonly string[]) => unknown }): readonly PartFinding[];
+/** Pods of a component beside the brokers, by their label `app`. */
+export interface PartPods {
+  readonly app: string;
+  /** Whether they may connect to the brokers. Default true. */
+  readonly usesBrokers?: boolean;
+  readonly ports: readonly PartPort[];
 }
 
 /** What a part's objects follow from: all that is known before an `up`. */
@@ -84,10 +87,20 @@ export interface PartContext<Stack extends PartStack = PartStack> extends PartIn
   readonly options: pulumi.ComponentResourceOptions;
 }
 
-export interface Part<Stack extends PartStack = PartStack> {
+export interface Part<Stack = PartStack> {
+  /** Its heading in docs/rules.md. */
+  readonly title: string;
+  /** Type and name of its ComponentResource. They are its identity in the state and never change. */
+  readonly resource: { readonly type: string; readonly id: string };
+  /** Its key of the stack file. */
+  readonly settings?: Section;
   /** Whether the stack has it. */
   isOn(stack: Stack): boolean;
   readonly rules?: readonly PartRule<Stack>[];
+  /** By the name that people on call see. */
+  readonly alerts?: Readonly<Record<string, Alert<Stack>>>;
+  /** Outputs of the stack, such as its address. */
+  outputs?(stack: Stack): Readonly<Record<string, Text>>;
   /** Its pods and who connects to them; none while it waits for a setting that only a person can name. */
   pods(stack: Stack): readonly PartPods[];
   /** Kafka users that its pods log in as, with their rights; `platform-backup` logs in as `kafka-platform-backup`. */
@@ -99,3 +112,19 @@ export interface Part<Stack extends PartStack = PartStack> {
   /** Topics that it keeps something in: they are there, with all replicas, before its first start. */
   topics?(stack: Stack): readonly TopicSpec[];
 }
+
+/** A line of components/index.ts. */
+export interface PartWithObjects<Stack extends PartStack = PartStack> extends Part<Stack> {
+  objects(input: PartInput<Stack>): PlatformObject[];
+}
+
+/**
+ * Whether a stack of any type has the part. A program that uses classes alone describes its stack by hand, and may leave out the keys
+ * of parts; that `Settings` fits each part is checked in components/parts.ts.
+ */
+export const isOn = (part: Part<never>, stack: PartStack): boolean =>
+  (part.settings === undefined || part.settings.key in stack) && part.isOn(stack as never);
+
+/** Pods of those parts that are on. */
+export const podsOf = (parts: readonly Part<never>[], stack: PartStack): PartPods[] =>
+  parts.flatMap((part) => (isOn(part, stack) ? part.pods(stack as never) : []));

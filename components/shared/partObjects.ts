@@ -2,9 +2,12 @@
 import { type Labels, ownPods, selector } from "./labels.ts";
 import type { Text } from "./learned.ts";
 import type { PlatformObject } from "./objects.ts";
-import type { SERVICES } from "./services.ts";
 
-type Service = (typeof SERVICES)[keyof typeof SERVICES];
+interface Service {
+  /** Its name, and the value of its pods' label `app`. */
+  readonly app: string;
+  readonly port: number;
+}
 
 interface AccountOptions {
   /** Secrets by which pods pull their images. Default none. */
@@ -33,15 +36,25 @@ export const accountObject = (
   },
 });
 
+/**
+ * Pulumi would wait for ready pods behind a Service; its pods are made after it, so the wait could only end in a time-out.
+ * Their workload is waited for. A headless Service is not waited for anyway, but without this the provider may keep what its watch knew
+ * of the Service before the change, and the next preview shows the same change again.
+ */
+export const withoutAwait = { "pulumi.com/skipAwait": "true" };
+
 /** One by its own name, and one for each further name that clients know it by. */
-export const serviceObjects = ({ app, port }: Service, labels: Labels, aliases: readonly string[]): PlatformObject[] =>
+export const serviceObjects = (
+  { app, port }: Service,
+  labels: Labels,
+  aliases: readonly string[] = [],
+): PlatformObject[] =>
   [["service", app] as const, ...aliases.map((alias) => [`alias-${alias}`, alias] as const)].map(([id, name]) => ({
     kind: "Service",
     id,
     name,
     labels,
-    // Nothing waits for its pods: the Deployment says when they are ready.
-    annotations: { "pulumi.com/skipAwait": "true" },
+    annotations: withoutAwait,
     body: { spec: { selector: ownPods(selector(app)), ports: [{ name: "http", port, targetPort: port }] } },
   }));
 

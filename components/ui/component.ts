@@ -1,8 +1,8 @@
 /** KafkaUi for programs that use it alone. */
 import { component } from "../shared/component.ts";
 import type { PartContext } from "../shared/part.ts";
-import { uiObjects, uiUrl } from "./objects.ts";
-import type { UiStack } from "./part.ts";
+import { uiObjects } from "./objects.ts";
+import { type UiStack, uiUrl } from "./part.ts";
 
 export class KafkaUi extends component("KafkaUi", (context: PartContext<UiStack>) => ({
   place: context,

@@ -1,16 +1,12 @@
-/** The parts of the schema that describe the web UI and ksqlDB. */
+/** Settings of the web UI. */
+
 import * as z from "zod";
-import {
-  className,
-  count,
-  existingSecret,
-  image,
-  namespaces,
-  quantity,
-  resources,
-  serviceNames,
-} from "../shared/settings/values.ts";
-import { UI_PRODUCTS } from "./config.ts";
+import type { CaRotation } from "../certificates/caRotation.ts";
+import type { PartStack } from "../shared/part.ts";
+import type { servicesOn } from "../shared/services.ts";
+import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
+import { existingSecret, image, namespaces, resources, serviceNames } from "../shared/settings/values.ts";
+import { UI_PRODUCTS, uiImage } from "./config.ts";
 
 const address = z.string().regex(/^https:\/\/[^\s]+$/, { error: 'expected a URL such as "https://id.example.com"' });
 const topicNames = (description: string) =>
@@ -42,39 +38,51 @@ const oidc = z.strictObject({
     .meta({ description: "Group → topics that it sees, with their schemas and the consumer groups named like them" }),
 });
 
-export const ui = {
-  product: z.enum(UI_PRODUCTS).meta({ description: "Which UI: kafbat's kafka-ui, or AKHQ" }),
-  image: image.optional().meta({ description: "Its image; default the product's own" }),
-  resources,
-  login: existingSecret.nullable().meta({
-    description:
-      "Secret in the namespace with username and password, which the UI asks for; null for none, when only a port-forward leads to it",
+export const uiSettings = section({
+  key: "ui",
+  description: "Web UI",
+  schema: switchable({
+    product: z.enum(UI_PRODUCTS).meta({ description: "Which UI: kafbat's kafka-ui, or AKHQ" }),
+    image: image.optional().meta({ description: "Its image; default the product's own" }),
+    resources,
+    login: existingSecret.nullable().meta({
+      description:
+        "Secret in the namespace with username and password, which the UI asks for; null for none, when only a port-forward leads to it",
+    }),
+    oidc: oidc.optional().meta({
+      description: "People authenticate by OpenID Connect, and their groups decide what they see; default no",
+    }),
+    namespaces: namespaces.meta({
+      description: "Namespaces whose pods may connect to it, such as that of an Ingress controller; needs a login",
+    }),
+    aliases: serviceNames.meta({ description: "Further names of its Service kafka-ui" }),
+    contextPath: z
+      .string()
+      .regex(/^(?:\/[a-zA-Z0-9._~-]+)*$/, { error: 'expected a path such as "/kafka-ui", without a slash at its end' })
+      .meta({ description: "Path that it is served below, where it shares a host with others; default none" }),
   }),
-  oidc: oidc
-    .optional()
-    .meta({ description: "People authenticate by OpenID Connect, and their groups decide what they see; default no" }),
-  namespaces: namespaces.meta({
-    description: "Namespaces whose pods may connect to it, such as that of an Ingress controller; needs a login",
+  defaults: {
+    enabled: false,
+    product: "kafbat",
+    resources: { requests: { cpu: "100m", memory: "768Mi" }, limits: { memory: "768Mi" } }, // ours
+    login: null,
+    namespaces: [],
+    aliases: [],
+    contextPath: "",
+  },
+  resolve: ({ oidc: stated, ...own }) => ({
+    ...own,
+    image: own.image ?? uiImage(own.product),
+    ...(stated && {
+      oidc: { ...stated, scopes: stated.scopes ?? ["openid", "profile", "email"], claim: stated.claim ?? "groups" },
+    }),
   }),
-  aliases: serviceNames.meta({ description: "Further names of its Service kafka-ui" }),
-  contextPath: z
-    .string()
-    .regex(/^(?:\/[a-zA-Z0-9._~-]+)*$/, { error: 'expected a path such as "/kafka-ui", without a slash at its end' })
-    .meta({ description: "Path that it is served below, where it shares a host with others; default none" }),
-};
+});
 
-export const ksqldb = {
-  image: image.meta({ description: "Image of ksqldb-server; it has a licence of Confluent's own" }),
-  replicas: count.meta({ description: "Servers, which share the queries" }),
-  resources,
-  storage: z.strictObject({
-    class: className.nullable().meta({ description: "StorageClass; null for the cluster's default" }),
-    data: quantity.meta({ description: "Volume of each server, for the state of its queries" }),
-  }),
-  reads: z.array(z.string()).meta({ description: "Topics that statements may read; * is every one" }),
-  writes: z.array(z.string()).meta({
-    description: "Declared topics that statements may write to, beside those that it makes, which begin with ksql_",
-  }),
-  namespaces: namespaces.meta({ description: "Namespaces whose pods may connect to it; it asks for no login" }),
-  aliases: serviceNames.meta({ description: "Further names of its Service ksqldb" }),
-};
+export type UiSettings = SettingsOf<typeof uiSettings>;
+
+export type UiStack = PartStack &
+  Parameters<typeof servicesOn>[0] & {
+    readonly certificates: { readonly authority: CaRotation };
+    readonly ui: UiSettings;
+  };

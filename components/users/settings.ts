@@ -1,8 +1,10 @@
 /** The part of the schema that describes who may log in, and what they may do then. */
+
 import * as z from "zod";
 import { OPERATIONS, PATTERNS, PERMISSIONS, RESOURCES } from "../../kafka/access/acl.ts";
 import { ROLES } from "../../kafka/access/roles.ts";
 import { USER_STATES } from "../../kafka/access/userFile.ts";
+import { section } from "../shared/settings/section.ts";
 import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
 import { count, rate } from "../shared/settings/values.ts";
 import { serviceAccounts, subjects } from "./tokenSettings.ts";
@@ -94,6 +96,11 @@ const user = z.strictObject({
   }),
 });
 
-export const users = z.strictObject({
-  items: z.record(z.string(), user).meta({ description: "User name → its settings; null removes a preset's user" }),
+export const usersSettings = section({
+  key: "users",
+  description: "Users with their roles, ACLs, quotas and passwords",
+  schema: z.strictObject({
+    items: z.record(z.string(), user).meta({ description: "User name → its settings; null removes a preset's user" }),
+  }),
+  defaults: { items: {} },
 });

@@ -1,10 +1,9 @@
 /** The pod of a ZooKeeper member: an init container that writes its id, then the server. */
 import type { types } from "@pulumi/kubernetes";
-import { configName } from "../brokers/nodePod.ts";
-import { configVolume } from "../brokers/votersObjects.ts";
 import { certificateMount, certificateVolume } from "../certificates/volume.ts";
 import { seconds } from "../shared/availability.ts";
 import { hardenedContainer, hardenedPod, placement, scratch } from "../shared/pod.ts";
+import { configName, configVolume } from "../shared/statefulSets.ts";
 import type { EnsembleSetArgs } from "./args.ts";
 import { ensembleTls } from "./ensembleTls.ts";
 import { ensemblePorts, ZOOKEEPER_PATHS, type ZooKeeperPort } from "./zookeeper.ts";

@@ -98,3 +98,11 @@ export function distinct(acls: readonly Acl[]): Acl[] {
   const byText = new Map(acls.map((acl) => [aclText(acl), acl]));
   return [...byText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, acl]) => acl);
 }
+
+/** An ACL that allows it, for each operation. */
+export const may = (
+  operations: readonly Operation[],
+  resource: Resource,
+  name: string,
+  pattern: Acl["pattern"] = "literal",
+): Acl[] => operations.map((operation) => ({ permission: "allow", operation, resource, pattern, name, host: "*" }));

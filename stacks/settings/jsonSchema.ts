@@ -1,13 +1,16 @@
 /**
  * The schema of stack files as JSON Schema, so that editors complete and check them: `node stacks/settings/jsonSchema.ts`
- * writes stacks/stack.schema.json, `npm run format` lays it out. Draft 7 is what editors' YAML support reads best.
+ * writes stacks/stack.schema.json and the keys of Pulumi.yaml, `npm run format` lays it out. Draft 7 is what editors' YAML support reads best.
  */
-import { writeFileSync } from "node:fs";
+
+import { readFileSync, writeFileSync } from "node:fs";
 import { argv } from "node:process";
 import { fileURLToPath } from "node:url";
+import { stringify } from "yaml";
 import * as z from "zod";
-import { SettingsSchema } from "../../components/schema.ts";
+import { SECTIONS, SettingsSchema } from "../../components/schema.ts";
 import { isTree, type Tree } from "../../components/shared/settings/path.ts";
+import type { Section } from "../../components/shared/settings/section.ts";
 
 const PROJECT = "kafka-platform";
 
@@ -59,9 +62,29 @@ function orNull(schema: unknown): Tree {
   return { ...(description === undefined ? {} : { description }), anyOf: [optional(schema), { type: "null" }] };
 }
 
+/** Pulumi refuses a value of another type than Pulumi.yaml declares. A default must say nothing, or it would hide that of the preset. */
+function declared({ key, description, schema, defaults }: Section): Tree {
+  const choices =
+    schema instanceof z.ZodEnum ? schema.options : schema instanceof z.ZodObject ? Object.keys(schema.shape) : [];
+  const text = choices.length > 0 ? `${description}: ${choices.join(", ")}` : description;
+  if (Array.isArray(defaults)) return { type: "array", items: { type: "object" }, description: text, default: [] };
+  if (isTree(defaults)) return { type: "object", description: text, default: {} };
+  // Booleans too, which have no way to say nothing. These two choose the preset, so none sets them.
+  return { type: "string", description: text, default: key === "preset" || key === "environment" ? defaults : "" };
+}
+
+/** Pulumi.yaml with every key of a stack file below `config`, which is its last key. */
+export function projectFile(): string {
+  const [head = ""] = readFileSync(PROJECT_FILE, "utf8").split(/^config:$/m);
+  const config = Object.fromEntries(SECTIONS.map((one) => [one.key, declared(one)]));
+  return head + stringify({ config }, { lineWidth: 0, aliasDuplicateObjects: false });
+}
+
+const PROJECT_FILE = fileURLToPath(new URL("../../Pulumi.yaml", import.meta.url));
 /** Path of the generated file. */
 export const SCHEMA_FILE = fileURLToPath(new URL("../stack.schema.json", import.meta.url));
 
 if (argv[1] === fileURLToPath(import.meta.url)) {
   writeFileSync(SCHEMA_FILE, `${JSON.stringify(stackFileSchema(), undefined, 2)}\n`);
+  writeFileSync(PROJECT_FILE, projectFile());
 }

@@ -137,5 +137,5 @@ function holder(layers: readonly Layer[], path: readonly Segment[]): { index: nu
     if (isMissing && layers[index]?.name === "defaults") break;
     if (index >= 0) return { index, keys };
   }
-  throw new Error(`${formatPath(path)} has no default: add one to components/defaults.ts`);
+  throw new Error(`${formatPath(path)} has no default: add one to the defaults in its settings.ts`);
 }

@@ -2,6 +2,7 @@
  * Applications move from a Kafka that this program did not make into a stack, as docs/moving-in.md has it, go back, and come again when
  * that Kafka is lost. The first test can run alone: `mocha --timeout 1800000 -g "move in" test/endurance/changeOver.test.ts`.
  */
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -12,10 +13,10 @@ import { createInterface } from "node:readline";
 import type { V1Secret } from "@kubernetes/client-node";
 import { parse } from "yaml";
 import { kafkaHome } from "../../bench/tools.ts";
-import { may } from "../../components/connect/config/workers.ts";
 import { targetRights } from "../../components/mirrorMaker/connectors.ts";
 import { readBrokers } from "../../deploy/import/brokers.ts";
 import { stackFileOf } from "../../deploy/import/stackFile.ts";
+import { may } from "../../kafka/access/acl.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { layout, net } from "../../local/layout.ts";
 import { judge } from "../support/judge.ts";

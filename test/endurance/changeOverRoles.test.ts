@@ -1,4 +1,5 @@
 /** What `npm run dr` has its pods run, between two real clusters with logins and a worker beside the test: no Kubernetes, so it takes a minute. */
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -6,9 +7,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import { kafkaHome } from "../../bench/tools.ts";
-import { may, OWN_LOGIN } from "../../components/connect/config/workers.ts";
+import { OWN_LOGIN } from "../../components/connect/config/workers.ts";
 import { targetRights } from "../../components/mirrorMaker/connectors.ts";
 import { readEntries } from "../../components/mirrorMaker/dr/deny.ts";
+import { may } from "../../kafka/access/acl.ts";
 import { withAdmin } from "../support/kafkaFacts.ts";
 import { until } from "../support/kube.ts";
 import { type MirrorWorker, startMirrorWorker } from "../support/mirrorWorker.ts";

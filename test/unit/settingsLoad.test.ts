@@ -110,7 +110,7 @@ describe("settings layers", () => {
   it("names the key whose default was forgotten, and where it belongs", () => {
     for (const forgotten of ["ui", "ui.product"]) {
       const defaults = { name: "defaults", tree: without(DEFAULTS, forgotten.split(".")) };
-      const message = `${forgotten} has no default: add one to components/defaults.ts`;
+      const message = `${forgotten} has no default: add one to the defaults in its settings.ts`;
       for (const more of [[], [{ name: "stack file", tree: { ui: { enabled: true } } }]]) {
         assert.throws(() => parseLayers([defaults, ...more]), { message });
       }

@@ -1,10 +1,12 @@
 /** The stack files that this project ships. */
+
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { SettingsSchema } from "../../components/schema.ts";
 import type { Tree } from "../../components/shared/settings/path.ts";
 import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
+import { projectFile } from "../../stacks/settings/jsonSchema.ts";
 import { load } from "../support/settings.ts";
 
 const STACKS = ["dev", "staging", "prod"] as const;
@@ -34,6 +36,7 @@ describe("settings of this project's stacks", () => {
 
   it("Pulumi.yaml declares every key, with type, description and a default that says nothing", () => {
     const { config } = parse(readFileSync("Pulumi.yaml", "utf8")) as { config: Record<string, Tree> };
+    assert.equal(readFileSync("Pulumi.yaml", "utf8"), projectFile(), "run `npm run schema`");
     assert.deepEqual(Object.keys(config).sort(), Object.keys(SettingsSchema.shape).sort());
     for (const [key, { type, description, default: value }] of Object.entries(config)) {
       assert.ok(typeof type === "string" && typeof description === "string" && value !== undefined, key);

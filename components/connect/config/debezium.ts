@@ -3,11 +3,13 @@
  * AbstractTopicNamingStrategy, KafkaSchemaHistory and KafkaSignalChannel. The latter two have clients of their own, which know neither
  * the workers' login nor their brokers.
  */
+
 import type { Acl, Operation } from "../../../kafka/access/acl.ts";
+import { may } from "../../../kafka/access/acl.ts";
 import { type NamespaceAddress, serviceHost } from "../../../kafka/listeners.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { DeclaredConnector } from "./connector.ts";
-import { type ClusterAccess, type Copies, clientProperties, may, stateTopic } from "./workers.ts";
+import { type ClusterAccess, type Copies, clientProperties, stateTopic } from "./workers.ts";
 
 const SOURCE = /^io\.debezium\.connector\.(?!jdbc\.)(?!.*Sink)/;
 /** They read a database's log, which has changes of tables only as statements: what these led to is their schema history. */

@@ -1,13 +1,14 @@
 /** Connectors as a stack file has them, and all that follows from it: what Connect is told, what they may do, which Secrets they read. */
 
 import type { Acl } from "../../../kafka/access/acl.ts";
+import { may } from "../../../kafka/access/acl.ts";
 import { NODE_PATHS } from "../../../kafka/paths.ts";
 import { referencedFile, secretReference } from "../../../kafka/security/secretFiles.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { Connector, DeclaredConnector } from "./connector.ts";
 import { debeziumRights, debeziumSettings, debeziumTopics, type Home, type Making } from "./debezium.ts";
 import { icebergRights, icebergSettings, icebergTopic, isIceberg } from "./iceberg.ts";
-import { type ClusterAccess, may, WORKER_PATHS } from "./workers.ts";
+import { type ClusterAccess, WORKER_PATHS } from "./workers.ts";
 
 /** Settings of a connector that follow from the rest of its declaration, with what to use instead. */
 export const OWNED_CONNECTOR_KEYS: Readonly<Record<string, string>> = {

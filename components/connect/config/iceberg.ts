@@ -2,9 +2,11 @@
  * The Iceberg sink: its tasks agree on a topic of their own when a table takes over what they have written. Topic, groups and
  * transactions get names that begin with the connector's, so that its rights can.
  */
+
 import type { Acl } from "../../../kafka/access/acl.ts";
+import { may } from "../../../kafka/access/acl.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { type Copies, may, stateTopic } from "./workers.ts";
+import { type Copies, stateTopic } from "./workers.ts";
 
 const SINK = "org.apache.iceberg.connect.IcebergSinkConnector";
 

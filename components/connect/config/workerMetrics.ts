@@ -2,7 +2,7 @@
 
 import { ALLOW_LIST, CLIENT_REPORTER, NODE_METRICS } from "../../../kafka/metrics.ts";
 import type { PropertyGroup } from "../../../kafka/properties.ts";
-import type { PartPort } from "../../networkPolicies/flows.ts";
+import type { PartPort } from "../../shared/part.ts";
 
 /** What rules and dashboards read; the other names have a series for each topic, client or request. */
 const OF_WORKERS: readonly string[] = [

@@ -1,5 +1,7 @@
 /** Kafka Connect workers: their properties, the topics that they keep their state in, and what they may do on the brokers. */
-import type { Acl, Operation, Resource } from "../../../kafka/access/acl.ts";
+
+import type { Acl } from "../../../kafka/access/acl.ts";
+import { may } from "../../../kafka/access/acl.ts";
 import type { SecurityProtocol } from "../../../kafka/listeners.ts";
 import { NODE_PATHS } from "../../../kafka/paths.ts";
 import type { Properties, Property } from "../../../kafka/properties.ts";
@@ -96,14 +98,6 @@ export function workerTopicSpecs(group: string, copies: Copies): TopicSpec[] {
     stateTopic(names.status, 5, copies),
   ];
 }
-
-/** An entry for each operation. */
-export const may = (
-  operations: readonly Operation[],
-  resource: Resource,
-  name: string,
-  pattern: Acl["pattern"] = "literal",
-): Acl[] => operations.map((operation) => ({ permission: "allow", operation, resource, pattern, name, host: "*" }));
 
 /** What workers need whatever they run. */
 export const workerRights = (group: string): Acl[] => [

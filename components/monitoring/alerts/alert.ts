@@ -1,12 +1,10 @@
-/** What an alert is made of. Its defaults stand beside it; a stack changes them by `monitoring.alerts`. */
+/** What monitoring reads of a stack for its alerts. */
 
-import type { BackupSettings } from "../../backup/location.ts";
-import type { DeclaredConnector } from "../../connect/config/connector.ts";
+import type { BackupSettings } from "../../backup/settings.ts";
+import type { WorkersStack } from "../../connect/alerts.ts";
+import type { Alert as AlertOn, AlertSeverity, Query as QueryOn } from "../../shared/alert.ts";
 import type { Labels } from "../../shared/labels.ts";
 import type { PartStack } from "../../shared/part.ts";
-
-export const ALERT_SEVERITIES = ["critical", "warning", "info"] as const;
-export type AlertSeverity = (typeof ALERT_SEVERITIES)[number];
 
 /** What a stack says of one alert. */
 export interface AlertChange {
@@ -17,7 +15,7 @@ export interface AlertChange {
 }
 
 /** What alerts follow from; {@link Settings} fits. */
-export interface AlertStack extends PartStack {
+export interface AlertStack extends WorkersStack {
   readonly monitoring: PartStack["monitoring"] & {
     /** Whether Prometheus Operator is there. */
     readonly operator: boolean;
@@ -36,16 +34,6 @@ export interface AlertStack extends PartStack {
   /** Milliseconds before its end at which a certificate is renewed. */
   readonly certificates: { readonly renewBefore: number };
   readonly kafka: PartStack["kafka"] & { readonly terminationGrace: number };
-  readonly connect: {
-    readonly enabled: boolean;
-    readonly replicas: number;
-    readonly connectors: Readonly<Record<string, DeclaredConnector>>;
-  };
-  readonly mirrorMaker: {
-    readonly enabled: boolean;
-    readonly replicas: number;
-    readonly clusters: Readonly<Record<string, unknown>>;
-  };
   readonly backup: Pick<BackupSettings, "enabled" | "schedule" | "topics" | "archiveEvery" | "drill">;
 }
 
@@ -75,28 +63,5 @@ export interface MailReceiver {
   readonly login?: { readonly username: string; readonly secret: string } | undefined;
 }
 
-/** What a query is written with. */
-export interface Query {
-  /** A metric of this stack alone, with further matchers: `kafka_brokers{namespace="kafka"}`. */
-  readonly of: (metric: string, ...matchers: readonly string[]) => string;
-  /** Seconds over which rates are taken: some scrapes, however far apart they are. */
-  readonly range: number;
-  readonly stack: AlertStack;
-}
-
-export interface Alert {
-  /** What is wrong, with the labels of `expr` as Prometheus fills them in. */
-  readonly summary: string;
-  /** Page and heading below docs/runbooks. */
-  readonly runbook: string;
-  readonly threshold: number | ((stack: AlertStack) => number);
-  /** What the threshold counts, such as `percent`. */
-  readonly unit: string;
-  /** Whether it fires below the threshold. Default: above it. */
-  readonly below?: true;
-  readonly for: string;
-  readonly severity: AlertSeverity;
-  /** Whether a stack has what this is about. Default: each has. */
-  readonly when?: (stack: AlertStack) => boolean;
-  readonly expr: (query: Query, threshold: number) => string;
-}
+export type Query = QueryOn<AlertStack>;
+export type Alert = AlertOn<AlertStack>;

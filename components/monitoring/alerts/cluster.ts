@@ -1,12 +1,11 @@
 /** Alerts on the cluster as a whole: brokers, controllers, partitions and their copies. */
+
 import { phaseFacts } from "../../../kafka/coordination.ts";
+import { running } from "../../shared/alert.ts";
 import type { Alert, AlertStack, Query } from "./alert.ts";
 import { AVAILABLE, ROLLING } from "./recorded.ts";
 
 const MONTH = 30 * 86_400;
-
-/** Running pods of an app. None is a number too, for Prometheus finds no series then. */
-export const running = ({ of }: Query, app: string): string => `(count(${of("up", `job="${app}"`)} == 1) or vector(0))`;
 
 /**
  * Running nodes of a set, below what it has: while a planned restart goes through them, one may be away.

@@ -1,16 +1,15 @@
-/** Alerts on what brokers stand on and what stands around them: disks, ZooKeeper, certificates, backups and metrics themselves. */
+/** Alerts on what brokers stand on and what stands around them: disks, ZooKeeper, certificates and metrics themselves. */
 
 import { phaseFacts } from "../../../kafka/coordination.ts";
 import { encrypts } from "../../../kafka/security/modes.ts";
-import { MIRROR_MAKER } from "../../mirrorMaker/connectors.ts";
+import { running } from "../../shared/alert.ts";
 import { SERVICES } from "../../shared/services.ts";
 import { certifiesEnsemble } from "../../zookeeper/ensembleTls.ts";
 import type { Alert, AlertStack, Query } from "./alert.ts";
-import { BACKUPS } from "./backups.ts";
-import { onceSeen, running, tooFew } from "./cluster.ts";
+import { onceSeen, tooFew } from "./cluster.ts";
 
-/** Pods that tell their metrics, but for the exporter, which has an alert of its own. */
-const TELLING = ["kafka", "kafka-controller", "zookeeper", SERVICES.connect.app, MIRROR_MAKER];
+/** Pods that expose metrics, but for the exporter, which has an alert of its own. */
+const SCRAPED = ["kafka", "kafka-controller", "zookeeper", SERVICES.connect.app, SERVICES.mirrorMaker.app];
 const DAY = 86_400;
 export const hasEnsemble = ({ coordination }: AlertStack): boolean => phaseFacts(coordination).ensemble;
 
@@ -132,7 +131,6 @@ export const INFRASTRUCTURE = {
       return `(min by (name) (${of(ends)} or ${other}) - time()) / ${DAY} < ${threshold}`;
     },
   },
-  ...BACKUPS,
   KafkaExporterDown: {
     summary: "No exporter reports the lag of consumer groups",
     runbook: "alerts.md#metrics-that-are-missing",
@@ -151,6 +149,6 @@ export const INFRASTRUCTURE = {
     below: true,
     for: "15m",
     severity: "warning",
-    expr: ({ of }, threshold) => `min by (pod) (${of("up", `job=~"${TELLING.join("|")}"`)}) < ${threshold}`,
+    expr: ({ of }, threshold) => `min by (pod) (${of("up", `job=~"${SCRAPED.join("|")}"`)}) < ${threshold}`,
   },
 } as const satisfies Readonly<Record<string, Alert>>;

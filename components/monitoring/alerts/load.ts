@@ -1,6 +1,7 @@
 /** Alerts on how brokers and applications keep up: requests, consumer groups, memory. */
+
+import { otherThanSinks } from "../../connect/sinks.ts";
 import type { Alert, Query } from "./alert.ts";
-import { otherThanSinks } from "./sinks.ts";
 
 const HUNDRED = 100;
 /**
@@ -15,7 +16,7 @@ const slowest = ({ of, range }: Query, request: string, threshold: number, stage
 };
 
 const NODES = 'job=~"kafka|kafka-controller"';
-/** Of sinks only time tells, see sinks.ts. */
+/** Of sinks only time tells, see connect/sinks.ts. */
 const lagOf = ({ of, stack }: Query): string =>
   `max by (consumergroup, topic) (${of("kafka_consumergroup_lag", ...otherThanSinks(stack))})`;
 const lag = (query: Query, threshold: number): string => `${lagOf(query)} > ${threshold}`;

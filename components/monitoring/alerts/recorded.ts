@@ -1,4 +1,5 @@
 /** Series that rules make of others: by the names under which systems know them, and what several alerts read. */
+import { ANSWERED } from "../../shared/alert.ts";
 import type { Query } from "./alert.ts";
 
 export interface Recorded {
@@ -10,9 +11,6 @@ export interface Recorded {
 export const AVAILABLE = "kafka_available";
 /** 1 for a StatefulSet whose pods restart one after another with a new template. */
 export const ROLLING = "kafka_nodes_rolling";
-
-/** 1 for each job of which a pod has answered, since then. */
-export const ANSWERED = "kafka_job_answered";
 
 /** Seconds that a node may take beside its stop: to start, and to copy what it missed. */
 const NODE_STARTS = 300;

@@ -1,6 +1,8 @@
 /** Limits of alerts as a stack states them: in the unit that each one has, and in an order that makes sense. */
+
 import { humanDuration } from "../../../kafka/values/units.ts";
-import type { PartFinding, PartRule } from "../../shared/part.ts";
+import type { PartRule } from "../../shared/part.ts";
+import type { Finding } from "../../shared/settings/problem.ts";
 import type { Alert, AlertStack } from "./alert.ts";
 import { ALERTS } from "./catalogue.ts";
 import { alertsOf, LEAST_SCRAPES, limitOf } from "./ruleGroups.ts";
@@ -33,7 +35,7 @@ export const ALERT_RULES: readonly PartRule<AlertStack>[] = [
     id: "alert-threshold-fraction",
     summary: "Thresholds in percent are above 1: as a fraction an alert would fire always, or never.",
     check: (stack) =>
-      stated(stack).flatMap(({ name, alert: { unit, below }, own: { threshold = 0 } }): PartFinding[] => {
+      stated(stack).flatMap(({ name, alert: { unit, below }, own: { threshold = 0 } }): Finding[] => {
         if (!unit.startsWith("percent") || threshold <= 0 || threshold > 1) return [];
         const path = at(name, "threshold");
         return [

@@ -1,8 +1,8 @@
 /** The part of the schema that says which alerts there are, when they fire, and what Grafana shows. */
 import * as z from "zod";
+import { ALERT_SEVERITIES } from "../../shared/alert.ts";
 import { duration, existingSecret } from "../../shared/settings/values.ts";
 import { DASHBOARD_KEYS } from "../dashboards/dashboards.ts";
-import { ALERT_SEVERITIES } from "./alert.ts";
 import { ALERTS } from "./catalogue.ts";
 import { nearestAlert } from "./nearestAlert.ts";
 

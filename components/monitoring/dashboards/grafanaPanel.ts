@@ -1,7 +1,8 @@
 /** One panel in Grafana's form: a number, bars, or lines over time with a table of their names below. */
 import type { Builder } from "@grafana/grafana-foundation-sdk/cog";
 import type * as board from "@grafana/grafana-foundation-sdk/dashboard";
-import type { Alert, AlertSeverity, AlertStack } from "../alerts/alert.ts";
+import type { AlertSeverity } from "../../shared/alert.ts";
+import type { Alert, AlertStack } from "../alerts/alert.ts";
 import { ALERTS } from "../alerts/catalogue.ts";
 import { limitOf } from "../alerts/ruleGroups.ts";
 import { builders } from "./builders.ts";

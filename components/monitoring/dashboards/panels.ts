@@ -1,7 +1,8 @@
 /** What dashboards show, each panel once: several dashboards share most of them. */
+
+import { mirrors, runsConnectors, WORKERS } from "../../connect/alerts.ts";
 import type { AlertStack } from "../alerts/alert.ts";
 import type { AlertName } from "../alerts/catalogue.ts";
-import { copies, runsConnectors, WORKERS } from "../alerts/connectors.ts";
 import { hasEnsemble } from "../alerts/infrastructure.ts";
 
 export interface Panel {
@@ -348,7 +349,7 @@ export const PANELS = {
       [`${by("target, topic", of("kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg"), "max")} / 1000`]:
         "{{target}} {{topic}}",
     },
-    when: copies,
+    when: mirrors,
     alerts: ["KafkaMirrorMakerLagHigh"],
   },
   copyRate: {
@@ -358,7 +359,7 @@ export const PANELS = {
     queries: {
       [by("target, topic", of("kafka_connect_mirror_mirrorsourceconnector_record_rate"))]: "{{target}} {{topic}}",
     },
-    when: copies,
+    when: mirrors,
   },
   zookeeperLatency: {
     title: "ZooKeeper: request latency",

@@ -2,6 +2,7 @@
  * The scalar kinds that settings are made of. Each refusal names the rule that a person sees (`params.rule`) and says what
  * was expected; the pattern stays in the JSON Schema, so that an editor marks the same text.
  */
+import "./notCompiled.ts";
 import * as z from "zod";
 import { LEAST_HEAP } from "../../../kafka/sizing.ts";
 import { CPU, durationMs, HEAP, heapBytes, QUANTITY, quantityBytes, TIME } from "../../../kafka/values/units.ts";
@@ -161,4 +162,11 @@ export const port = z.int().min(1024).max(65_535);
 export const resources = z.strictObject({
   requests: z.strictObject({ cpu, memory: quantity }),
   limits: z.strictObject({ cpu: cpu.optional(), memory: quantity.optional() }),
+});
+
+/** Volumes of a broker, a controller or a ZooKeeper server. */
+export const nodeStorage = z.strictObject({
+  class: className.nullable().meta({ description: "StorageClass name; null uses the cluster's default class" }),
+  data: quantity.meta({ description: "Size of the data volume, e.g. 500Gi; may grow, never shrink" }),
+  logs: quantity.nullable().meta({ description: "Size of a second volume for logs; null for none" }),
 });

@@ -2,8 +2,8 @@
 
 import type { Rule } from "../../../components/rule.ts";
 import type { ParsedSettings } from "../../../components/schema.ts";
-import type { DeepReadonly } from "../../../components/settings.ts";
 import type { Problem } from "../../../components/shared/settings/problem.ts";
+import type { DeepReadonly } from "../../../components/shared/settings/section.ts";
 import { nearest } from "../../../kafka/values/nearest.ts";
 
 type Override = ParsedSettings["allowUnsafe"][number];

@@ -2030,6 +2030,17 @@ resources:
                   environment: prod
                   severity: warning
                   system: llm-analytics-hub
+              - alert: KafkaBackupJobFailed
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#backups
+                  summary: The last successful backup is {{ $value | humanize }} hours old
+                expr: (time() - (max(kube_cronjob_status_last_successful_time{namespace="llm-analytics-hub",cronjob="kafka-backup"}) or max(kube_cronjob_created{namespace="llm-analytics-hub",cronjob="kafka-backup"}))) / 3600 > 26
+                for: 0s
+                labels:
+                  namespace: llm-analytics-hub
+                  environment: prod
+                  severity: critical
+                  system: llm-analytics-hub
               - alert: KafkaDiskUsageHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
@@ -2128,17 +2139,6 @@ resources:
                   namespace: llm-analytics-hub
                   environment: prod
                   severity: warning
-                  system: llm-analytics-hub
-              - alert: KafkaBackupJobFailed
-                annotations:
-                  runbook_url: docs/runbooks/alerts.md#backups
-                  summary: The last successful backup is {{ $value | humanize }} hours old
-                expr: (time() - (max(kube_cronjob_status_last_successful_time{namespace="llm-analytics-hub",cronjob="kafka-backup"}) or max(kube_cronjob_created{namespace="llm-analytics-hub",cronjob="kafka-backup"}))) / 3600 > 26
-                for: 0s
-                labels:
-                  namespace: llm-analytics-hub
-                  environment: prod
-                  severity: critical
                   system: llm-analytics-hub
               - alert: KafkaExporterDown
                 annotations:

@@ -1,10 +1,10 @@
 /** Alerts on backups: whether they are made, and whether they can be restored. */
 
-import { longestGap } from "../../../kafka/values/schedule.ts";
-import { durationMs } from "../../../kafka/values/units.ts";
-import { archivedTopics } from "../../backup/location.ts";
-import { backupNames } from "../../backup/part.ts";
-import type { Alert, AlertStack, Query } from "./alert.ts";
+import { longestGap } from "../../kafka/values/schedule.ts";
+import { durationMs } from "../../kafka/values/units.ts";
+import type { Alert, Query } from "../shared/alert.ts";
+import { archivedTopics, backupNames } from "./location.ts";
+import type { BackupStack } from "./settings.ts";
 
 /** Since a CronJob's last good run; before the first one, since it was made. */
 const hoursSince = ({ of }: Query, name: string): string => {
@@ -17,9 +17,9 @@ const hoursSince = ({ of }: Query, name: string): string => {
 /** Two hours more than a schedule has, for a run that waits for a node, and for a night that the clocks make longer. */
 const hoursBetween = (schedule: string): number => Math.ceil(longestGap(schedule) / 3_600_000) + 2;
 
-const archives = (stack: AlertStack): boolean => stack.backup.enabled && archivedTopics(stack).length > 0;
+const archives = (stack: BackupStack): boolean => stack.backup.enabled && archivedTopics(stack).length > 0;
 
-export const BACKUPS = {
+export const ALERTS = {
   KafkaBackupJobFailed: {
     summary: "The last successful backup is {{ $value | humanize }} hours old",
     runbook: "alerts.md#backups",
@@ -27,7 +27,6 @@ export const BACKUPS = {
     unit: "hours",
     for: "0s",
     severity: "critical",
-    when: ({ backup }) => backup.enabled,
     expr: (query, threshold) => `${hoursSince(query, backupNames(query.stack.names.brokers).backup)} > ${threshold}`,
   },
   KafkaArchiveJobFailed: {
@@ -58,4 +57,4 @@ export const BACKUPS = {
       return `(time() - ${proven}) / 3600 > ${threshold} or on () (${anyTopic} > ${threshold} unless on () count(${proven}) == ${topics.length})`;
     },
   },
-} as const satisfies Readonly<Record<string, Alert>>;
+} as const satisfies Readonly<Record<string, Alert<BackupStack>>>;

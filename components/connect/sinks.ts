@@ -2,8 +2,12 @@
  * Sinks of Kafka Connect, which commit what they have read once it is stored: those that write files, once a file is closed. A lag in
  * records is theirs by design, so that only time tells whether one stands still.
  */
-import type { DeclaredConnector } from "../../connect/config/connector.ts";
-import type { AlertStack } from "./alert.ts";
+import type { DeclaredConnector } from "./config/connector.ts";
+import type { ConnectSettings } from "./settings.ts";
+
+interface SinkStack {
+  readonly connect: Pick<ConnectSettings, "enabled" | "connectors">;
+}
 
 /** After so long a file is closed, whatever is in it; in milliseconds. `rotate.interval.ms` counts in times of records, and waits for the next. */
 const ROTATION = ["rotate.schedule.interval.ms", "iceberg.control.commit.interval-ms"];
@@ -20,7 +24,7 @@ interface Sink {
   readonly connector: DeclaredConnector;
 }
 
-const sinksOf = ({ connect }: AlertStack): Sink[] =>
+const sinksOf = ({ connect }: SinkStack): Sink[] =>
   Object.entries(connect.enabled ? connect.connectors : {}).flatMap(([name, connector]) =>
     (connector.topics ?? []).length > 0 ? [{ group: `connect-${name}`, connector }] : [],
   );
@@ -29,22 +33,22 @@ const pattern = (sinks: readonly Sink[]): string =>
   sinks.map(({ group }) => group.replaceAll(/[^\w-]/g, (sign) => `\\\\${sign}`)).join("|");
 
 /** Matchers for all groups but those of declared sinks. */
-export function otherThanSinks(stack: AlertStack): string[] {
+export function otherThanSinks(stack: SinkStack): string[] {
   const sinks = sinksOf(stack);
   return sinks.length > 0 ? [`consumergroup!~"${pattern(sinks)}"`] : [];
 }
 
 /** Running sinks that store what they have read within some time; a file that only records close may stay open for ever. */
-const timed = (stack: AlertStack): Sink[] =>
+const timed = (stack: SinkStack): Sink[] =>
   sinksOf(stack).filter(
     ({ connector }) =>
       (connector.state ?? "running") === "running" &&
       (rotationOf(connector) !== undefined || connector.config?.[FULL] === undefined),
   );
 
-export const hasTimedSinks = (stack: AlertStack): boolean => timed(stack).length > 0;
-export const timedSinks = (stack: AlertStack): string => `consumergroup=~"${pattern(timed(stack))}"`;
+export const hasTimedSinks = (stack: SinkStack): boolean => timed(stack).length > 0;
+export const timedSinks = (stack: SinkStack): string => `consumergroup=~"${pattern(timed(stack))}"`;
 
 /** Milliseconds after which the slowest of them has closed its file. */
-export const longestRotation = (stack: AlertStack): number =>
+export const longestRotation = (stack: SinkStack): number =>
   Math.max(0, ...timed(stack).map(({ connector }) => rotationOf(connector) ?? 0));

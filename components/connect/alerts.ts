@@ -1,29 +1,39 @@
-/** Alerts on what runs in Kafka Connect: connectors, and MirrorMaker 2's copies. */
-import { MIRROR_MAKER } from "../../mirrorMaker/connectors.ts";
-import { SERVICES } from "../../shared/services.ts";
-import type { Alert, AlertStack, Query } from "./alert.ts";
-import { running } from "./cluster.ts";
-import { ANSWERED } from "./recorded.ts";
+/** Alerts on Kafka Connect workers and their connectors, those of MirrorMaker 2 included. */
+
+import { type Alert, ANSWERED, type Query, running } from "../shared/alert.ts";
+import type { PartStack } from "../shared/part.ts";
+import { SERVICES } from "../shared/services.ts";
+import type { ConnectSettings } from "./settings.ts";
 import { hasTimedSinks, longestRotation, timedSinks } from "./sinks.ts";
 
+export interface WorkersStack extends PartStack {
+  readonly connect: Pick<ConnectSettings, "enabled" | "replicas" | "connectors">;
+  readonly mirrorMaker: {
+    readonly enabled: boolean;
+    readonly replicas: number;
+    readonly clusters: Readonly<Record<string, unknown>>;
+  };
+}
+
+const MIRROR_MAKER = SERVICES.mirrorMaker.app;
 const HOUR = 3_600_000;
 
 /** Workers of both, whose connectors have different names. */
 export const WORKERS = `job=~"${SERVICES.connect.app}|${MIRROR_MAKER}"`;
-export const copies = ({ mirrorMaker }: AlertStack): boolean => mirrorMaker.enabled;
-export const runsConnectors = (stack: AlertStack): boolean => stack.connect.enabled || copies(stack);
+export const mirrors = ({ mirrorMaker }: WorkersStack): boolean => mirrorMaker.enabled;
+export const runsConnectors = (stack: WorkersStack): boolean => stack.connect.enabled || mirrors(stack);
 
 /** Both kinds of workers that a stack has, with their number. */
-const workersOf = ({ connect, mirrorMaker }: AlertStack): (readonly [job: string, replicas: number])[] => [
+const workersOf = ({ connect, mirrorMaker }: WorkersStack): (readonly [job: string, replicas: number])[] => [
   ...(connect.enabled ? [[SERVICES.connect.app, connect.replicas] as const] : []),
   // Without another cluster there are none.
   ...(mirrorMaker.enabled && Object.keys(mirrorMaker.clusters).length > 0
     ? [[MIRROR_MAKER, mirrorMaker.replicas] as const]
     : []),
 ];
-const hasWorkers = (stack: AlertStack): boolean => workersOf(stack).length > 0;
+const hasWorkers = (stack: WorkersStack): boolean => workersOf(stack).length > 0;
 /** A query for each of them, labelled with its name. */
-const eachKind = (query: Query, make: (up: string, replicas: number) => string): string =>
+const eachKind = (query: Query<WorkersStack>, make: (up: string, replicas: number) => string): string =>
   workersOf(query.stack)
     .map(([job, replicas]) => `label_replace(${make(running(query, job), replicas)}, "job", "${job}", "", "")`)
     .join(" or ");
@@ -31,7 +41,7 @@ const eachKind = (query: Query, make: (up: string, replicas: number) => string):
 const WORKER = "kafka_connect_connect_worker_metrics";
 const ASSIGNED = "kafka_connect_connect_coordinator_metrics_assigned";
 
-export const CONNECTORS = {
+export const ALERTS = {
   KafkaConnectorFailed: {
     summary: "{{ $value }} tasks of the connector {{ $labels.connector }} have failed and are not restarted",
     runbook: "alerts.md#connectors",
@@ -98,16 +108,4 @@ export const CONNECTORS = {
     expr: ({ of, stack }, threshold) =>
       `max by (consumergroup, topic) (${of("kafka_consumergroup_lag_seconds", timedSinks(stack))}) > ${threshold * 3600}`,
   },
-  KafkaMirrorMakerLagHigh: {
-    summary:
-      "Records of {{ $labels.topic }} reach {{ $labels.target }} {{ $value | humanize }} seconds after they were written",
-    runbook: "alerts.md#connectors",
-    threshold: 60,
-    unit: "seconds",
-    for: "10m",
-    severity: "warning",
-    when: copies,
-    expr: ({ of }, threshold) =>
-      `max by (source, target, topic) (${of("kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg")}) / 1000 > ${threshold}`,
-  },
-} as const satisfies Readonly<Record<string, Alert>>;
+} as const satisfies Readonly<Record<string, Alert<WorkersStack>>>;

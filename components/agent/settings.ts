@@ -1,0 +1,21 @@
+/** Settings of the agent's pods. */
+import * as z from "zod";
+import { section } from "../shared/settings/section.ts";
+import { image, resources } from "../shared/settings/values.ts";
+
+export const agentSettings = section({
+  key: "agent",
+  description: "Jobs and sidecars inside the cluster",
+  schema: z.strictObject({
+    image: image.meta({
+      description: "Node.js image of the Jobs and of the sidecar in every Kafka pod; a change restarts these",
+    }),
+    resources: resources.meta({ description: "Of each Job" }),
+    sidecarResources: resources.meta({ description: "Of the sidecar in every Kafka pod" }),
+  }),
+  defaults: {
+    image: "docker.io/library/node:24.21.0-bookworm-slim",
+    resources: { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "256Mi" } }, // ours: about twice its need
+    sidecarResources: { requests: { cpu: "10m", memory: "96Mi" }, limits: { memory: "160Mi" } },
+  },
+});

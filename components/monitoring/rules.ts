@@ -1,0 +1,115 @@
+/** Rules of scrapes and receivers. */
+
+import { humanDuration } from "../../kafka/values/units.ts";
+import type { PartRule } from "../shared/part.ts";
+import { ERROR, WARNING } from "../shared/rule.ts";
+import type { AlertStack } from "./alerts/alert.ts";
+import { ALERT_RULES } from "./alerts/rules.ts";
+import type { MonitoringSettings } from "./settings.ts";
+
+/** Two of them fit into the five minutes for which Prometheus keeps a sample, with one that fails. */
+const LONGEST_INTERVAL = 120_000;
+/** Prometheus' default lookback, in milliseconds. */
+const FORGOTTEN_AFTER = 300_000;
+
+const intervalFinding = (interval: number) => ({
+  path: "monitoring.interval",
+  found: humanDuration(interval),
+  expected: `${humanDuration(LONGEST_INTERVAL)} at most`,
+  remedy: `set monitoring.interval=${humanDuration(LONGEST_INTERVAL)}, or less`,
+});
+
+export const RULES: readonly PartRule<AlertStack & { readonly monitoring: MonitoringSettings }>[] = [
+  {
+    id: "receivers-without-operator",
+    severity: ERROR,
+    overridable: false,
+    summary:
+      "Receivers of alerts are an object of Prometheus Operator; an Alertmanager without it has them in its own file.",
+    check: ({ monitoring: { enabled, operator, notify } }) =>
+      enabled && !operator && [notify.slack, notify.pagerduty, notify.email].some((receiver) => receiver !== null)
+        ? [
+            {
+              path: "monitoring.notify",
+              found: "receivers with monitoring.operator false",
+              expected: "none, or the operator",
+              remedy: "set monitoring.operator=true, or name the receivers in Alertmanager's own file",
+            },
+          ]
+        : [],
+  },
+  {
+    id: "scrapes-too-far-apart",
+    severity: ERROR,
+    overridable: true,
+    summary:
+      "Prometheus scrapes every five minutes at least: it forgets samples after that, and alerts would have no data.",
+    check: ({ monitoring: { enabled, interval } }) =>
+      enabled && interval > FORGOTTEN_AFTER ? [intervalFinding(interval)] : [],
+  },
+  {
+    id: "scrapes-far-apart",
+    severity: WARNING,
+    overridable: true,
+    summary: "Prometheus scrapes every two minutes at least: with a longer interval alerts fire while a pod restarts.",
+    check: ({ monitoring: { enabled, interval } }) =>
+      enabled && interval > LONGEST_INTERVAL && interval <= FORGOTTEN_AFTER ? [intervalFinding(interval)] : [],
+  },
+  {
+    id: "email-without-server",
+    severity: ERROR,
+    overridable: true,
+    summary:
+      "A mailbox is named with sender and mail server. Where Alertmanager's own configuration lacks them too, Prometheus Operator stops configuring it: for every team.",
+    check: ({ monitoring: { enabled, operator, notify } }) =>
+      enabled && operator && notify.email && !(notify.email.from && notify.email.smarthost)
+        ? [
+            {
+              path: "monitoring.notify.email",
+              found: notify.email.from ? "no mail server" : notify.email.smarthost ? "no sender" : "a mailbox alone",
+              expected: "from and smarthost",
+              remedy:
+                "set monitoring.notify.email.from=<address> and monitoring.notify.email.smarthost=<host:port>, or override the rule where Alertmanager's global configuration has both",
+            },
+          ]
+        : [],
+  },
+  {
+    id: "jmx-exporter-without-image",
+    severity: ERROR,
+    overridable: false,
+    summary: "The JMX exporter's agent comes from an image that is named: it is too large for a ConfigMap.",
+    check: ({ monitoring: { enabled, nodes } }) =>
+      enabled && nodes.exporter === "jmx" && nodes.jmx.image === null
+        ? [
+            {
+              path: "monitoring.nodes.jmx.image",
+              found: "null",
+              expected: "an image that holds the agent",
+              remedy:
+                "set monitoring.nodes.jmx.image=ghcr.io/adobe/koperator/jmx-javaagent:1.5.0, or monitoring.nodes.exporter=reporter",
+            },
+          ]
+        : [],
+  },
+  {
+    id: "metric-name-with-comma",
+    severity: ERROR,
+    overridable: false,
+    summary: "Names of further metrics have no comma, which separates them in the reporter's list.",
+    check: ({ monitoring: { enabled, nodes } }) =>
+      nodes.include.flatMap((text, index) =>
+        enabled && nodes.exporter === "reporter" && text.includes(",")
+          ? [
+              {
+                path: `monitoring.nodes.include[${index}]`,
+                found: text,
+                expected: "a regular expression without commas",
+                remedy: "write two entries, or a dot in place of the comma",
+              },
+            ]
+          : [],
+      ),
+  },
+  ...ALERT_RULES,
+];

@@ -1,0 +1,55 @@
+/** Settings of the platform's namespace. */
+import * as z from "zod";
+import { section } from "../shared/settings/section.ts";
+import { cpu, existingSecret, quantity } from "../shared/settings/values.ts";
+
+const containerSize = z.strictObject({ cpu, memory: quantity }).partial();
+
+export const namespaceSettings = section({
+  key: "namespace",
+  description: "Namespace of the platform",
+  schema: z.strictObject({
+    name: z.string().meta({ description: "Namespace of the platform; a DNS label" }),
+    create: z.boolean().meta({
+      description:
+        "false uses an existing namespace and never deletes it; one that the stack creates is deleted with the stack, with all records",
+    }),
+    clusterDomain: z
+      .string()
+      .regex(/^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/, {
+        error: 'expected a DNS domain such as "cluster.local", without a dot at its end',
+      })
+      .meta({ description: "DNS domain of the Kubernetes cluster" }),
+    istioInjection: z.boolean().meta({ description: "Label istio-injection=enabled on the namespace" }),
+    podSecurity: z
+      .enum(["restricted", "baseline", "privileged"])
+      .meta({ description: "Pod Security Standard that the namespace enforces" }),
+    quota: z
+      .strictObject({ cpu, memory: quantity, storage: quantity })
+      .nullable()
+      .meta({ description: "ResourceQuota over all pods and claims of the namespace; null for none" }),
+    limitRange: z
+      .strictObject({
+        default: containerSize.meta({ description: "Limits of containers without any" }),
+        defaultRequest: containerSize.meta({ description: "Requests of containers without any" }),
+        max: containerSize.meta({ description: "Most that a container may have" }),
+      })
+      .partial()
+      .nullable()
+      .meta({ description: "LimitRange for the namespace's containers; null for none" }),
+    imagePullSecrets: z.array(existingSecret).meta({
+      description:
+        "Secrets in the namespace, of type kubernetes.io/dockerconfigjson, by which its pods pull images; for them a new stack's namespace is made beforehand, with namespace.create=false",
+    }),
+  }),
+  defaults: {
+    name: "kafka",
+    create: true,
+    clusterDomain: "cluster.local", // Kubernetes' default
+    istioInjection: false,
+    podSecurity: "restricted",
+    quota: null,
+    limitRange: null,
+    imagePullSecrets: [],
+  },
+});

@@ -1,0 +1,58 @@
+/** Rules of declared schemas. */
+
+import { nearest } from "../../kafka/values/nearest.ts";
+import type { PartRule } from "../shared/part.ts";
+import { ERROR, WARNING } from "../shared/rule.ts";
+import { schemaProblem } from "./avro.ts";
+import type { RegistryStack } from "./settings.ts";
+
+const pathOf = (subject: string): string =>
+  `schemaRegistry.schemas${/^[A-Za-z_][\w-]*$/.test(subject) ? `.${subject}` : `[${JSON.stringify(subject)}]`}`;
+
+export const RULES: readonly PartRule<RegistryStack>[] = [
+  {
+    id: "schema-unreadable",
+    severity: ERROR,
+    overridable: false,
+    summary: "Each declared schema is one of Avro, in JSON.",
+    check: ({ schemaRegistry: { enabled, schemas } }) =>
+      Object.entries(schemas).flatMap(([subject, schema]) => {
+        const problem = enabled ? schemaProblem(schema) : undefined;
+        if (problem === undefined) return [];
+        return [
+          {
+            path: pathOf(subject),
+            found: schema.length > 60 ? `${schema.slice(0, 60)}…` : schema,
+            expected: `an Avro schema, or the path of its file from the folder of Pulumi.yaml: ${problem.why}`,
+            remedy:
+              problem.remedy ??
+              `put it right, or name its file: schemaRegistry.schemas: { ${JSON.stringify(subject)}: schemas/name.avsc }`,
+          },
+        ];
+      }),
+  },
+  {
+    id: "schema-without-topic",
+    severity: WARNING,
+    overridable: true,
+    summary:
+      "The subject of a declared schema names a declared topic, as producers look for <topic>-value and <topic>-key.",
+    check: ({ schemaRegistry: { enabled, schemas }, topics }) => {
+      const names = topics.items.map(({ name }) => name);
+      return Object.keys(schemas).flatMap((subject) => {
+        const topic = /^(.+)-(?:key|value)$/.exec(subject)?.[1];
+        if (!enabled || topic === undefined || names.includes(topic)) return [];
+        const [guess] = nearest(topic, names);
+        return [
+          {
+            path: pathOf(subject),
+            found: `${topic}, which is no declared topic`,
+            expected: "the name of a topic and -value or -key",
+            remedy:
+              guess === undefined ? `declare the topic: topics.items: { ${topic}: {} }` : `did you mean ${guess}?`,
+          },
+        ];
+      });
+    },
+  },
+];

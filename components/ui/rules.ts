@@ -1,0 +1,39 @@
+/** Rules of the web UI. */
+
+import type { PartRule } from "../shared/part.ts";
+import { ERROR } from "../shared/rule.ts";
+import type { UiStack } from "./settings.ts";
+
+export const RULES: readonly PartRule<UiStack>[] = [
+  {
+    id: "ui-open-without-login",
+    severity: ERROR,
+    overridable: false,
+    summary: "The web UI asks for a login, unless it can only be reached by a port-forward: it shows every record.",
+    check: ({ ui: { enabled, namespaces, login, oidc } }) =>
+      enabled && namespaces.length > 0 && login === null && !oidc
+        ? [
+            {
+              path: "ui.login",
+              found: `null with ui.namespaces ${JSON.stringify(namespaces)}`,
+              expected: "the name of a Secret with username and password",
+              remedy: "set ui.login=<secret>, or ui.namespaces=[]",
+            },
+          ]
+        : [],
+  },
+  {
+    id: "ui-oidc-elsewhere",
+    severity: ERROR,
+    overridable: false,
+    summary: "People authenticate to the web UI in one way, and by OpenID Connect to kafbat's.",
+    check: ({ ui: { enabled, product, login, oidc } }) => {
+      if (!enabled || !oidc || (product === "kafbat" && login === null)) return [];
+      const [found, remedy] =
+        product === "kafbat"
+          ? ["set, with ui.login", "set ui.login=null"]
+          : [`set, with ${product}`, "set ui.product=kafbat"];
+      return [{ path: "ui.oidc", found, expected: "kafbat's UI, without a login of its own", remedy }];
+    },
+  },
+];
