@@ -50,7 +50,13 @@ describe("sidecar", () => {
     const readiness: { reasons: string[] } = { reasons: [] };
     let serving = () => Promise.resolve(true);
     let leaving = false;
-    const sidecar = { readiness, gate, serving: () => serving(), leaving: () => leaving };
+    const sidecar = {
+      readiness,
+      gate,
+      serving: () => serving(),
+      leaving: () => leaving,
+      isQuorumGone: () => Promise.resolve(true),
+    };
     let prepared = false;
     const current = (): SidecarState | undefined => (prepared ? sidecar : undefined);
     const servers: readonly Server[] = [openServer(current), gateServer(current)];
@@ -142,7 +148,7 @@ describe("sidecar", () => {
 
     it("name the paths there are", async () => {
       assert.deepEqual(await get("/"), [404, "expected one of /livez, /readyz, /state\n"]);
-      assert.deepEqual(await getInside("/state"), [404, "expected one of /gate\n"]);
+      assert.deepEqual(await getInside("/state"), [404, "expected one of /gate, /quorum-gone\n"]);
     });
   });
 });

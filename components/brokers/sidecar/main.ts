@@ -15,7 +15,7 @@ import { features } from "./protocol/featureRequests.ts";
 import { watch } from "./readiness.ts";
 import { watchRenewals } from "./renewal.ts";
 import { gateServer, openServer, type SidecarState } from "./server.ts";
-import { untilServerExits } from "./shutdown.ts";
+import { isQuorumGone, untilServerExits } from "./shutdown.ts";
 import { keepTokenKeys } from "./tokenKeys.ts";
 
 /** Milliseconds between two looks for the file. */
@@ -63,4 +63,5 @@ node.sidecar = {
   gate,
   serving: () => clusterView.serving(),
   leaving: () => isLeaving,
+  isQuorumGone: () => isQuorumGone(clusterView),
 };

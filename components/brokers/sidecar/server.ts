@@ -11,6 +11,8 @@ export interface SidecarState {
   readonly serving: () => Promise<boolean>;
   /** Whether this container was told to stop, as all of a pod that is deleted are. */
   readonly leaving: () => boolean;
+  /** Resolves when it is known whether the stopping server waits for a quorum that is gone. */
+  readonly isQuorumGone: () => Promise<boolean>;
 }
 
 /** By path. */
@@ -62,6 +64,8 @@ const answersOf = ({ readiness, gate, serving, leaving }: SidecarState): Answers
   },
 });
 
-const gateAnswers = ({ gate }: SidecarState): Answers => ({
+const gateAnswers = ({ gate, isQuorumGone }: SidecarState): Answers => ({
   [SIDECAR.paths.gate]: async () => well(`${await gate.enter()}\n`),
+  // 200 tells ../start/shell/combined.sh to kill the stopping server.
+  "/quorum-gone": async () => ((await isQuorumGone()) ? well("gone\n") : ill("the server has stopped\n")),
 });

@@ -1,5 +1,6 @@
-/** When the sidecar leaves after its pod was told to stop. */
+/** After its pod was told to stop: when the sidecar leaves, and when its server waits for a quorum in vain. */
 import { setTimeout as sleep } from "node:timers/promises";
+import type { ClusterView } from "./clusterView.ts";
 
 /** Milliseconds between two looks whether the server is still there. */
 const LOOK = 200;
@@ -25,4 +26,31 @@ export async function untilServerExits(
     const there = await serving().catch(() => true);
     gone = there ? 0 : gone + 1;
   }
+}
+
+/** Milliseconds within which the pods of other voters are back where they only restart: then the server still stops cleanly. */
+const QUORUM_GONE = 30_000;
+const BETWEEN_QUORUM_LOOKS = 1_000;
+
+/**
+ * Whether the stopping server is stuck in its controlled shutdown, as the quorum has no leader and no other voter goes on.
+ * @returns false once the server has closed its port: it is past that wait, and writes its logs to disk
+ */
+export async function isQuorumGone(
+  clusterView: Pick<ClusterView, "node" | "serving" | "quorum" | "peers">,
+  now: () => number = Date.now,
+  pause: (milliseconds: number) => Promise<unknown> = sleep,
+): Promise<boolean> {
+  const { id, voters } = clusterView.node;
+  const others = new Map([...voters].flatMap(([voter, { host }]) => (voter === id ? [] : [[voter, host] as const])));
+  const isPossible = async () =>
+    (await clusterView.quorum()) !== undefined ||
+    [...(await clusterView.peers(others)).values()].some(({ stopping }) => !stopping);
+  let lastPossible = now();
+  while (await clusterView.serving().catch(() => true)) {
+    if (now() - lastPossible >= QUORUM_GONE) return true;
+    await pause(BETWEEN_QUORUM_LOOKS);
+    if (await isPossible()) lastPossible = now();
+  }
+  return false;
 }
