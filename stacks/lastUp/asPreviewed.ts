@@ -1,25 +1,26 @@
 /**
- * Between a preview and the `up` after it somebody else may change the stack: the engine locks it for the `up` alone. A process that
- * serves both remembers what the preview had before it, and refuses another state, or other settings, before anything is registered.
+ * Between a preview and the `up` after it somebody else may change the stack: the engine locks it for the `up` alone. The preview
+ * notes in a file what it found, and the `up` refuses another state, or other settings, before anything is registered.
  */
+import { readFileSync, writeFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import { shortDigest } from "../../components/shared/digest.ts";
 import type { AppliedValues } from "./appliedSettings.ts";
 import type { LastUp } from "./read.ts";
 
-/** Set by the deploy library for an `up` that somebody has approved. */
+/** Path of that file. Set by the deploy library for an `up` that somebody has approved. */
 export const KEEPS_TO_PREVIEW = "KAFKA_PLATFORM_KEEPS_TO_PREVIEW";
 /** Rule that refuses it. */
 export const CHANGED_MEANWHILE = "changed-meanwhile";
 
-let previewed: string | undefined;
-
-/** @throws RunError in an `up` that goes on from something else than the preview in this process */
+/** @throws RunError in an `up` that goes on from something else than its preview */
 export function asPreviewed(last: LastUp, settings: AppliedValues): void {
+  const file = process.env[KEEPS_TO_PREVIEW];
+  if (!file) return;
   // What providers have found out may be newer in an `up` that refreshes first.
   const now = shortDigest([{ ...last, drawn: undefined }, settings]);
-  if (pulumi.runtime.isDryRun()) previewed = now;
-  else if (process.env[KEEPS_TO_PREVIEW] && previewed !== undefined && previewed !== now)
+  if (pulumi.runtime.isDryRun()) writeFileSync(file, now);
+  else if (readFileSync(file, "utf8") !== now)
     throw new pulumi.RunError(
       `[${CHANGED_MEANWHILE}] stack: found a change since its preview, expected none — look at a new preview`,
     );

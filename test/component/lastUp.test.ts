@@ -1,5 +1,9 @@
 /** How a stack goes on from what its last `up` left. */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import type { SettingsInput } from "../../components/schema.ts";
 import { KEEPS_TO_PREVIEW } from "../../stacks/lastUp/asPreviewed.ts";
 import type { StateResources } from "../../stacks/lastUp/engineCalls.ts";
@@ -76,15 +80,17 @@ describe("the state of a release", function () {
 describe("an up that somebody has approved", function () {
   this.timeout(240_000);
   const heap = (size: string): SettingsInput => ({ preset: "none", kafka: { heap: size } });
+  const file = join(tmpdir(), `kafka-previewed-${randomUUID()}`);
   afterEach(() => {
     Reflect.deleteProperty(process.env, KEEPS_TO_PREVIEW);
+    rmSync(file, { force: true });
   });
 
   it("goes on from what its preview had before it, and from nothing else", async () => {
     const { outputs } = await run(heap("1g"));
     const other = (await run(heap("1100m"))).outputs;
+    process.env[KEEPS_TO_PREVIEW] = file;
     await run(heap("1200m"), outputs, {}, true);
-    process.env[KEEPS_TO_PREVIEW] = "true";
     await assert.rejects(run(heap("1200m"), other), /\[changed-meanwhile\]/, "somebody else's up");
     await assert.rejects(run(heap("1300m"), outputs), /\[changed-meanwhile\]/, "other settings");
     assert.match(String((await run(heap("1200m"), outputs)).outputs["appliedShape"]), /^kafka\.heap = "1200m"$/m);
