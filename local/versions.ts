@@ -22,7 +22,7 @@ export const versions = {
   pulumiLanguageHost: "3.68.0",
   /** The newest Go module of the Kubernetes provider: its code of January 2026. */
   pulumiKubernetes: "4.0.0-20260115033456-f47bc2d6f199",
-  /** Images of Kafka: what stacks get that name no version, on ZooKeeper and on KRaft. */
+  /** Images of Kafka: what stacks get that name no version, on ZooKeeper and on KRaft. Others are built when a stack names them. */
   kafka: [defaultVersion("zookeeper"), defaultVersion("kraft")],
   /** Images of ZooKeeper: the one that Kafka 3.9 ships, and the one that a preset states. */
   zookeeper: ["3.8.4", "3.8.3"],

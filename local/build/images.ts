@@ -1,6 +1,7 @@
 import { chmodSync, cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { cacheKey, type Progress } from "../cache.ts";
+import { LocalError, messageOf } from "../errors.ts";
 import { imagePackages, installPackages } from "../host.ts";
 import { run } from "../run.ts";
 import { imageNames, versions } from "../versions.ts";
@@ -39,6 +40,18 @@ const loggingJars = (version: string): Artifact[] =>
 
 const path = (first: string): string => `PATH=${first}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`;
 
+/** The releases of Apache Kafka among the images of a stack; without a stack, the default ones. */
+export const kafkaReleases = (wanted: readonly string[] | undefined): readonly string[] =>
+  wanted?.flatMap((name) => /^(?:docker\.io\/)?apache\/kafka:(\d+\.\d+\.\d+)$/.exec(name)?.[1] ?? []) ?? versions.kafka;
+
+function notBuilt(version: string, error: unknown): unknown {
+  if (versions.kafka.includes(version)) return error;
+  return new LocalError(
+    `${messageOf(error)}\nkafka.version: found ${version}, whose image could not be built from Maven Central. Check that this ` +
+      `release exists, or set one that this machine's cluster is tested with: ${versions.kafka.join(" or ")}.`,
+  );
+}
+
 /**
  * Makes the images that the cache lacks. Needs root, debootstrap, Maven and Go.
  * @param wanted names of those to make, as manifests have them; default all
@@ -71,15 +84,19 @@ export async function buildImages(cache: string, progress: Progress, wanted?: re
   const debian = await debianRoot(versions.debian, debianPackages);
 
   const images: Image[] = [{ name: imageNames.pause, layers: [pause], config: { Entrypoint: ["/pause"] } }];
-  for (const version of versions.kafka.filter((one) => isWanted(imageNames.kafka(one)))) {
+  for (const version of kafkaReleases(wanted)) {
     const files = kafkaFiles(version);
     const jars = loggingJars(version);
     const kafka = await makeLayer(place("kafka", version, [files, jars, TRAINING, basename(debian)]), async (root) => {
       progress(`making the image of Kafka ${version} (Maven)`);
       await installPackages(imagePackages, log, progress);
       addUser(root, "appuser");
-      await addKafka(root, version, files, log);
-      await addClassArchive(root, debian, log);
+      try {
+        await addKafka(root, version, files, log);
+        await addClassArchive(root, debian, log);
+      } catch (error) {
+        throw notBuilt(version, error);
+      }
     });
     images.push({
       name: imageNames.kafka(version),

@@ -17,11 +17,15 @@ import { pipeline } from "node:stream/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { javaEnv } from "../../components/zookeeper/zookeeper.ts";
 import { ENSEMBLE_START } from "../../components/zookeeper/zookeeperScripts.ts";
+import { needsOf } from "../../deploy/start/local.ts";
 import { archiveOf, type Image, imageKey, makeLayer } from "../../local/build/archive.ts";
+import { kafkaReleases } from "../../local/build/images.ts";
 import { kafkaFiles } from "../../local/build/launchers.ts";
 import { zookeeperArtifacts, zookeeperFiles } from "../../local/build/zookeeper.ts";
 import { importImages } from "../../local/cluster/images.ts";
 import type { Layout } from "../../local/layout.ts";
+import { versions } from "../../local/versions.ts";
+import { loadSettings } from "../../stacks/settings/load.ts";
 
 /** A folder for the test that runs. */
 let root: string;
@@ -33,6 +37,16 @@ const inFolder = (): void => {
     rmSync(root, { recursive: true });
   });
 };
+
+describe("local images: releases of Kafka", () => {
+  it("are those that a stack names, and without a stack the default ones", () => {
+    const named = ["apache/kafka:4.2.1", "docker.io/apache/kafka:3.9.1", "own.test/apache/kafka:4.1.0", "node:24"];
+    assert.deepEqual(kafkaReleases(named), ["4.2.1", "3.9.1"]);
+    const { settings } = loadSettings({ preset: "none", kafka: { version: "4.2.1" } }, { today: "2026-01-01" });
+    assert.deepEqual(kafkaReleases(needsOf(settings)?.images), ["4.2.1"]);
+    assert.deepEqual(kafkaReleases(undefined), versions.kafka);
+  });
+});
 
 describe("local images: docker-archives", () => {
   inFolder();
