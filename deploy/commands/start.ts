@@ -31,6 +31,7 @@ import {
   stateFolder,
   targetOf,
 } from "../start/local.ts";
+import { refreshingIfNeeded } from "../start/refresh.ts";
 import { count } from "./arguments.ts";
 
 interface Flags {
@@ -158,7 +159,9 @@ const up =
         else show(line(event));
       },
     };
-    const result = await onCluster(context.ready, (signal) => operations.up(flags.stack, { ...options, signal }));
+    const result = await onCluster(context.ready, (signal) =>
+      refreshingIfNeeded((refresh) => operations.up(flags.stack, { ...options, refresh, signal }), show),
+    );
     context.platform = platformOf(result.outputs);
     task.title += `: ${counts(result.changes, false)}`;
   };
