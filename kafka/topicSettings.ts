@@ -2,8 +2,14 @@
 import { topicSegment } from "./segments.ts";
 import { quantityBytes } from "./values/units.ts";
 
+/** What people read of a topic; Kafka gets none of it. */
+export interface TopicNotes {
+  readonly purpose?: string | undefined;
+  readonly contact?: string | undefined;
+}
+
 /** A topic with every inherited value filled in. */
-export interface TopicSettings {
+export interface TopicSettings extends TopicNotes {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor: number;
@@ -16,7 +22,7 @@ export interface TopicSettings {
 }
 
 /** An entry of `topics.items`. */
-export interface StatedTopic {
+export interface StatedTopic extends TopicNotes {
   readonly partitions?: number | undefined;
   readonly replicationFactor?: number | undefined;
   readonly minInSyncReplicas?: number | undefined;
@@ -41,7 +47,7 @@ export interface InheritedByTopics {
   readonly config: Readonly<Record<string, string>>;
 }
 
-/** Writes go on while one replica is down, and two copies hold each acknowledged record where there are three. */
+/** Writes go on while one replica is down, and two replicas hold each acknowledged record where there are three. */
 export function defaultMinInSync(replicationFactor: number): number {
   return Math.max(1, Math.min(2, replicationFactor - 1));
 }
@@ -72,6 +78,8 @@ export function resolveTopic(name: string, topic: StatedTopic, kafka: InheritedB
     },
     state: topic.state ?? "present",
     recreate: topic.recreate ?? false,
+    ...(topic.purpose === undefined ? {} : { purpose: topic.purpose }),
+    ...(topic.contact === undefined ? {} : { contact: topic.contact }),
   };
 }
 

@@ -3,7 +3,11 @@ import * as z from "zod";
 import { kafka } from "../brokers/settings.ts";
 import { labels, propertyMap, retention, retentionBytes } from "../shared/settings/values.ts";
 
+const line = z.string().min(1).max(200);
+
 const topic = z.strictObject({
+  purpose: line.optional().meta({ description: "What a record is; shown on the exporter's page /topics" }),
+  contact: line.optional().meta({ description: "Who owns the topic and how to reach them; shown on that page" }),
   partitions: z.int().optional().meta({ description: "Default kafka.defaultPartitions; may grow, never shrink" }),
   replicationFactor: z.int().optional().meta({ description: "Default kafka.replicationFactor" }),
   minInSyncReplicas: z.int().optional().meta({ description: "Default kafka.minInSyncReplicas" }),

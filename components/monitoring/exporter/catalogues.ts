@@ -1,17 +1,17 @@
-/** Catalogues of teams, as files that a change of their ConfigMaps changes too. */
+/** Catalogues of teams and of the stack file, as files that a change of their ConfigMaps changes too. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Catalogue } from "../../teams/request/catalogue.ts";
+import type { AnyCatalogue } from "../../teams/request/catalogue.ts";
 
-/** @param folder undefined where the stack has no teams */
-export function readCatalogues(folder: string | undefined, say: (line: string) => void): Catalogue[] {
+/** @param folder undefined where the stack has none */
+export function readCatalogues(folder: string | undefined, say: (line: string) => void): AnyCatalogue[] {
   if (folder === undefined) return [];
   return readdirSync(folder)
     .filter((name) => name.endsWith(".json"))
     .sort()
     .flatMap((name) => {
       try {
-        return [JSON.parse(readFileSync(join(folder, name), "utf8")) as Catalogue];
+        return [JSON.parse(readFileSync(join(folder, name), "utf8")) as AnyCatalogue];
       } catch (error) {
         // The others are still worth showing.
         say(`${name}: ${error instanceof Error ? error.message : String(error)}, expected the catalogue of a team`);

@@ -2,7 +2,7 @@
 
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explain } from "../../../kafka/client/retry.ts";
-import type { Catalogue } from "../../teams/request/catalogue.ts";
+import type { AnyCatalogue } from "../../teams/request/catalogue.ts";
 import { families } from "./families.ts";
 import { EndHistory } from "./history.ts";
 import { type Observation, observe } from "./observe.ts";
@@ -18,7 +18,7 @@ export class Exporter {
   readonly #now: () => number;
   readonly #leftOut: (group: string) => boolean;
   readonly #further: () => Family;
-  readonly #catalogues: () => readonly Catalogue[];
+  readonly #catalogues: () => readonly AnyCatalogue[];
   #seen: { readonly observation: Observation; readonly seconds: number } | undefined;
   /** Why the last look failed. */
   #failure: string | undefined;
@@ -29,7 +29,7 @@ export class Exporter {
     now: () => number = Date.now,
     leftOut: (group: string) => boolean = () => false,
     further: () => Family = () => provenRestores(undefined),
-    catalogues: () => readonly Catalogue[] = () => [],
+    catalogues: () => readonly AnyCatalogue[] = () => [],
   ) {
     this.#catalogues = catalogues;
     this.#leftOut = leftOut;

@@ -2,7 +2,7 @@
 
 import { OWN_TOPICS } from "../../../kafka/ownTopics.ts";
 import { quantityBytes } from "../../../kafka/values/units.ts";
-import { type Catalogue, type CatalogueTopic } from "../../teams/request/catalogue.ts";
+import type { AnyCatalogue, CatalogueTopic } from "../../teams/request/catalogue.ts";
 import { ownersOf } from "../../teams/request/owner.ts";
 import { ROUND_TRIP_TOPIC } from "../../verify/spec.ts";
 import type { Observation } from "./observe.ts";
@@ -20,8 +20,12 @@ export interface ListedTopic extends Partial<CatalogueTopic> {
 
 type Seen = Pick<Observation, "topics" | "sizes">;
 
+const ofTeams = (all: readonly AnyCatalogue[]) => all.filter((one) => one.team !== null);
+
 /** In the order of their names. */
-export function topicList({ topics, sizes }: Seen, catalogues: readonly Catalogue[]): ListedTopic[] {
+export function topicList({ topics, sizes }: Seen, all: readonly AnyCatalogue[]): ListedTopic[] {
+  const catalogues = ofTeams(all);
+  const ofStack = new Map(all.flatMap(({ team, topics: notes }) => (team === null ? Object.entries(notes) : [])));
   const owners = ownersOf(catalogues.map(({ team }) => team));
   const known = new Map(catalogues.map((one) => [one.team.name, one]));
   return [...topics]
@@ -29,7 +33,7 @@ export function topicList({ topics, sizes }: Seen, catalogues: readonly Catalogu
     .map(([name, partitions]) => {
       const team = owners(name);
       const said = team && known.get(team.name)?.topics;
-      const about = said && Object.hasOwn(said, name) ? said[name] : undefined;
+      const about = said && Object.hasOwn(said, name) ? said[name] : ofStack.get(name);
       const contact = about?.contact ?? (team ? team.contact : catalogues[0]?.platform) ?? "";
       return { ...about, name, team: team?.name ?? null, contact, partitions, bytes: sizes.get(name) ?? 0 };
     })
@@ -37,7 +41,8 @@ export function topicList({ topics, sizes }: Seen, catalogues: readonly Catalogu
 }
 
 /** What teams have, and what they may: topics that nobody asks for any more count as well. */
-export function teamFamilies(seen: Seen, catalogues: readonly Catalogue[]): Family[] {
+export function teamFamilies(seen: Seen, all: readonly AnyCatalogue[]): Family[] {
+  const catalogues = ofTeams(all);
   const list = topicList(seen, catalogues);
   const sums = (value: (topic: ListedTopic) => number) =>
     catalogues.map(({ team: { name } }): Sample => {

@@ -1,4 +1,5 @@
 /** What is known of a team and its topics, for those who look for one: a ConfigMap a team, which the exporter reads. */
+import type { TopicNotes } from "../../../kafka/topicSettings.ts";
 import type { TopicDescription } from "./items.ts";
 import type { Team } from "./owner.ts";
 
@@ -15,6 +16,13 @@ export interface Catalogue {
   /** Its users, by their names within the team. */
   readonly users: readonly string[];
 }
+
+/** What the stack file says of its own topics, or of some of them. */
+export interface StackCatalogue {
+  readonly team: null;
+  readonly topics: Readonly<Record<string, TopicNotes>>;
+}
+export type AnyCatalogue = Catalogue | StackCatalogue;
 
 /** Name of its ConfigMap, e.g. `kafka-catalogue-shop`. @param prefix name of the brokers' StatefulSet */
 export const catalogueName = (prefix: string, team: string): string => `${prefix}-catalogue-${team}`;

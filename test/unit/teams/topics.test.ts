@@ -9,7 +9,9 @@ import { readCatalogues } from "../../../components/monitoring/exporter/catalogu
 import { exporterServer } from "../../../components/monitoring/exporter/serve.ts";
 import { teamFamilies, topicList } from "../../../components/monitoring/exporter/topicList.ts";
 import { topicsPage } from "../../../components/monitoring/exporter/topicsPage.ts";
-import type { Catalogue } from "../../../components/teams/request/catalogue.ts";
+import { catalogueNames, cataloguesObjects } from "../../../components/teams/cataloguesObjects.ts";
+import type { AnyCatalogue, Catalogue } from "../../../components/teams/request/catalogue.ts";
+import { loadSettings } from "../../../stacks/settings/load.ts";
 import { team } from "./support.ts";
 
 const SHOP: Catalogue = {
@@ -49,6 +51,24 @@ describe("the list of topics", () => {
       ["shop.open", "shop", "#shop", 0],
       ["shop.orders", "shop", "#shop", 4096],
     ]);
+  });
+
+  it("has purpose and contact of the stack file's topics, however many ConfigMaps these take", () => {
+    const many = Array.from({ length: 6_000 }, (_, index) => ({ name: `t${index}`, purpose: "x".repeat(200) }));
+    const { settings } = loadSettings(
+      { preset: "none", topics: { items: { events: { purpose: "Clicks", contact: "#web" }, plain: {} } } },
+      { today: "2026-01-01" },
+    );
+    const topics = [...settings.topics.items, ...many];
+    const objects = cataloguesObjects({ labels: {}, prefix: "kafka", catalogues: [], asking: [], topics });
+    const texts = objects.flatMap((one) => (one.kind === "ConfigMap" ? Object.values(one.body.data ?? {}) : []));
+    assert.equal(catalogueNames("kafka", [], topics).length, 3);
+    assert.ok(texts.every((text) => typeof text === "string" && text.length < 1_000_000));
+    const read = texts.map((text) => JSON.parse(text as string) as AnyCatalogue);
+    for (const catalogues of [read, [SHOP, ...read]])
+      assert.match(topicsPage(topicList(SEEN, catalogues)), /events<.*<td>Clicks<.*the platform<\/td><td>#web</);
+    assert.deepEqual(teamFamilies(SEEN, [SHOP, ...read]), teamFamilies(SEEN, [SHOP]));
+    assert.deepEqual(catalogueNames("kafka", ["shop"], [{ name: "plain" }]), ["kafka-catalogue-shop"]);
   });
 
   it("counts what a team has, topics that it no longer names as well", () => {
