@@ -4,11 +4,13 @@
  * `require` for a CommonJS dependency.
  */
 import { createHash } from "node:crypto";
+import { readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Bundled, kept } from "./bundleCache.ts";
+import { componentsWithJobs } from "./components.ts";
 import { pack } from "./pack.ts";
 
 /** One program as one file. */
@@ -34,6 +36,7 @@ export interface Programs {
 const SELF = fileURLToPath(import.meta.url);
 const BUNDLER = createRequire(import.meta.url).resolve("esbuild/package.json");
 const PACKER = join(dirname(SELF), `pack${extname(SELF)}`);
+const COMPONENTS = join(dirname(SELF), "..", "components");
 const REPORTER = new URL("../components/monitoring/reporter/reporter.jar", import.meta.url);
 /** Where tools keep what they can make anew; `npm ci` empties it. */
 const CACHE = join(dirname(SELF), "..", "node_modules", ".cache", "kafka-platform");
@@ -60,7 +63,12 @@ const FETCHER = "../components/connect/fetcher/main.ts";
 
 async function packedAgent(): Promise<Bundled<Bundle>> {
   const { inputs, made } = await bundle(AGENT);
-  return { inputs: [PACKER, ...inputs], made: { ...made, code: fitting(AGENT, pack(made.code)) } };
+  // A job.ts that is new changes no file that was bundled, only its folder.
+  const folders = readdirSync(COMPONENTS).map((name) => join(COMPONENTS, name));
+  return {
+    inputs: [PACKER, COMPONENTS, ...folders, ...inputs],
+    made: { ...made, code: fitting(AGENT, pack(made.code)) },
+  };
 }
 
 /** As text that can be read and run as it is. */
@@ -89,6 +97,13 @@ async function bundle(entry: string): Promise<Bundled<Bundle>> {
         name: "without the library's client of schema registries",
         setup: (build) => {
           build.onResolve({ filter: /\/confluent-schema-registry\.js$/ }, () => ({ path: unused }));
+        },
+      },
+      {
+        name: "with the list of components, whose folders a pod does not have",
+        setup: (build) => {
+          const contents = `export const componentsWithJobs = () => ${JSON.stringify(componentsWithJobs())};`;
+          build.onLoad({ filter: /[\\/]agent[\\/]components\.ts$/ }, () => ({ contents }));
         },
       },
     ],

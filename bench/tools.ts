@@ -1,9 +1,11 @@
 /** What the rows share: a Kafka to measure against, the agent as it is shipped, and timed processes. */
+
 import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { bundleAgent } from "../agent/bundle.ts";
+import { reconcileRole } from "../components/topics/job.ts";
 import { renderTopicFile } from "../kafka/topicFile.ts";
 import { defaultVersion } from "../kafka/versions.ts";
 import { buildImages } from "../local/build/images.ts";
@@ -117,7 +119,7 @@ export async function makeAgent(
 ): Promise<(topics: string, brokers: string) => Promise<Finished & { own: number }>> {
   const file = await writeAgent(folder);
   return async (topics, brokers) => {
-    const args = [file, "reconcile", "--topics", topics, "--brokers", brokers, "--json"];
+    const args = [file, reconcileRole.name, ...reconcileRole.order({ topics }).args, "--brokers", brokers, "--json"];
     const finished = await timed(process.execPath, [...args, "--termination-log", join(folder, "last-words")]);
     const report = JSON.parse(finished.stdout) as { milliseconds: number };
     return { ...finished, own: report.milliseconds };

@@ -1,15 +1,18 @@
-/** A broker emptied and another filled: the agent's reassignment against Kafka's own tool with the very same plan. */
+/** A broker emptied and another filled: `preflight` and `settle`, as an `up` runs them, against Kafka's own tool with the very same plan. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ReassignReport } from "../../components/rollout/reassign/role.ts";
-import { observeCluster } from "../../components/rollout/reassign/state.ts";
-import { openCluster } from "../../kafka/client/connection.ts";
+import { planDrain, planSpread } from "../../components/rollout/reassign/plan.ts";
+import { observeCluster, targets } from "../../components/rollout/reassign/state.ts";
+import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
 import { withAdmin } from "../../test/support/kafkaFacts.ts";
+import { preflightArgs, settleArgs } from "../../test/support/orders.ts";
 import { startBrokers } from "../brokers.ts";
 import { inTurns, type Measurement, median, type Row, ratio, seconds } from "../row.ts";
 import { inTemporaryFolder, java, kafkaHome, SMALL_LOGS, timed, writeAgent } from "../tools.ts";
 
+const BROKERS = 3;
+const TIMEOUT = 600_000;
 const PARTITIONS = 600;
 const BYTES = 10_240;
 const RECORDS = 6_000;
@@ -34,15 +37,18 @@ async function measure(folder: string, say: (line: string) => void): Promise<Mea
   const home = await kafkaHome(join(folder, "kafka"), say);
   const agent = await writeAgent(folder);
 
-  const run = (address: string, brokers: number, ...further: string[]) => {
-    const args = ["reassign", "--brokers", address, "--replicas", String(brokers), "--json", ...further];
-    return timed(process.execPath, [agent, ...args, "--termination-log", join(folder, "last-words")], {
-      codes: [0, 2],
-    });
+  const ours: Mover = async (address, brokers) => {
+    const role = brokers < BROKERS ? preflightArgs(brokers, {}, TIMEOUT) : settleArgs(brokers, {}, TIMEOUT);
+    const flags = ["--brokers", address, "--termination-log", join(folder, "last-words")];
+    return (await timed(process.execPath, [agent, ...role, ...flags])).milliseconds;
   };
-  const ours: Mover = async (address, brokers) => (await run(address, brokers)).milliseconds;
   const theirs: Mover = async (address, brokers) => {
-    const { moves } = JSON.parse((await run(address, brokers, "--dry-run")).stdout) as ReassignReport;
+    const state = await connected(address, observeCluster);
+    const stay = state.brokers.filter(({ id }) => id < brokers);
+    const moves =
+      brokers < BROKERS
+        ? planDrain(targets(state), stay, (id) => id >= brokers).moves
+        : planSpread(targets(state), stay);
     const partitions = moves.map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));
     const plan = join(folder, "plan.json");
     writeFileSync(plan, JSON.stringify({ version: 1, partitions }));
@@ -55,7 +61,7 @@ async function measure(folder: string, say: (line: string) => void): Promise<Mea
   };
 
   const round = async (what: string, move: Mover): Promise<Times> => {
-    const place = { folder: join(folder, "brokers"), libs: join(home, "libs"), count: 3, heap: "512m" };
+    const place = { folder: join(folder, "brokers"), libs: join(home, "libs"), count: BROKERS, heap: "512m" };
     const brokers = await startBrokers({ ...place, properties: SMALL_LOGS });
     try {
       const [address = ""] = brokers.addresses;
@@ -85,7 +91,7 @@ async function measure(folder: string, say: (line: string) => void): Promise<Mea
       met: mine / bare <= GOAL,
       how:
         `Medians of ${ROUNDS} rounds, in turns, on three new KRaft brokers with ${PARTITIONS} partitions of two replicas ` +
-        `and ${Math.round((BYTES * RECORDS) / 1e6)} MB, unthrottled. Whole processes; the tool gets the agent's plan: ` +
+        `and ${Math.round((BYTES * RECORDS) / 1e6)} MB, unthrottled. Whole processes: \`preflight\` with its checks, \`settle\` with its elections. The tool gets the agent's plan: ` +
         "`--execute`, a look five times a second until nothing moves, and one `--verify`.",
     };
   };
@@ -109,10 +115,15 @@ async function fill(home: string, address: string): Promise<void> {
   await java(home, ["org.apache.kafka.tools.ProducerPerformance", "--topic", TOPIC, ...size, ...producer]);
 }
 
-async function untilNothingMoves(address: string): Promise<void> {
+const untilNothingMoves = (address: string): Promise<void> =>
+  connected(address, async (cluster) => {
+    while ((await observeCluster(cluster)).partitions.some(({ moving }) => moving)) await sleep(200);
+  });
+
+async function connected<T>(address: string, body: (cluster: Cluster) => Promise<T>): Promise<T> {
   const cluster = openCluster({ brokers: [address], security: { protocol: "PLAINTEXT" } });
   try {
-    while ((await observeCluster(cluster)).partitions.some(({ moving }) => moving)) await sleep(200);
+    return await body(cluster);
   } finally {
     await cluster.close();
   }

@@ -1,18 +1,18 @@
-/** What the roles around backups are told by the same variables of their pods: the bucket, and the schema registry. */
+/** Where the backup roles find the bucket and the schema registry: in the variables of their pods, unless a flag says otherwise. */
 import { type Command, Option } from "commander";
 import type { RetryOptions } from "../../kafka/client/retry.ts";
 import { REGISTRIES, type RegistryKind } from "../schemaRegistry/distributions.ts";
 import type { RegistryContents } from "../schemaRegistry/job/contents.ts";
-import type { Common } from "../shared/runtime/options.ts";
+import { readText } from "../shared/runtime/input.ts";
 import type { Store } from "./metadata/store.ts";
 
 /** Where backups are. */
 export interface BucketPlace {
   readonly bucket: string;
-  readonly region?: string;
-  readonly endpoint?: string;
-  readonly prefix?: string;
-  readonly keys?: string;
+  readonly region?: string | undefined;
+  readonly endpoint?: string | undefined;
+  readonly prefix?: string | undefined;
+  readonly keys?: string | undefined;
 }
 /** Where schemas are; nowhere without an address. */
 export interface RegistryPlace {
@@ -20,32 +20,39 @@ export interface RegistryPlace {
   readonly registryKind?: RegistryKind;
   readonly registryKey?: string;
 }
-export interface BucketSource extends Common, BucketPlace, RegistryPlace {}
+export interface BucketSource extends BucketPlace, RegistryPlace {}
 
 /** What servers expect that have no regions. */
 const ANY_REGION = "us-east-1";
 
-export function toldBy(env: NodeJS.ProcessEnv) {
-  const told = (flag: string, text: string, variable: string) => {
-    const option = new Option(flag, `${text}; default $${variable}`);
-    const value = env[variable] ?? "";
-    return value === "" ? option : option.default(value);
-  };
-  return {
-    bucketOptions: (command: Command, mandatory: boolean): Command =>
-      command
-        .addOption(told("--bucket <name>", "S3 bucket", "BACKUP_BUCKET").makeOptionMandatory(mandatory))
-        .addOption(told("--region <name>", "its region, where it has one", "BACKUP_REGION"))
-        .addOption(told("--endpoint <url>", "S3 API of another provider than AWS", "BACKUP_ENDPOINT"))
-        .addOption(told("--prefix <path>", "what its keys begin with", "BACKUP_PREFIX"))
-        .addOption(told("--keys <folder>", "a mounted Secret with keys; without it AWS lends some", "BACKUP_KEYS")),
-    registryOptions: (command: Command): Command =>
-      command
-        .addOption(told("--registry <url>", "the schema registry, where there is one", "REGISTRY_URL"))
-        .addOption(told("--registry-kind <name>", "which one it is", "REGISTRY_KIND").choices(REGISTRIES))
-        .addOption(told("--registry-key <file>", "what it asks of whoever changes something", "REGISTRY_KEY")),
-  };
+/** Default of `--timeout`. */
+export const RETRY_MS = 300_000;
+
+/** The bucket that the variables name, see place.ts. */
+export function bucketIn(env: NodeJS.ProcessEnv): BucketPlace | undefined {
+  const { BACKUP_BUCKET: bucket, BACKUP_REGION: region, BACKUP_ENDPOINT: endpoint } = env;
+  return bucket ? { bucket, region, endpoint, prefix: env["BACKUP_PREFIX"], keys: env["BACKUP_KEYS"] } : undefined;
 }
+
+function flag(env: NodeJS.ProcessEnv, name: string, text: string, variable: string): Option {
+  const option = new Option(name, `${text}; default $${variable}`);
+  return env[variable] ? option.default(env[variable]) : option;
+}
+
+export const bucketFlags = (command: Command, env: NodeJS.ProcessEnv): Command =>
+  command
+    .addOption(flag(env, "--bucket <name>", "S3 bucket", "BACKUP_BUCKET").makeOptionMandatory())
+    .addOption(flag(env, "--region <name>", "its region, where it has one", "BACKUP_REGION"))
+    .addOption(flag(env, "--endpoint <url>", "S3 API of another provider than AWS", "BACKUP_ENDPOINT"))
+    .addOption(flag(env, "--prefix <path>", "what its keys begin with", "BACKUP_PREFIX"))
+    .addOption(flag(env, "--keys <folder>", "a mounted Secret with keys; without it AWS lends some", "BACKUP_KEYS"));
+
+/** Those of the bucket, and of the schema registry. */
+export const sourceFlags = (command: Command, env: NodeJS.ProcessEnv): Command =>
+  bucketFlags(command, env)
+    .addOption(flag(env, "--registry <url>", "the schema registry, where there is one", "REGISTRY_URL"))
+    .addOption(flag(env, "--registry-kind <name>", "which one it is", "REGISTRY_KIND").choices(REGISTRIES))
+    .addOption(flag(env, "--registry-key <file>", "what it asks of whoever changes something", "REGISTRY_KEY"));
 
 /** @throws Error where nobody gives keys to it */
 export async function openStore(place: BucketPlace, retry: () => RetryOptions, env: NodeJS.ProcessEnv): Promise<Store> {
@@ -64,11 +71,8 @@ export async function openStore(place: BucketPlace, retry: () => RetryOptions, e
 export async function openRegistry(place: RegistryPlace): Promise<RegistryContents | undefined> {
   const { registry: url, registryKind: kind = "apicurio", registryKey } = place;
   if (url === undefined) return undefined;
-  const [{ openContents }, { exists }, { readFileSync }] = await Promise.all([
-    import("../schemaRegistry/job/contents.ts"),
-    import("../rollout/preflight/domain.ts"),
-    import("node:fs"),
-  ]);
+  const { openContents } = await import("../schemaRegistry/job/contents.ts");
+  const { exists } = await import("../rollout/preflight/domain.ts");
   if (!(await exists(new URL(url).hostname))) return undefined;
-  return openContents(kind, url, registryKey === undefined ? undefined : readFileSync(registryKey, "utf8").trim());
+  return openContents(kind, url, registryKey === undefined ? undefined : readText(registryKey).trim());
 }

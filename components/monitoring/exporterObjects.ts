@@ -1,4 +1,5 @@
 /** The pod of the exporter: the agent in a role that runs until it is stopped. */
+
 import type { types } from "@pulumi/kubernetes";
 import { METRICS_PORT } from "../../kafka/metrics.ts";
 import { quantityBytes } from "../../kafka/values/units.ts";
@@ -6,6 +7,7 @@ import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
 import { type Labels, selector } from "../shared/labels.ts";
 import { CATALOGUES } from "../teams/request/catalogue.ts";
 import { EXPORTER } from "./exporter/endpoint.ts";
+import { exportRole } from "./job.ts";
 import { EXPORTER_APP } from "./part.ts";
 
 export interface ExporterArgs {
@@ -36,19 +38,26 @@ export function exporterSpec({
   catalogues,
 }: ExporterArgs): types.input.apps.v1.DeploymentSpec {
   const heap = Math.floor(((quantityBytes(agent.resources.limits.memory) ?? 0) * HEAP_SHARE) / MEBIBYTE);
+  const probe = (path: string) => ({ httpGet: { path, port: METRICS_PORT }, timeoutSeconds: 5 });
   const pod = agentPod(agent, {
-    role: "export",
-    args: [
-      ...(groupExclude.length > 0 ? ["--exclude-group", ...groupExclude] : []),
-      ...(provenRestores === undefined ? [] : ["--proven-restores", PROVEN_RESTORES]),
-      ...(catalogues.length > 0 ? ["--catalogues", CATALOGUES] : []),
-    ],
+    ...exportRole.order({
+      port: EXPORTER.port,
+      interval: 15_000,
+      excludeGroup: groupExclude,
+      ...(provenRestores !== undefined && { provenRestores: PROVEN_RESTORES }),
+      ...(catalogues.length > 0 && { catalogues: CATALOGUES }),
+    }),
     brokers,
     inputs: catalogues.length > 0 ? { [CATALOGUES]: catalogues } : {},
     laterInputs: provenRestores === undefined ? {} : { [PROVEN_RESTORES]: provenRestores },
     variables: { NODE_OPTIONS: `--max-old-space-size=${heap} --max-semi-space-size=4` },
+    restartPolicy: "Always",
+    ports: [{ name: METRICS_PORT, containerPort: EXPORTER.port }],
+    probes: {
+      readinessProbe: { ...probe(EXPORTER.paths.ready), periodSeconds: 5 },
+      livenessProbe: { ...probe(EXPORTER.paths.live), periodSeconds: 30, failureThreshold: 4 },
+    },
   });
-  const probe = (path: string) => ({ httpGet: { path, port: METRICS_PORT }, timeoutSeconds: 5 });
   return {
     // A second one would tell everything twice.
     replicas: 1,
@@ -59,16 +68,7 @@ export function exporterSpec({
         // Prometheus may be outside the mesh.
         annotations: { "traffic.sidecar.istio.io/excludeInboundPorts": String(EXPORTER.port) },
       },
-      spec: {
-        ...pod,
-        restartPolicy: "Always",
-        containers: (pod.containers as types.input.core.v1.Container[]).map((container) => ({
-          ...container,
-          ports: [{ name: METRICS_PORT, containerPort: EXPORTER.port }],
-          readinessProbe: { ...probe(EXPORTER.paths.ready), periodSeconds: 5 },
-          livenessProbe: { ...probe(EXPORTER.paths.live), periodSeconds: 30, failureThreshold: 4 },
-        })),
-      },
+      spec: pod,
     },
   };
 }

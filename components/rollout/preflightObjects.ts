@@ -3,6 +3,7 @@
  * and that empties brokers which are about to go. Ensemble, controllers and brokers wait for it, so that an `up` which it stops
  * has touched no pod.
  */
+
 import type * as pulumi from "@pulumi/pulumi";
 import { phaseFacts } from "../../kafka/coordination.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
@@ -10,12 +11,12 @@ import { podHost, serviceHost } from "../../kafka/listeners.ts";
 import { isDynamic, podAfterVoters, voters } from "../../kafka/quorum.ts";
 import type { ClusterShape } from "../brokers/cluster.ts";
 import { brokerAddresses } from "../brokers/nodeSets.ts";
-import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
+import { type AgentRuntime, OWN_CLUSTER } from "../shared/jobs/agentPod.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";
-import { JOB_OVERHEAD_MS, movingOptions, type Rebalance } from "../shared/jobs/rebalance.ts";
-import { CLUSTER_ID, learned } from "../shared/learned.ts";
+import { JOB_OVERHEAD_MS, movingTimeout, type Rebalance, throttleOf } from "../shared/jobs/rebalance.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { members, ZOOKEEPER_PORTS } from "../zookeeper/zookeeper.ts";
+import { type PreflightOrder, preflightRole } from "./job.ts";
 
 export interface KafkaPreflightArgs {
   readonly namespace: pulumi.Input<string>;
@@ -41,20 +42,26 @@ export interface KafkaPreflightArgs {
 const FIRST_MS = 300_000;
 
 /** What the agent compares with the brokers themselves, as an `up` that failed may have gone further than the applied shape. */
-function startOptions(cluster: ClusterShape): string[] {
+function coordinationOrder(cluster: ClusterShape) {
   const { coordination, kafka } = cluster;
   if (coordination.mode === "kraft") {
-    const ids = voters(cluster).map(({ id }) => id);
-    const dynamic = isDynamic(cluster) ? ["--dynamic-quorum", "--leaving-voter", podAfterVoters(cluster)] : [];
-    return ["--voters", ids.join(","), ...dynamic, "--reads", defaultMetadataVersion(kafka.version)];
+    return {
+      phase: null,
+      members: [],
+      voters: voters(cluster).map(({ id }) => id),
+      dynamicQuorum: isDynamic(cluster),
+      leavingVoter: isDynamic(cluster) ? podAfterVoters(cluster) : null,
+      reads: defaultMetadataVersion(kafka.version),
+    };
   }
-  const asked = members(cluster).map(({ host }) => `${host}:${ZOOKEEPER_PORTS.client}`);
   const { ensemble, expendable } = phaseFacts(coordination);
-  return [
-    "--phase",
-    coordination.phase,
-    ...(ensemble && expendable !== "ensemble" ? ["--members", asked.join(",")] : []),
-  ];
+  const asked = ensemble && expendable !== "ensemble" ? members(cluster) : [];
+  return {
+    phase: coordination.phase,
+    members: asked.map(({ host }) => `${host}:${ZOOKEEPER_PORTS.client}`),
+    voters: [],
+    reads: null,
+  };
 }
 
 export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "clusterId">): PlatformObject[] {
@@ -63,9 +70,18 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
   const { replicas } = kafka;
   // The first pod of all shows whether any can start here, which the engine does not say before the Job's time is up.
   const rebalance = isNew ? { ...args.rebalance, timeout: Math.min(args.rebalance.timeout, FIRST_MS) } : args.rebalance;
-  // Nobody looks these names up later: a name server may remember for a while that there was no such name.
-  const discovery = serviceHost(names.headless, namespace);
-  const leaving = podHost(`${names.brokers}-${replicas}`, names.headless, namespace);
+  const order: PreflightOrder = {
+    replicas,
+    // Nobody looks these names up later: a name server may remember for a while that there was no such name.
+    discovery: serviceHost(names.headless, namespace),
+    leaving: podHost(`${names.brokers}-${replicas}`, names.headless, namespace),
+    former: formerBrokers ?? null,
+    throttle: throttleOf(rebalance),
+    checks,
+    wait: 300_000,
+    grace: 20_000,
+    ...coordinationOrder(cluster),
+  };
   return [
     agentJobObject({
       id: "check",
@@ -73,18 +89,10 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
       name,
       agent,
       run: {
-        role: "preflight",
-        args: [
-          ...["--cluster-id", "$(CLUSTER_ID)"],
-          ...["--replicas", String(replicas), "--discovery", discovery, "--leaving", leaving],
-          ...(formerBrokers === undefined ? [] : ["--former", String(formerBrokers)]),
-          ...movingOptions(rebalance),
-          ...startOptions(cluster),
-          ...(checks ? [] : ["--no-checks"]),
-        ],
+        ...preflightRole.order(order, movingTimeout(rebalance)),
         brokers: brokerAddresses(cluster),
         inputs: {},
-        variables: { CLUSTER_ID: learned(CLUSTER_ID) },
+        variables: OWN_CLUSTER,
       },
       subject: roll,
       deadline: rebalance.timeout + JOB_OVERHEAD_MS,

@@ -11,6 +11,7 @@ import { jobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { PodNamespace } from "../shared/podAccount.ts";
+import { renewRole } from "./job.ts";
 import { renewalSchedule, renewalTimes } from "./renewals/restarts.ts";
 
 export interface KafkaRenewalsArgs extends PodNamespace {
@@ -65,16 +66,11 @@ function rules({ sets }: Pick<KafkaRenewalsArgs, "sets">) {
 }
 
 function run({ sets, renewBefore, labels, name, brokers, agent }: Omit<KafkaRenewalsArgs, "namespace">) {
-  const { grace, settle } = renewalTimes(renewBefore);
+  const wanted = sets.map((set) => ({ name: set.name, replicas: set.replicas, certificate: certificateOf(set) }));
   const rolls = sets.reduce((time, set) => time + awaitTimes(set).update, 0);
   const timeout = Math.min(LONGEST, rolls);
   const pod = agentPod(apiRuntime(agent, name), {
-    role: "renew",
-    args: [
-      ...sets.map((set) => `--set=${set.name}:${set.replicas}=${certificateOf(set)}`),
-      ...["--grace", `${seconds(grace)}s`, "--settle", `${seconds(settle)}s`],
-      ...["--timeout", `${seconds(timeout)}s`],
-    ],
+    ...renewRole.order({ sets: wanted, ...renewalTimes(renewBefore) }, timeout),
     brokers,
     inputs: {},
     apiToken: true,

@@ -1,13 +1,16 @@
 /**
  * What comes after a change of the nodes: a Job that waits until every replica is in sync, spreads partitions onto brokers
  * that have joined, brings leaders back to where they belong and forgets brokers that are gone. Topics wait for it only where
- * their copies move.
+ * their replicas move.
  */
+
 import type * as pulumi from "@pulumi/pulumi";
+import type { VoterEndpoint } from "../../kafka/client/apis.ts";
 import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";
-import { JOB_OVERHEAD_MS, movingOptions, type Rebalance } from "../shared/jobs/rebalance.ts";
+import { JOB_OVERHEAD_MS, movingTimeout, type Rebalance, throttleOf } from "../shared/jobs/rebalance.ts";
 import type { PlatformObject } from "../shared/objects.ts";
+import { settleRole } from "./job.ts";
 
 export interface KafkaSettleArgs {
   readonly namespace: pulumi.Input<string>;
@@ -35,14 +38,16 @@ export const settleObjects = (args: Omit<KafkaSettleArgs, "namespace">): Platfor
     name: args.name,
     agent: args.agent,
     run: {
-      role: "settle",
-      args: [
-        ...["--replicas", String(args.replicas)],
-        ...movingOptions(args.rebalance),
-        ...(args.rebalance.onScaleUp === "spread" ? [] : ["--no-spread"]),
-        ...(args.prepareQuorum ? ["--prepare-quorum"] : []),
-        ...(args.voters === undefined ? [] : ["--voters", args.voters]),
-      ],
+      ...settleRole.order(
+        {
+          replicas: args.replicas,
+          throttle: throttleOf(args.rebalance),
+          spread: args.rebalance.onScaleUp === "spread",
+          prepareQuorum: args.prepareQuorum ?? false,
+          voters: args.voters === undefined ? undefined : parseVoters(args.voters),
+        },
+        movingTimeout(args.rebalance),
+      ),
       brokers: args.brokers,
       inputs: {},
     },
@@ -50,3 +55,14 @@ export const settleObjects = (args: Omit<KafkaSettleArgs, "namespace">): Platfor
     deadline: args.rebalance.timeout + JOB_OVERHEAD_MS,
   }),
 ];
+
+function parseVoters(text: string): [number, VoterEndpoint[]][] {
+  const voters = new Map<number, VoterEndpoint[]>();
+  for (const entry of text.split(",")) {
+    const [, id, name = "", host = "", port] = /^(\d+)=(\w+):\/\/([^:]+):(\d+)$/.exec(entry) ?? [];
+    if (id === undefined)
+      throw new Error(`voters: found "${entry}", expected one such as 100=CONTROLLER://kafka-controller-0:9093`);
+    voters.set(Number(id), [...(voters.get(Number(id)) ?? []), { name, host, port: Number(port) }]);
+  }
+  return [...voters];
+}

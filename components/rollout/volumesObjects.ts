@@ -3,6 +3,7 @@
  * and patch these claims and nothing else. It does not wait for the nodes, whose full disks it may be about to mend; claims
  * of nodes that are still to come it waits for.
  */
+
 import { volumes } from "../brokers/nodeSet.ts";
 import type { NodeStorage } from "../brokers/nodeSetArgs.ts";
 import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
@@ -10,6 +11,7 @@ import { apiAccountObjects, apiRuntime } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { PodNamespace } from "../shared/podAccount.ts";
+import { growRole } from "./job.ts";
 
 export interface KafkaVolumesArgs extends PodNamespace {
   readonly labels: Readonly<Record<string, string>>;
@@ -29,14 +31,14 @@ const DEADLINE = 1_800_000;
 export function volumesObjects(args: Omit<KafkaVolumesArgs, "namespace">): PlatformObject[] {
   const claims = args.sets.flatMap((set) =>
     Array.from({ length: set.replicas }, (_, ordinal) =>
-      volumes(set.storage).map(([volume, size]) => ({ claim: `${volume}-${set.name}-${ordinal}`, size })),
+      volumes(set.storage).map(([volume, size]) => ({ name: `${volume}-${set.name}-${ordinal}`, size })),
     ).flat(),
   );
   const account = apiAccountObjects(args, [
     {
       apiGroups: [""],
       resources: ["persistentvolumeclaims"],
-      resourceNames: claims.map(({ claim }) => claim),
+      resourceNames: claims.map(({ name }) => name),
       verbs: ["get", "patch"],
     },
   ]);
@@ -48,12 +50,7 @@ export function volumesObjects(args: Omit<KafkaVolumesArgs, "namespace">): Platf
       name: args.name,
       agent: apiRuntime(args.agent, args.name),
       run: {
-        role: "grow",
-        args: [
-          ...claims.map(({ claim, size }) => `--claim=${claim}=${size}`),
-          ...["--timeout", `${DEADLINE - 60_000}ms`],
-          ...(args.isNew ? ["--new"] : []),
-        ],
+        ...growRole.order({ claims, isNew: args.isNew ?? false }, DEADLINE - 60_000),
         brokers: args.brokers,
         inputs: {},
         apiToken: true,

@@ -1,100 +1,71 @@
-/** Command line of the roles around the schema registry: `schemas` and `registry-proxy`. */
+/** The roles that register schemas, and that proxy the registry. */
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import { type Command, Option } from "commander";
-import { type BucketPlace, openStore, toldBy } from "../backup/variables.ts";
-import type { RoleContext } from "../rollout/job.ts";
 import { EXIT } from "../shared/runtime/exit.ts";
-import type { Common } from "../shared/runtime/options.ts";
-import { SERVICES } from "../shared/services.ts";
-import { REGISTRIES, type RegistryKind } from "./distributions.ts";
+import { readText } from "../shared/runtime/input.ts";
+import { orderedRole } from "../shared/runtime/role.ts";
+import type { RegistryKind } from "./distributions.ts";
+import type { SchemasAsked } from "./job/schemas.ts";
 
-interface Schemas extends Common, Partial<BucketPlace> {
+export interface SchemasOrder extends Pick<SchemasAsked, "check" | "alone"> {
+  /** File with the declared schemas, a JSON object by subject. */
   readonly schemas: string;
+  /** Of the registry, such as `http://schema-registry:8081`. */
   readonly url: string;
-  readonly key?: string;
-  readonly check: boolean;
-  readonly alone: boolean;
   readonly kind: RegistryKind;
-}
-interface Proxy extends Common {
-  readonly port: number;
-  readonly upstream: string;
-  readonly prefix: string;
-  readonly key?: string;
+  /** File with the key that the proxy requires for changes. Default none. */
+  readonly key?: string | undefined;
 }
 
 /** How long each request to the bucket is tried. */
 const BUCKET_MS = 120_000;
 
-export function addRegistryRoles(
-  role: (name: string, timeout: number) => Command,
-  {
-    runAction,
-    positiveInteger,
-    connected,
-    env,
-  }: Pick<RoleContext, "runAction" | "positiveInteger" | "connected" | "env">,
-): void {
-  const { bucketOptions } = toldBy(env);
-  bucketOptions(role("schemas", 300_000), false)
-    .description(
-      "Register the declared schemas that a schema registry does not have, and name what others have registered",
-    )
-    .requiredOption("--schemas <file>", "declared schemas, a JSON object by subject")
-    .requiredOption("--url <url>", "the registry, such as http://schema-registry:8081")
-    .option("--key <file>", "what the registry asks of whoever changes something")
-    .addOption(new Option("--kind <name>", "which registry it is").choices(REGISTRIES).default("apicurio"))
-    .option("--check", "only say what differs; exit code 2 when something does", false)
-    .option("--alone", "nobody else registers schemas: those of others are drift", false)
-    .action(({ schemas, url, key, ...options }: Schemas) =>
-      runAction(options, async (out) => {
-        const [{ reconcileSchemas }, { RegistryApi }, { openContents }] = await Promise.all([
-          import("./job/schemas.ts"),
-          import("./job/api.ts"),
-          import("./job/contents.ts"),
-        ]);
-        const declared = JSON.parse(readFileSync(schemas, "utf8")) as Record<string, string>;
-        const shown = key === undefined ? undefined : keyOf(key);
-        const asked = { ...options, declared, deadline: Date.now() + options.timeout };
-        const api = new RegistryApi(url, shown);
-        const { bucket } = options;
-        if (bucket === undefined || options.check) return reconcileSchemas(api, asked, out);
+export const schemasRole = orderedRole<SchemasOrder>({
+  name: "schemas",
+  description: "Register the declared schemas that the registry lacks, and name those that others have registered",
+  async run({ schemas, url, kind, key: keyFile, check, alone }, { env, deadline, connected, out }) {
+    const { reconcileSchemas } = await import("./job/schemas.ts");
+    const { RegistryApi } = await import("./job/api.ts");
+    const { bucketIn, openStore } = await import("../backup/variables.ts");
+    const key = keyFile === undefined ? undefined : keyOf(keyFile);
+    const asked = { check, alone, deadline, declared: JSON.parse(readText(schemas)) as Record<string, string> };
+    const api = new RegistryApi(url, key);
+    const bucket = bucketIn(env);
+    if (bucket === undefined || check) return reconcileSchemas(api, asked, out);
 
-        const registry = openContents(options.kind, url, shown);
-        const open = () =>
-          openStore({ ...options, bucket }, () => ({ deadline: Date.now() + BUCKET_MS, say: out.progress }), env);
-        const { beginWithBackup } = await import("./job/first.ts");
-        await beginWithBackup(registry, open, { deadline: asked.deadline, say: out.progress }, out);
-        const registered = async () => {
-          const { backUpAfter } = await import("./job/after.ts");
-          await backUpAfter(registry, open, (body) => connected(options, body), out);
-        };
-        return reconcileSchemas(api, { ...asked, registered }, out);
-      }),
-    );
-  role("registry-proxy", 60_000)
-    .description("Stand in front of a schema registry, with Confluent's API at the root path; runs until it is stopped")
-    .requiredOption("--upstream <url>", "the registry, such as http://127.0.0.1:8082")
-    .option("--port <n>", "port to listen on", positiveInteger, SERVICES.schemaRegistry.port)
-    .option("--prefix <path>", "path below which the registry has that API", "")
-    .option("--key <file>", "what requests show that change something; without it everybody may")
-    .action(({ key, ...options }: Proxy) =>
-      runAction(options, async (out) => {
-        const { registryProxy } = await import("./job/proxy.ts");
-        const server = registryProxy({
-          upstream: new URL(options.upstream),
-          prefix: options.prefix,
-          key: key === undefined ? undefined : () => keyOf(key),
-        }).listen(options.port);
-        await once(server, "listening");
-        out.line(`listening on port ${options.port}`);
-        await once(process, "SIGTERM");
-        server.close();
-        await once(server, "close");
-        return EXIT.ok;
-      }),
-    );
+    const { openContents } = await import("./job/contents.ts");
+    const { beginWithBackup } = await import("./job/first.ts");
+    const { backUpAfter } = await import("./job/after.ts");
+    const registry = openContents(kind, url, key);
+    const open = () => openStore(bucket, () => ({ deadline: Date.now() + BUCKET_MS, say: out.progress }), env);
+    await beginWithBackup(registry, open, { deadline, say: out.progress }, out);
+    return reconcileSchemas(api, { ...asked, registered: () => backUpAfter(registry, open, connected, out) }, out);
+  },
+});
+
+export interface ProxyOrder {
+  readonly port: number;
+  /** The registry, such as `http://127.0.0.1:8082`. */
+  readonly upstream: string;
+  /** Path below which the registry has Confluent's API. */
+  readonly prefix: string;
+  /** File with the key that changes require. Default: everybody may change schemas. */
+  readonly key?: string | undefined;
 }
 
-const keyOf = (file: string): string => readFileSync(file, "utf8").trim();
+export const proxyRole = orderedRole<ProxyOrder>({
+  name: "registry-proxy",
+  description: "Proxy a schema registry, with Confluent's API at the root path; runs until stopped",
+  async run({ port, upstream, prefix, key: keyFile }, { out }) {
+    const { registryProxy } = await import("./job/proxy.ts");
+    const key = keyFile === undefined ? undefined : () => keyOf(keyFile);
+    const server = registryProxy({ upstream: new URL(upstream), prefix, key }).listen(port);
+    await once(server, "listening");
+    out.line(`listening on port ${port}`);
+    await once(process, "SIGTERM");
+    server.close();
+    await once(server, "close");
+    return EXIT.ok;
+  },
+});
+
+const keyOf = (file: string): string => readText(file).trim();

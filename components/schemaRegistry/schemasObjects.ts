@@ -9,6 +9,7 @@ import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { PartInput } from "../shared/part.ts";
 import { serviceUrl } from "../shared/services.ts";
+import { schemasRole } from "./job.ts";
 import { hasBackups, REGISTRY_KEY, type RegistryStack, SCHEMAS } from "./part.ts";
 
 const FILE = "schemas.json";
@@ -22,14 +23,15 @@ export function schemasObjects(context: PartInput<RegistryStack>): PlatformObjec
   const { schedule } = stack.topics.drift;
   const labels = context.labels("kafka-agent");
   const data = { [FILE]: `${JSON.stringify(schemas, null, 2)}\n` };
-  const run = (...flags: string[]): AgentRun => ({
-    role: "schemas",
-    args: [
-      ...["--schemas", `${INPUTS}/${FILE}`, "--url", serviceUrl("schemaRegistry", stack.namespace)],
-      ...["--timeout", `${DEADLINE_SECONDS - 60}s`],
-      ...(applicationsRegister ? [] : ["--alone", "--key", `${KEY_FOLDER}/key`]),
-      ...flags,
-    ],
+  const order = {
+    schemas: `${INPUTS}/${FILE}`,
+    url: serviceUrl("schemaRegistry", stack.namespace),
+    kind: distribution,
+    alone: !applicationsRegister,
+    key: applicationsRegister ? undefined : `${KEY_FOLDER}/key`,
+  };
+  const run = (check: boolean): AgentRun => ({
+    ...schemasRole.order({ ...order, check }, (DEADLINE_SECONDS - 60) * 1000),
     brokers,
     inputs: { [INPUTS]: [SCHEMAS] },
     ...(applicationsRegister ? {} : { secrets: { [KEY_FOLDER]: REGISTRY_KEY } }),
@@ -50,7 +52,7 @@ export function schemasObjects(context: PartInput<RegistryStack>): PlatformObjec
       after: ["files"],
       agent: isBackedUp ? asBackup : agent,
       // A new registry begins with the schemas of the newest backup, and what is registered goes into one at once.
-      run: isBackedUp ? { ...run("--kind", distribution), ...bucketAccess(stack, bucketOf(stack)) } : run(),
+      run: isBackedUp ? { ...run(false), ...bucketAccess(stack, bucketOf(stack)) } : run(false),
       // Another registry begins without any.
       subject: [shortDigest(data), distribution],
       deadline: DEADLINE_SECONDS * 1000,
@@ -62,7 +64,7 @@ export function schemasObjects(context: PartInput<RegistryStack>): PlatformObjec
             id: "drift" as const,
             name: `${SCHEMAS}-drift`,
             labels,
-            body: { spec: cronJobSpec(schedule, jobSpec(labels, agentPod(agent, run("--check")), DEADLINE_SECONDS)) },
+            body: { spec: cronJobSpec(schedule, jobSpec(labels, agentPod(agent, run(true)), DEADLINE_SECONDS)) },
             after: ["register"],
           },
         ]

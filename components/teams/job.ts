@@ -1,61 +1,32 @@
-/** Command line of the role that answers teams in their own namespaces: `requests`. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import type { Command } from "commander";
-import { type RoleContext, time } from "../rollout/job.ts";
+/** The role that serves the requests of teams in their own namespaces. */
 import { EXIT } from "../shared/runtime/exit.ts";
-import type { Common } from "../shared/runtime/options.ts";
-import { KEY_FILE, RULES_FILE, SERVING_PATHS, type ServedPlatform } from "./request/serving.ts";
+import { readText } from "../shared/runtime/input.ts";
+import { orderedRole } from "../shared/runtime/role.ts";
+import type { ServedPlatform } from "./request/serving.ts";
 
-interface Requests extends Common {
+export interface RequestsOrder {
+  /** File that says what teams may ask for. */
   readonly rules: string;
+  /** File with the key that teams' passwords are derived from. */
   readonly key: string;
-  readonly clusterId?: string;
+  /** Milliseconds between two reads of the requests. */
   readonly interval: number;
 }
 
-export function addRequestsRole(
-  role: (name: string, timeout: number) => Command,
-  { runAction, connected, env }: Pick<RoleContext, "runAction" | "connected" | "env">,
-): void {
-  role("requests", 60_000)
-    .description(
-      "Make the topics and users that teams ask for by ConfigMaps in their own namespaces, and answer there; runs until it is stopped",
-    )
-    .option("--rules <folder>", "what teams may ask for, as an up writes it", SERVING_PATHS.rules)
-    .option("--key <folder>", "the key that teams' passwords follow from", SERVING_PATHS.key)
-    .option("--cluster-id <id>", "id of the stack's own cluster; no other one is touched")
-    .option("--interval <duration>", "time between two looks at the requests", time, 15_000)
-    .action((options: Requests) =>
-      runAction(options, async (out) => {
-        const [{ serveTeams }, { teamObjects }, { ownApi }] = await Promise.all([
-          import("./job/serve.ts"),
-          import("./job/objects.ts"),
-          import("../shared/runtime/apiServer.ts"),
-        ]);
-        const { clientConfig: file, clusterId, interval } = options;
-        const platform = () => JSON.parse(readFileSync(join(options.rules, RULES_FILE), "utf8")) as ServedPlatform;
-        const stop = new AbortController();
-        process.once("SIGTERM", () => {
-          stop.abort();
-        });
-        const say = (line: string): void => {
-          out.line(`${new Date().toISOString()} ${line}`);
-        };
-        await serveTeams(
-          {
-            platform,
-            clusterId,
-            interval,
-            say,
-            key: () => readFileSync(join(options.key, KEY_FILE), "utf8"),
-            objects: teamObjects(ownApi(env), platform().namespace),
-          },
-          () => (file === undefined ? "" : readFileSync(file, "utf8")),
-          stop.signal,
-          (body) => connected(options, body),
-        );
-        return EXIT.ok;
-      }),
-    );
-}
+export const requestsRole = orderedRole<RequestsOrder>({
+  name: "requests",
+  description: "Create the topics and users that teams ask for by ConfigMaps, and answer there; runs until stopped",
+  async run({ rules, key, interval }, { env, clusterId, login, stopped, connected, out }) {
+    const { serveTeams } = await import("./job/serve.ts");
+    const { teamObjects } = await import("./job/objects.ts");
+    const { ownApi } = await import("../shared/runtime/apiServer.ts");
+    const platform = () => JSON.parse(readText(rules)) as ServedPlatform;
+    const objects = teamObjects(ownApi(env), platform().namespace);
+    const say = (line: string): void => {
+      out.line(`${new Date().toISOString()} ${line}`);
+    };
+    const options = { platform, clusterId, interval, say, objects, key: () => readText(key) };
+    await serveTeams(options, login, stopped(), connected);
+    return EXIT.ok;
+  },
+});

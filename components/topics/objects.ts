@@ -3,19 +3,20 @@
  * a review shows which topic changes, and a Job that brings the brokers in line whenever something does. A CronJob looks for
  * drift. Nothing here deletes a topic: a name that leaves the list is left alone in the cluster.
  */
+
 import type * as pulumi from "@pulumi/pulumi";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import { renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
 import { seconds } from "../shared/availability.ts";
 import { shortDigest } from "../shared/digest.ts";
-import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
+import { type AgentRuntime, agentPod, OWN_CLUSTER } from "../shared/jobs/agentPod.ts";
 import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
-import { JOB_OVERHEAD_MS, movingOptions, type Rebalance } from "../shared/jobs/rebalance.ts";
-import { CLUSTER_ID, learned } from "../shared/learned.ts";
+import { JOB_OVERHEAD_MS, movingTimeout, type Rebalance, throttleOf } from "../shared/jobs/rebalance.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { UserSources } from "../users/objects.ts";
 import { BROKER_CONFIG_FILE, renderBrokerConfig } from "./brokerConfigFile.ts";
+import { type ReconcileOrder, reconcileRole } from "./job.ts";
 import { shardTopics } from "./shards.ts";
 
 export interface KafkaTopicsArgs {
@@ -60,20 +61,18 @@ export interface AgentUsers {
 }
 
 export interface AgentCopies {
-  /** Copies of Kafka's internal topics. */
+  /** Replication factor of Kafka's internal topics. */
   readonly internal: number;
   readonly rebalance: Rebalance;
   /** False takes the brokers' volumes as they are: they are not asked for room. */
   readonly checks: boolean;
 }
 
-type Variables = Readonly<Record<string, pulumi.Input<string>>>;
-
 const INPUTS = "/etc/kafka-platform/topics";
 const BROKER_INPUTS = "/etc/kafka-platform/brokers";
 const USERS = "/etc/kafka-platform/users";
 const PASSWORDS = "/etc/kafka-platform/passwords";
-const DOOR = "/etc/kafka-platform/door";
+const SASL_LOGIN = "/etc/kafka-platform/sasl-login";
 const KEPT = Object.values(PLATFORM_USERS);
 /** Ten thousand topics take minutes, not a quarter of an hour. */
 const DEADLINE_SECONDS = 900;
@@ -95,22 +94,23 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
   const files = shards.map((data, index) => configMap(`files${end(index)}`, `${name}${end(index)}`, data));
   const brokerFile = { [BROKER_CONFIG_FILE]: renderBrokerConfig(args.brokerConfig) };
   const brokerConfig = configMap("broker-config", `${name}-brokers`, brokerFile);
-  const door = users?.door;
-  const pod = (variables: Variables, ...flags: string[]) =>
-    agentPod(args.agent, {
-      role: "reconcile",
-      variables,
-      args: [
-        ...["--cluster-id", "$(CLUSTER_ID)", "--topics", INPUTS],
-        ...["--broker-config", `${BROKER_INPUTS}/${BROKER_CONFIG_FILE}`, "--brokers", "$(KAFKA_BROKERS)"],
-        ...(args.metadataVersion === null ? [] : ["--metadata-version", args.metadataVersion]),
-        ...(users
-          ? ["--users", USERS, "--passwords", PASSWORDS, "--kept", [...KEPT, ...(users.kept ?? [])].join(",")]
-          : []),
-        ...(users?.owned?.length ? ["--owned", users.owned.join(",")] : []),
-        ...(door ? ["--login-brokers", door.brokers, "--login-config", `${DOOR}/client.properties`] : []),
-        ...flags,
-      ],
+  const sasl = users?.door;
+  const declared: ReconcileOrder = {
+    topics: INPUTS,
+    brokerConfig: `${BROKER_INPUTS}/${BROKER_CONFIG_FILE}`,
+    metadataVersion: args.metadataVersion ?? undefined,
+    users: users && {
+      files: USERS,
+      passwords: PASSWORDS,
+      kept: [...KEPT, ...(users.kept ?? [])],
+      owned: users.owned,
+      saslEndpoint: sasl && { brokers: sasl.brokers, clientConfig: `${SASL_LOGIN}/client.properties` },
+    },
+  };
+  const specOf = (order: Partial<ReconcileOrder>, rebalance?: Rebalance) => {
+    const pod = agentPod(args.agent, {
+      ...reconcileRole.order({ ...declared, ...order }, rebalance && movingTimeout(rebalance)),
+      variables: OWN_CLUSTER,
       brokers: args.brokers,
       inputs: {
         [INPUTS]: files.map((file) => file.name),
@@ -119,27 +119,19 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
       },
       secrets: {
         ...(users ? { [PASSWORDS]: users.sources.passwords } : {}),
-        ...(door ? { [DOOR]: door.secret } : {}),
+        ...(sasl ? { [SASL_LOGIN]: sasl.secret } : {}),
       },
     });
-  const runs = (variables: Variables, deadline = DEADLINE_SECONDS, ...flags: string[]) =>
-    jobSpec(labels, pod(variables, ...flags), deadline);
-  const flags = [
-    // Never for the CronJob: nobody looks at what it does.
-    ...(args.endsCompaction ? ["--end-compaction"] : []),
-    ...(copies ? ["--copies", String(copies.internal), ...movingOptions(copies.rebalance)] : []),
-    ...(copies && !copies.checks ? ["--no-room"] : []),
-  ];
-  const deadline = copies && seconds(copies.rebalance.timeout + JOB_OVERHEAD_MS);
-  const own = { CLUSTER_ID: learned(CLUSTER_ID) };
-  // The id is not known before the first `up`, and never changes.
-  const digest = shortDigest({
-    shards,
-    brokerFile,
-    spec: runs({}, deadline, ...flags),
-    ...(users ? { users: users.subject } : {}),
-  });
-  const action = drift.action === "report" ? "--check" : "--unattended";
+    return jobSpec(labels, pod, rebalance ? seconds(rebalance.timeout + JOB_OVERHEAD_MS) : DEADLINE_SECONDS);
+  };
+  // Never for the CronJob: nobody looks at what it does.
+  const allowed = {
+    endOfCompaction: args.endsCompaction ?? false,
+    replication: copies && { internal: copies.internal, throttle: throttleOf(copies.rebalance), room: copies.checks },
+  };
+  const spec = specOf(allowed, copies?.rebalance);
+  const digest = shortDigest({ shards, brokerFile, spec, users: users?.subject });
+  const scheduled = drift.action === "report" ? { check: true } : { unattended: true };
   const objects: PlatformObject[] = [
     ...files,
     brokerConfig,
@@ -148,7 +140,7 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
       labels,
       name,
       digest,
-      spec: runs(own, deadline, ...flags),
+      spec,
       after: [...files, brokerConfig].map(({ id }) => id),
     }),
     ...(drift.schedule === null
@@ -159,7 +151,7 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
             id: "drift" as const,
             name: `${name}-drift`,
             labels,
-            body: { spec: cronJobSpec(drift.schedule, runs(own, undefined, action)) },
+            body: { spec: cronJobSpec(drift.schedule, specOf(scheduled)) },
             after: ["reconcile"],
           },
         ]),

@@ -2,11 +2,13 @@
  * The proof that a platform works: a Job that asks the running cluster for everything its settings promise, and writes and
  * reads records. It runs whenever something that it proves has changed, and fails the `up` with what is wrong.
  */
+
 import type * as pulumi from "@pulumi/pulumi";
 import { shortDigest } from "../shared/digest.ts";
 import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
 import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
+import { verifyRole } from "./job.ts";
 import { renderVerifySpec, type VerifySpec } from "./spec.ts";
 
 export interface KafkaVerifyArgs {
@@ -26,7 +28,8 @@ export interface KafkaVerifyArgs {
 
 const INPUTS = "/etc/kafka-platform/verify";
 const SPEC_FILE = "spec.json";
-const TIMEOUT_SECONDS = 150;
+/** Brokers that have just begun on a busy machine take a minute to load what groups and transactions need. */
+const TIMEOUT_MS = 150_000;
 const DEADLINE_SECONDS = 300;
 
 export function verifyObjects(args: Omit<KafkaVerifyArgs, "namespace">): PlatformObject[] {
@@ -34,12 +37,7 @@ export function verifyObjects(args: Omit<KafkaVerifyArgs, "namespace">): Platfor
   const spec = renderVerifySpec(args.spec);
   const topics = "/etc/kafka-platform/topics";
   const pod = agentPod(args.agent, {
-    role: "verify",
-    args: [
-      ...["--spec", `${INPUTS}/${SPEC_FILE}`, "--topics", topics, "--round-trip", args.spec.roundTripTopic],
-      // Brokers that have just begun on a busy machine take a minute to load what groups and transactions need.
-      ...["--timeout", `${TIMEOUT_SECONDS}s`],
-    ],
+    ...verifyRole.order({ spec: `${INPUTS}/${SPEC_FILE}`, topics, roundTrip: args.spec.roundTripTopic }, TIMEOUT_MS),
     brokers: args.brokers,
     inputs: { [INPUTS]: [name], [topics]: args.topicFiles },
   });

@@ -106,7 +106,7 @@ describe("users, rights and limits on a real broker", function () {
     const quota = [{ key: "consumer_byte_rate" satisfies QuotaKey, value: 5, remove: false } as const];
     const entities = [{ entityType: "user", entityName: "reader" } as const];
     await admin.call("controller", "AlterClientQuotas", [{ entities, ops: quota }], false);
-    const check = await reconcile([WRITER, READER], undefined, "--check");
+    const check = await reconcile([WRITER, READER], undefined, { check: true });
     assert.deepEqual([check.code, check.report.outcome], [2, "drift"]);
     const { report } = await reconcile([WRITER, READER]);
     assert.deepEqual(kinds(report), ["rights reader", "rights writer", "quotas reader"]);
@@ -170,21 +170,21 @@ describe("users, rights and limits on a real broker", function () {
 
   it("gives an account what its user has, and clears accounts that no user has any more", async () => {
     const [first, second] = ["system:serviceaccount:shop:writer", "system:serviceaccount:shop:reader"] as const;
-    const owned = ["--owned", "system:serviceaccount:"];
+    const owned = { owned: ["system:serviceaccount:"] };
     const rights = async () => [...(await aclsByPrincipal(admin)).keys()].filter((name) => name.includes("shop"));
     const both = { ...WRITER, accounts: [first, second] };
-    const { report } = await reconcile([both, READER], undefined, ...owned);
+    const { report } = await reconcile([both, READER], undefined, owned);
     assert.deepEqual(
       kinds(report).filter((one) => one.includes("shop")),
       [`rights ${first}`, `rights ${second}`, `quotas ${first}`, `quotas ${second}`],
     );
     assert.deepEqual((await rights()).sort(), [`User:${second}`, `User:${first}`]);
     const less = [{ ...WRITER, accounts: [first] }, READER];
-    const cleared = await reconcile(less, undefined, ...owned);
+    const cleared = await reconcile(less, undefined, owned);
     assert.deepEqual(kinds(cleared.report), [`rights ${second}`, `quotas ${second}`]);
     assert.deepEqual(await rights(), [`User:${first}`]);
-    assert.equal((await reconcile(less, undefined, ...owned)).report.outcome, "unchanged");
-    await reconcile([WRITER, READER], undefined, ...owned);
+    assert.equal((await reconcile(less, undefined, owned)).report.outcome, "unchanged");
+    await reconcile([WRITER, READER], undefined, owned);
   });
 
   it("takes away what is declared absent, and nobody else, also after the broker's next start", async () => {

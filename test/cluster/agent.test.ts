@@ -2,6 +2,7 @@
  * The agent's bundle, as the Job runs it, against real brokers: those of $KAFKA_BROKERS, else one that the test starts on
  * loopback. Topics carry a name of this run and are deleted at its end; what else the cluster holds is only looked at.
  */
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -13,9 +14,12 @@ import { bundleAgent } from "../../agent/bundle.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
 import { kafkaHome } from "../../bench/tools.ts";
 import { renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
+import { type ReconcileOrder, reconcileRole } from "../../components/topics/job.ts";
 import { CHECKS } from "../../components/verify/job/checks.ts";
+import { verifyRole } from "../../components/verify/job.ts";
 import { renderVerifySpec } from "../../components/verify/spec.ts";
 import { renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
+import { argv } from "../support/orders.ts";
 
 const PREFIX = `agent-test-${process.pid}-${Date.now()}`;
 
@@ -60,7 +64,8 @@ describe("agent against real brokers", function () {
     return { code: child.exitCode, stdout, lines: stdout.trimEnd().split("\n") };
   };
   const ownLines = ({ lines }: Run) => lines.filter((line) => line.includes(PREFIX) && !line.includes("unmanaged"));
-  const reconcile = (topics: string, ...args: string[]) => agent("reconcile", "--topics", topics, ...args);
+  const reconcile = (topics: string, order: Partial<ReconcileOrder> = {}, ...flags: string[]) =>
+    agent(...argv(reconcileRole.order({ topics, ...order })), ...flags);
 
   const BOTH = [{ name: "a", partitions: 2 }, { name: "b" }];
   /** Asserts that the cluster passes every check, and gives what it was held to. */
@@ -80,7 +85,7 @@ describe("agent against real brokers", function () {
     } as const;
     writeFileSync(spec, renderVerifySpec(expected));
     const trip = ["--round-trip", `${PREFIX}.a`, "--records", "10"];
-    const good = await agent("verify", "--spec", spec, "--topics", topics, ...trip);
+    const good = await agent(...argv(verifyRole.order({ spec, topics, roundTrip: `${PREFIX}.b` })), ...trip);
     assert.equal(good.code, 0, good.stdout);
     assert.match(good.stdout, new RegExp(`^ok .*wrote 10, read 10 on ${PREFIX}\\.a`, "m"));
     const ids = ["R-VAL-02", "R-VAL-03", "R-VAL-06", "R-VAL-07", "R-VAL-08", "R-VAL-12", "R-VAL-13", "R-VAL-15"];
@@ -114,7 +119,7 @@ describe("agent against real brokers", function () {
       { name: "a", config: { "retention.ms": "604800000", "min.insync.replicas": "1" } },
       { name: "b" },
     );
-    const check = await reconcile(topics, "--check");
+    const check = await reconcile(topics, { check: true });
     assert.equal(check.code, 2, check.stdout);
     const first = await reconcile(topics);
     assert.equal(first.code, 0, first.stdout);
@@ -134,7 +139,7 @@ describe("agent against real brokers", function () {
     const refused = await reconcile(declare({ name: "a" }, { name: "b", partitions: 9 }));
     assert.equal(refused.code, 3, refused.stdout);
     assert.match(readFileSync(join(folder, "termination-log"), "utf8"), /! refuse .*\.a {2}partitions 6 → 3/);
-    const unchanged = await reconcile(declare({ name: "a", partitions: 6 }, { name: "b" }), "--check");
+    const unchanged = await reconcile(declare({ name: "a", partitions: 6 }, { name: "b" }), { check: true });
     assert.equal(unchanged.code, 0, unchanged.stdout);
   });
 
@@ -146,7 +151,10 @@ describe("agent against real brokers", function () {
     ]);
     const reset = await reconcile(declare({ name: "b", config: { "retention.ms": "86400000" } }));
     assert.deepEqual(ownLines(reset), [`~ alter ${PREFIX}.b  compression.type snappy → default`]);
-    assert.equal((await reconcile(declare({ name: "b", config: { "retention.ms": "86400000" } }), "--check")).code, 0);
+    assert.equal(
+      (await reconcile(declare({ name: "b", config: { "retention.ms": "86400000" } }), { check: true })).code,
+      0,
+    );
   });
 
   it("fails with the broker's own message and leaves the good half of the change alone", async () => {
@@ -156,7 +164,7 @@ describe("agent against real brokers", function () {
     assert.equal(failed.code, 1, failed.stdout);
     assert.match(failed.stdout, /^x .*\.c {2}INVALID_CONFIG: Unknown topic config name: nonsense$/m);
     assert.match(readFileSync(join(folder, "termination-log"), "utf8"), /Unknown topic config name: nonsense/);
-    const document = await reconcile(declare({ name: "b", partitions: 3 }), "--check", "--json");
+    const document = await reconcile(declare({ name: "b", partitions: 3 }), { check: true }, "--json");
     const { plan } = JSON.parse(document.stdout) as { plan: { actions: { kind: string }[] } };
     assert.deepEqual(
       plan.actions.map((action) => action.kind),
@@ -181,9 +189,9 @@ describe("agent against real brokers", function () {
     if (own === undefined) this.skip();
     const topics = declare({ name: "a", partitions: 2 });
     const file = join(folder, "broker-config.json");
-    const configure = (config: Record<string, string>, ...args: string[]) => {
+    const configure = (config: Record<string, string>, order: Partial<ReconcileOrder> = {}) => {
       writeFileSync(file, renderBrokerConfig(config));
-      return reconcile(topics, "--broker-config", file, ...args);
+      return reconcile(topics, { brokerConfig: file, ...order });
     };
     const wanted = {
       "min.insync.replicas": "1",
@@ -192,13 +200,13 @@ describe("agent against real brokers", function () {
       "log.cleaner.threads": "2",
       "log.retention.ms": "3600000",
     };
-    const drift = await configure(wanted, "--check");
+    const drift = await configure(wanted, { check: true });
     assert.equal(drift.code, 2, drift.stdout);
     const set = await configure(wanted);
     assert.equal(set.code, 0, set.stdout);
     assert.match(set.stdout, /^~ configure brokers .*num\.io\.threads default → 40/m);
     assert.match(set.stdout, /^brokers: num\.io\.threads at 16 on its way to 40$/m);
-    assert.equal((await configure(wanted, "--check")).code, 0);
+    assert.equal((await configure(wanted, { check: true })).code, 0);
     const refused = await configure({ ...wanted, "log.cleaner.threads": "none" });
     assert.equal(refused.code, 1, refused.stdout);
     assert.match(refused.stdout, /^x brokers {2}INVALID_REQUEST: .*log\.cleaner\.threads/m);
@@ -206,7 +214,7 @@ describe("agent against real brokers", function () {
     const reset = await configure({ "min.insync.replicas": floor });
     assert.equal(reset.code, 0, reset.stdout);
     assert.match(reset.stdout, /num\.io\.threads 40 → default/);
-    assert.equal((await configure({ "min.insync.replicas": floor }, "--check")).code, 0);
+    assert.equal((await configure({ "min.insync.replicas": floor }, { check: true })).code, 0);
   });
 
   it("passes brokers whose binaries are new and whose metadata is not yet", async function () {
@@ -217,8 +225,9 @@ describe("agent against real brokers", function () {
   it("finalises the metadata version upwards, and only once", async function () {
     if (own === undefined) this.skip();
     const topics = declare({ name: "a", partitions: 2 });
-    const at = (level: string, ...args: string[]) => reconcile(topics, "--metadata-version", level, ...args);
-    assert.equal((await at("4.2-IV0", "--check")).code, 2);
+    const at = (metadataVersion: string, order: Partial<ReconcileOrder> = {}) =>
+      reconcile(topics, { metadataVersion, ...order });
+    assert.equal((await at("4.2-IV0", { check: true })).code, 2);
     const raised = await at("4.2-IV0");
     assert.equal(raised.code, 0, raised.stdout);
     assert.match(
@@ -235,7 +244,10 @@ describe("agent against real brokers", function () {
   it("R-VAL-08 R-VAL-12 R-VAL-13 verifies the cluster and moves records through a topic and back", async () => {
     const { spec, expected } = await verified();
     writeFileSync(spec, renderVerifySpec({ ...expected, controllers: [9_999] }));
-    const bad = await agent("verify", "--spec", spec, "--topics", declare({ name: "a", partitions: 5 }), "--json");
+    const bad = await agent(
+      ...argv(verifyRole.order({ spec, topics: declare({ name: "a", partitions: 5 }) })),
+      "--json",
+    );
     assert.equal(bad.code, 1);
     const { checks } = JSON.parse(bad.stdout) as { checks: { id: string; state: string }[] };
     const failed = checks.filter((check) => check.state === "FAIL").map((check) => check.id);

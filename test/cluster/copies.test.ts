@@ -1,4 +1,5 @@
 /** Other numbers of copies on three real brokers, by the agent's `reconcile`, with writes all along: 1 → 3 → 2. */
+
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -7,12 +8,14 @@ import { ProduceAcks, Producer } from "@platformatic/kafka";
 import { observeCluster } from "../../components/rollout/reassign/state.ts";
 import { renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
 import type { ReconcileReport } from "../../components/topics/job/reconcile.ts";
+import { type ReconcileOrder, reconcileRole } from "../../components/topics/job.ts";
 import { openCluster } from "../../kafka/client/connection.ts";
 import { renderTopicFile } from "../../kafka/topicFile.ts";
 import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { brokerSettings, topicFacts } from "../support/kafkaFacts.ts";
 import { type Load, startLoad } from "../support/load.ts";
+import { argv, settleArgs } from "../support/orders.ts";
 import { runTransactions } from "../support/transactions.ts";
 
 const MIN_ISR = "min.insync.replicas";
@@ -25,15 +28,20 @@ describe("copies on three real brokers", function () {
   let load: Load;
 
   /** Declares `orders` with so many copies and has the agent see to it. */
-  const reconcile = (copies: number, minInSync: number, ...args: string[]) => {
+  const reconcile = (copies: number, minInSync: number, order: Partial<ReconcileOrder> = {}, timeout?: number) => {
     const [topics, config] = ["topics", "brokers.json"].map((name) => join(kafka.folder, name)) as [string, string];
     mkdirSync(topics, { recursive: true });
     const spec = { name: "orders", partitions: PARTITIONS, replicationFactor: copies, recreate: false } as const;
     const text = renderTopicFile({ ...spec, state: "present", config: { [MIN_ISR]: String(minInSync) } });
     writeFileSync(join(topics, "orders"), text);
     writeFileSync(config, renderBrokerConfig({ [MIN_ISR]: String(minInSync) }));
-    return kafka.agent<ReconcileReport>("reconcile", "--topics", topics, "--broker-config", config, ...args);
+    return kafka.agent<ReconcileReport>(
+      ...argv(reconcileRole.order({ topics, brokerConfig: config, ...order }, timeout)),
+    );
   };
+  const moving = (internal: number, throttle: number | null = null) => ({
+    replication: { internal, throttle, room: true },
+  });
   /** The numbers of copies that each topic's partitions have, with what it asks for in sync itself; at last what brokers ask for. */
   const state = async () => {
     const cluster = openCluster({ ...kafka.client, security: { protocol: "PLAINTEXT" } });
@@ -81,22 +89,22 @@ describe("copies on three real brokers", function () {
     load = await startLoad({ ...kafka.client, topic: "orders" });
     await load.more(300);
     // As in an `up` by which two brokers have joined the first.
-    const settled = await kafka.agent("settle", "--replicas", "3");
+    const settled = await kafka.agent(...settleArgs(3));
     assert.equal(settled.code, 0, settled.lines.join("\n"));
   });
   after(() => kafka.close());
 
-  it("R-OPS-02 refuses another number without --copies", async () => {
+  it("R-OPS-02 refuses another number unless replicas may move", async () => {
     const { code, lines } = await reconcile(3, 2);
     assert.equal(code, 3);
     assert.match(lines.join("\n"), /! refuse orders {2}replication\.factor 1 → 3/);
   });
 
   it("R-OPS-02 R-PRG-15 is cut short, and nobody asks for more copies in sync meanwhile", async () => {
-    const slow = await reconcile(3, 2, "--copies", "3", "--throttle", "256Ki", "--timeout", "4s");
+    const slow = await reconcile(3, 2, moving(3, 256 * 1024), 4_000);
     assert.equal(slow.code, 1, slow.lines.join("\n"));
     assert.match(slow.lines.join("\n"), /still to move: .*; the next run goes on from here/);
-    const scheduled = await reconcile(3, 2, "--unattended", "--timeout", "2s");
+    const scheduled = await reconcile(3, 2, { unattended: true }, 2_000);
     assert.equal(scheduled.code, 1, scheduled.lines.join("\n"));
     const [orders, , transactions, ofBrokers] = await state();
     assert.deepEqual([orders?.[1], transactions?.[1], ofBrokers], ["1", "1", "1"]);
@@ -104,17 +112,17 @@ describe("copies on three real brokers", function () {
   });
 
   it("R-OPS-02 R-TOP-16 makes one copy three where it was cut short, without its throttle", async () => {
-    const { code, lines } = await reconcile(3, 2, "--copies", "3");
+    const { code, lines } = await reconcile(3, 2, moving(3));
     assert.equal(code, 0, lines.join("\n"));
     assert.ok(lines.includes("~ replication factor of orders  3, under way"), lines.join("\n"));
     assert.deepEqual(await state(), [[[3], "2"], [[3], undefined], [[3], "2"], "2"]);
     await load.more(300);
     await write("by.hand", 1, 10);
-    assert.equal((await reconcile(3, 2, "--copies", "3")).report.outcome, "unchanged");
+    assert.equal((await reconcile(3, 2, moving(3))).report.outcome, "unchanged");
   });
 
   it("R-OPS-02 makes three copies two", async () => {
-    const { code, lines } = await reconcile(2, 1, "--copies", "2", "--throttle", "50Mi");
+    const { code, lines } = await reconcile(2, 1, moving(2, 50 * 2 ** 20));
     assert.equal(code, 0, lines.join("\n"));
     assert.deepEqual(await state(), [[[2], "1"], [[2], undefined], [[2], "1"], "1"]);
     await load.more(300);

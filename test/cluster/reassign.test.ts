@@ -2,17 +2,18 @@
  * The agent's bundle, as its Jobs run it, on two real brokers of its own on loopback: preflight, drain, settle, spread. The
  * second broker is ended and started by process, as a pod is.
  */
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import type { Brokers } from "../../bench/brokers.ts";
 import type { PreflightReport } from "../../components/rollout/preflight/preflight.ts";
-import type { ReassignReport } from "../../components/rollout/reassign/role.ts";
 import type { SettleReport } from "../../components/rollout/settle/settle.ts";
 import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { brokerSettings, topicFacts, withAdmin } from "../support/kafkaFacts.ts";
 import { until } from "../support/kube.ts";
 import { startLoad } from "../support/load.ts";
+import { preflightArgs, settleArgs } from "../support/orders.ts";
 import type { Client } from "../support/topicReader.ts";
 
 const RATES = ["leader.replication.throttled.rate", "follower.replication.throttled.rate"];
@@ -38,25 +39,19 @@ describe("reassignment on two real brokers", function () {
   after(() => kafka.close());
 
   it("preflight finds that there is no cluster where its name has no address", async () => {
-    const { code, report } = await agent<PreflightReport>(
-      "preflight",
-      "--replicas",
-      "2",
-      "--discovery",
-      "kafka.invalid",
-    );
+    const { code, report } = await agent<PreflightReport>(...preflightArgs(2, { discovery: "kafka.invalid" }));
     assert.deepEqual([code, report.outcome], [0, "no cluster"]);
   });
 
   it("preflight passes a cluster that can be restarted safely", async () => {
-    const { code, report } = await agent<PreflightReport>("preflight", "--replicas", "2", "--discovery", "localhost");
+    const { code, report } = await agent<PreflightReport>(...preflightArgs(2, { discovery: "localhost" }));
     assert.deepEqual([code, report], [0, { outcome: "ready", problems: [], moved: 0 }]);
   });
 
   it("R-OPS-02 settle spreads onto an empty broker under load, throttled, and takes the throttle away", async () => {
     const load = await startLoad({ ...client, topic: "one" });
     await load.more(300);
-    const { code, report, lines } = await agent<SettleReport>("settle", "--replicas", "2", "--throttle", "1Mi");
+    const { code, report, lines } = await agent<SettleReport>(...settleArgs(2, { throttle: 2 ** 20 }));
     assert.equal(code, 0, lines.join("\n"));
     assert.ok(report.spread >= 5, `${report.spread} partitions`);
     // The internal topics, whose partitions were all on the first broker too, take part.
@@ -72,16 +67,12 @@ describe("reassignment on two real brokers", function () {
       for (const value of Object.values(await brokerSettings(client, id, RATES))) assert.equal(value, UNLIMITED);
     }
     assert.deepEqual((await topicFacts(client, ["one"]))["one"]?.config, {});
-    assert.equal(
-      (await agent<SettleReport>("settle", "--replicas", "2")).report.spread,
-      0,
-      "a second run moves nothing",
-    );
+    assert.equal((await agent<SettleReport>(...settleArgs(2))).report.spread, 0, "a second run moves nothing");
   });
 
   it("R-OPS-02 a partition that fewer brokers cannot hold stops the drain before anything moves", async () => {
     await create("both", [[0, 1]]);
-    const { code, lines } = await agent<PreflightReport>("preflight", "--replicas", "1");
+    const { code, lines } = await agent<PreflightReport>(...preflightArgs(1));
     assert.equal(code, 3);
     assert.match(
       lines.join("\n"),
@@ -91,18 +82,10 @@ describe("reassignment on two real brokers", function () {
     await withAdmin(client, (admin) => admin.deleteTopics({ topics: ["both"] }));
   });
 
-  it("shows what would move, and moves nothing", async () => {
-    const { code, report } = await agent<ReassignReport>("reassign", "--replicas", "1", "--dry-run");
-    assert.deepEqual([code, report.outcome], [2, "planned"]);
-    const there = (await replicasOf("one")).filter(({ replicas }) => replicas.includes(1)).length;
-    assert.equal(report.moves.filter(({ topic }) => topic === "one").length, there);
-    assert.ok(there > 0);
-  });
-
   it("R-OPS-02 preflight drains the broker that goes, under load, and proves that nothing is left there", async () => {
     const load = await startLoad({ ...client, topic: "one" });
     await load.more(300);
-    const { code, report, lines } = await agent<PreflightReport>("preflight", "--replicas", "1", "--throttle", "1Mi");
+    const { code, report, lines } = await agent<PreflightReport>(...preflightArgs(1, { throttle: 2 ** 20 }));
     assert.deepEqual([code, report.outcome, report.problems], [0, "ready", []], lines.join("\n"));
     assert.ok(report.moved >= 4);
     for (const { replicas } of await replicasOf("one")) assert.deepEqual(replicas, [0]);
@@ -118,9 +101,9 @@ describe("reassignment on two real brokers", function () {
     const ended = once(gone, "exit");
     gone.kill("SIGTERM");
     await ended;
-    const { code, report, lines } = await agent<SettleReport>("settle", "--replicas", "1");
+    const { code, report, lines } = await agent<SettleReport>(...settleArgs(1));
     assert.deepEqual([code, report.unregistered], [0, [1]], lines.join("\n"));
-    assert.deepEqual((await agent<SettleReport>("settle", "--replicas", "1")).report.unregistered, []);
+    assert.deepEqual((await agent<SettleReport>(...settleArgs(1))).report.unregistered, []);
   });
 
   it("R-OPS-02 a broker that joins again with its old data gets its share", async () => {
@@ -128,7 +111,7 @@ describe("reassignment on two real brokers", function () {
     await until("two brokers", 30, () =>
       withAdmin(client, async (admin) => (await admin.metadata({ topics: [], forceUpdate: true })).brokers.size === 2),
     );
-    const { code, report, lines } = await agent<SettleReport>("settle", "--replicas", "2");
+    const { code, report, lines } = await agent<SettleReport>(...settleArgs(2));
     assert.equal(code, 0, lines.join("\n"));
     assert.ok(report.spread >= 5, lines.join("\n"));
   });
@@ -143,10 +126,10 @@ describe("reassignment on two real brokers", function () {
       withAdmin(client, async (admin) => (await admin.metadata({ topics: [], forceUpdate: true })).brokers.size === 1),
     );
     // Of three: the last one may be down, as a roll begins with it.
-    const ill = await agent<PreflightReport>("preflight", "--replicas", "3", "--wait", "1s");
+    const ill = await agent<PreflightReport>(...preflightArgs(3, { wait: 1_000 }));
     assert.equal(ill.code, 3, ill.lines.join("\n"));
     assert.match(ill.report.problems.join("\n"), /partitions without a leader: /);
-    const passed = await agent<PreflightReport>("preflight", "--replicas", "3", "--wait", "1s", "--no-checks");
+    const passed = await agent<PreflightReport>(...preflightArgs(3, { wait: 1_000, checks: false }));
     assert.deepEqual([passed.code, passed.report.outcome], [0, "ready"], passed.lines.join("\n"));
     assert.ok(passed.report.problems.length > 0);
   });

@@ -1,4 +1,5 @@
 /** Debezium's own clients and topics on a real broker that asks for a login: by what follows from the connector's declaration alone. */
+
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -24,6 +25,7 @@ import { reconcileConnectors } from "../../components/connect/job/connectors.ts"
 import { ConnectApi } from "../../components/connect/job/rest.ts";
 import { EXIT } from "../../components/shared/runtime/exit.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
+import { reconcileRole } from "../../components/topics/job.ts";
 import { jaasLine } from "../../kafka/access/jaas.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { renderTopicFile } from "../../kafka/topicFile.ts";
@@ -33,6 +35,7 @@ import { topic } from "../support/fixtures.ts";
 import { ADMIN, GuardedBroker, passwordOf, user } from "../support/guardedBroker.ts";
 import { until } from "../support/kube.ts";
 import { type Mariadb, startMariadb } from "../support/mariadb.ts";
+import { argv } from "../support/orders.ts";
 import { readTopic } from "../support/topicReader.ts";
 
 const GROUP = "kafka-connect";
@@ -126,7 +129,7 @@ describe("the schema history of a database", function () {
     }
     const acls = [...workerRights(GROUP), ...exactlyOnceRights(GROUP), ...connectorRights("ledger", declared(), HOME)];
     assert.equal((await broker.reconcile([user(USER, {}, { acls })])).code, EXIT.ok);
-    assert.equal((await broker.agent("reconcile", "--topics", join(folder, "topics"))).code, EXIT.ok);
+    assert.equal((await broker.agent(...argv(reconcileRole.order({ topics: join(folder, "topics") })))).code, EXIT.ok);
 
     mkdirSync(join(folder, "logins/own"), { recursive: true });
     const login = jaasLine("SCRAM-SHA-512", { username: USER, password: passwordOf(USER) });

@@ -1,4 +1,5 @@
 /** The Jobs before and after a change of the nodes, and what makes them run. */
+
 import assert from "node:assert/strict";
 import {
   KafkaPreflight,
@@ -8,12 +9,15 @@ import {
   KafkaVolumes,
   type KafkaVolumesArgs,
 } from "../../components/rollout/component.ts";
+import { growRole, preflightRole, settleRole } from "../../components/rollout/job.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { labels } from "../../components/shared/labels.ts";
+import { reconcileRole } from "../../components/topics/job.ts";
 import type { RolloutRecord } from "../../stacks/lastUp/read.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
 import { cluster, identity, runtime } from "../support/fixtures.ts";
+import { orderOf } from "../support/orders.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, type RecordedResource, world } from "../support/world.ts";
@@ -59,25 +63,23 @@ describe("KafkaPreflight", () => {
     assert.deepEqual(inventory(), ["Job preflight-check", "KafkaPreflight preflight"]);
     const job = one("Job");
     assert.match(nameOf(job), /^kafka-preflight-[0-9a-f]{8}$/);
-    assert.deepEqual(commandOf(job), [
-      "preflight",
-      "--cluster-id",
-      "$(CLUSTER_ID)",
-      "--replicas",
-      "3",
-      "--discovery",
-      "kafka-headless.kafka.svc.cluster.local",
-      "--leaving",
-      "kafka-3.kafka-headless.kafka.svc.cluster.local",
-      "--throttle",
-      "50Mi",
-      "--timeout",
-      "3900000ms",
-      "--voters",
-      "0,1,2",
-      "--reads",
-      "4.3-IV0",
-    ]);
+    assert.deepEqual(orderOf(preflightRole, job), {
+      replicas: 3,
+      discovery: "kafka-headless.kafka.svc.cluster.local",
+      leaving: "kafka-3.kafka-headless.kafka.svc.cluster.local",
+      former: null,
+      throttle: 50 * 2 ** 20,
+      checks: true,
+      wait: 300_000,
+      grace: 20_000,
+      phase: null,
+      members: [],
+      voters: [0, 1, 2],
+      dynamicQuorum: false,
+      leavingVoter: null,
+      reads: "4.3-IV0",
+    });
+    assert.deepEqual(commandOf(job).slice(2), ["--timeout", "3900000ms"]);
     const [container] = at(job, "spec.template.spec.containers") as [{ env: { value: string }[] }];
     assert.equal(container.env[0]?.value.split(",").length, 3);
   });
@@ -101,9 +103,7 @@ describe("KafkaPreflight", () => {
   });
 
   it("tells the Job how many brokers there were, where some go", async () => {
-    const former = async (formerBrokers?: number) => commandOf((await preflight({ formerBrokers })).one("Job"));
-    assert.match((await former(5)).join(" "), / --former 5 /);
-    assert.ok(!(await former()).includes("--former"));
+    assert.equal(orderOf(preflightRole, (await preflight({ formerBrokers: 5 })).one("Job")).former, 5);
   });
 
   it("ends soon where nothing can be there yet: it shows whether any pod can start here", async () => {
@@ -113,8 +113,7 @@ describe("KafkaPreflight", () => {
   });
 
   it("checks nothing where the stack lets that pass, and still empties brokers that go", async () => {
-    const command = commandOf((await preflight({ checks: false })).one("Job"));
-    assert.equal(command.at(-1), "--no-checks");
+    assert.equal(orderOf(preflightRole, (await preflight({ checks: false })).one("Job")).checks, false);
   });
 });
 
@@ -123,14 +122,23 @@ describe("KafkaSettle", () => {
     const { inventory, one } = await settle();
     assert.deepEqual(inventory(), ["Job settle-run", "KafkaSettle settle"]);
     assert.match(nameOf(one("Job")), /^kafka-settle-[0-9a-f]{8}$/);
-    assert.deepEqual(commandOf(one("Job")).slice(0, 3), ["settle", "--replicas", "3"]);
+    const order = { replicas: 3, throttle: 50 * 2 ** 20, spread: true, prepareQuorum: false };
+    assert.deepEqual(orderOf(settleRole, one("Job")), order);
     assert.notEqual(nameOf((await settle({ roll: "ffffffff" })).one("Job")), nameOf(one("Job")));
   });
 
   it("leaves partitions where they are where the stack says so", async () => {
     const leave = { ...rebalance, onScaleUp: "leave" } as const;
-    assert.equal(commandOf((await settle({ rebalance: leave })).one("Job")).at(-1), "--no-spread");
-    assert.ok(!commandOf((await settle()).one("Job")).includes("--no-spread"));
+    assert.equal(orderOf(settleRole, (await settle({ rebalance: leave })).one("Job")).spread, false);
+  });
+
+  it("tells the Job every listener of each voter", async () => {
+    const job = (await settle({ voters: "7=A://c-0:1,7=B://c-0:2,8=A://c-1:1" })).one("Job");
+    const listener = (name: string, host: string, port: number) => ({ name, host, port });
+    assert.deepEqual(orderOf(settleRole, job).voters, [
+      [7, [listener("A", "c-0", 1), listener("B", "c-0", 2)]],
+      [8, [listener("A", "c-1", 1)]],
+    ]);
   });
 });
 
@@ -163,10 +171,8 @@ describe("KafkaVolumes", () => {
       "ServiceAccount volumes-account",
     ]);
     const sizes = ["10Gi", "1Gi", "10Gi", "1Gi", "2Gi"];
-    assert.deepEqual(commandOf(one("Job")).slice(0, 6), [
-      "grow",
-      ...CLAIMS.map((claim, index) => `--claim=${claim}=${sizes[index] ?? ""}`),
-    ]);
+    const claims = CLAIMS.map((name, index) => ({ name, size: sizes[index] }));
+    assert.deepEqual(orderOf(growRole, one("Job")), { claims, isNew: false });
   });
 
   it("may read and patch these claims and nothing else, with a token that its pod alone has and no login", async () => {
@@ -247,33 +253,31 @@ describe("the order of a change", () => {
     const kafka = { replicas: 5, replicationFactor: 3, rebalance: { throttle: "20Mi", timeout: "2h" } } as const;
     const moving = await made({ kafka, allowUnsafe: [{ rule, reason: "more copies", until: "2027-01-01" }] });
     const job = moving.one("Job", "topics-reconcile");
-    const command = commandOf(job);
-    assert.deepEqual(command.slice(command.indexOf("--copies")), [
-      ...["--copies", "3", "--throttle", "20Mi", "--timeout", "7500000ms"],
-    ]);
+    assert.deepEqual(orderOf(reconcileRole, job).replication, { internal: 3, throttle: 20 * 2 ** 20, room: true });
+    assert.deepEqual(commandOf(job).slice(2, 4), ["--timeout", "7500000ms"]);
     assert.equal(at(job, "spec.activeDeadlineSeconds"), 7800);
     assert.ok(moving.one("KafkaTopics").options.dependsOn.includes(moving.one("Job", "settle-run").urn));
     const still = await made({ kafka });
     for (const scheduled of [moving, still].map(({ one }) => one("CronJob", "topics-drift")))
-      assert.doesNotMatch(JSON.stringify(scheduled.inputs), /--copies/);
-    assert.ok(!commandOf(still.one("Job", "topics-reconcile")).includes("--copies"));
+      assert.equal(orderOf(reconcileRole, scheduled).replication, undefined);
+    assert.equal(orderOf(reconcileRole, still.one("Job", "topics-reconcile")).replication, undefined);
   });
 
   it("ends the compaction of topics only in an up that allows it, and never by the scheduled run", async () => {
     const allowed = await made({
       allowUnsafe: [{ rule: "compaction-ended", reason: "events now", until: "2027-01-01" }],
     });
-    assert.equal(commandOf(allowed.one("Job", "topics-reconcile")).at(-1), "--end-compaction");
+    assert.equal(orderOf(reconcileRole, allowed.one("Job", "topics-reconcile")).endOfCompaction, true);
     const others = [allowed.one("CronJob", "topics-drift"), (await made()).one("Job", "topics-reconcile")];
-    for (const { inputs } of others) assert.doesNotMatch(JSON.stringify(inputs), /--end-compaction/);
+    for (const other of others) assert.ok(!orderOf(reconcileRole, other).endOfCompaction);
   });
 
   it("leaves the checks out for a stack that allows it, by name and with a reason", async () => {
     const allowed = { allowUnsafe: [{ rule: "preflight", reason: "broker 2 is lost for good", until: "2027-01-01" }] };
-    assert.ok(commandOf((await made(allowed)).one("Job", "preflight-check")).includes("--no-checks"));
+    assert.equal(orderOf(preflightRole, (await made(allowed)).one("Job", "preflight-check")).checks, false);
     const moves = { rule: "replication-factor-changed", reason: "more copies", until: "2027-01-01" };
     const both = await made({ allowUnsafe: [...allowed.allowUnsafe, moves] });
-    assert.equal(commandOf(both.one("Job", "topics-reconcile")).at(-1), "--no-room");
-    assert.ok(!commandOf((await made()).one("Job", "preflight-check")).includes("--no-checks"));
+    assert.equal(orderOf(reconcileRole, both.one("Job", "topics-reconcile")).replication?.room, false);
+    assert.equal(orderOf(preflightRole, (await made()).one("Job", "preflight-check")).checks, true);
   });
 });

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
+import { growRole } from "../../components/rollout/job.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
+import { orderOf } from "../support/orders.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, world } from "../support/world.ts";
@@ -39,8 +41,8 @@ describe("KafkaKsqldb", () => {
     const servers = one("StatefulSet", "ksqldb-servers");
     assert.equal(at(servers, "spec.persistentVolumeClaimRetentionPolicy.whenDeleted"), "Retain");
     assert.equal(at(servers, "spec.volumeClaimTemplates.0.spec.resources.requests.storage"), "10Gi");
-    const [grow] = at(one("Job", "ksqldb-volumes-grow"), "spec.template.spec.containers") as { command: string[] }[];
-    assert.ok(grow?.command.includes("--claim=data-ksqldb-0=10Gi"));
+    const { claims } = orderOf(growRole, one("Job", "ksqldb-volumes-grow"));
+    assert.deepEqual(claims[0], { name: "data-ksqldb-0", size: "10Gi" });
   });
 
   it("writes results as large as topics take", async () => {

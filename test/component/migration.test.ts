@@ -1,9 +1,12 @@
 /** What each phase of the way from ZooKeeper to KRaft registers, and in which order. */
+
 import assert from "node:assert/strict";
+import { preflightRole } from "../../components/rollout/job.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { PHASES, type Phase } from "../../kafka/coordination.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
+import { orderOf } from "../support/orders.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, kindOf, type RecordedResource, world } from "../support/world.ts";
@@ -41,15 +44,10 @@ describe("the way from ZooKeeper to KRaft", function () {
   });
 
   it("R-CRD-31 has the brokers asked whether they are where the phase begins, before anything is touched", async () => {
-    const asked = async (made: ReturnType<typeof run>) => {
-      const [container] = at((await made).one("Job", "preflight-check"), "spec.template.spec.containers") as [
-        { command: string[] },
-      ];
-      const option = container.command.indexOf("--phase");
-      return option < 0 ? undefined : container.command[option + 1];
-    };
+    const asked = async (made: ReturnType<typeof run>) =>
+      orderOf(preflightRole, (await made).one("Job", "preflight-check")).phase;
     for (const name of PHASES) assert.equal(await asked(phase(name)), name);
-    assert.equal(await asked(run({ mode: "kraft" })), undefined);
+    assert.equal(await asked(run({ mode: "kraft" })), null);
   });
 
   it("rolls brokers, or controllers, only where a phase is about them", async () => {

@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { parse } from "yaml";
+import { exportRole } from "../../components/monitoring/job.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
 import { podChanges } from "../../stacks/lastUp/restartPlan.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
+import { orderOf } from "../support/orders.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, kindOf, world } from "../support/world.ts";
@@ -29,16 +31,15 @@ describe("KafkaMonitoring", () => {
     const files = at(one("ConfigMap", "users-files"), "data") as Record<string, string>;
     const rights = [...(files["kafka-platform-exporter"] ?? "").matchAll(/allow (\w+) on/g)].map(([, right]) => right);
     assert.deepEqual(rights, ["Describe", "Describe", "Describe"]);
-    assert.ok(!JSON.stringify(exporter.inputs).includes("--exclude-group"));
+    assert.deepEqual(orderOf(exportRole, exporter).excludeGroup, []);
     assert.equal(outputs["exporter"], "http://kafka-exporter.kafka.svc.cluster.local:9308/metrics");
   });
 
   it("leaves out the consumer groups that the stack names", async () => {
     const { one } = await make({ monitoring: { ...monitoring, exporter: { groupExclude: ["console-consumer-.*"] } } });
-    const [container] = at(one("Deployment", "monitoring-exporter"), "spec.template.spec.containers") as {
-      command: string[];
-    }[];
-    assert.match(container?.command.join(" ") ?? "", /--exclude-group console-consumer-\.\*( --|$)/);
+    assert.deepEqual(orderOf(exportRole, one("Deployment", "monitoring-exporter")).excludeGroup, [
+      "console-consumer-.*",
+    ]);
   });
 
   it("R-MON-05 has Prometheus Operator scrape every target, picked by the stack's labels", async () => {

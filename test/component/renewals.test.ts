@@ -1,12 +1,15 @@
 /** The CronJob that restarts nodes over renewed certificates: what it may do, and which stacks have it. */
+
 import assert from "node:assert/strict";
 import { run } from "../../agent/cli.ts";
 import { KafkaRenewals, type KafkaRenewalsArgs } from "../../components/rollout/component.ts";
+import { renewRole } from "../../components/rollout/job.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { labels } from "../../components/shared/labels.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
 import { identity, runtime } from "../support/fixtures.ts";
+import { orderOf } from "../support/orders.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, type RecordedResource, world } from "../support/world.ts";
@@ -70,15 +73,16 @@ describe("KafkaRenewals", () => {
 
   it("R-TLS-03 names every set with its Certificate, a tenth of renewBefore, and a time-out that its words get out before", async () => {
     const cronJob = (await make()).one("CronJob");
-    assert.deepEqual(containerOf(cronJob).command.slice(2), [
-      "renew",
-      "--set=kafka-controller:1=kafka-controller-certificate",
-      "--set=kafka:2=kafka-certificate",
-      ...["--grace", "259200s"],
-      ...["--settle", "4500s"],
-      // Each set as long as a roll of it may take.
-      ...["--timeout", `${420 + 2 * 420}s`],
-    ]);
+    assert.deepEqual(orderOf(renewRole, cronJob), {
+      sets: [
+        { name: "kafka-controller", replicas: 1, certificate: "kafka-controller-certificate" },
+        { name: "kafka", replicas: 2, certificate: "kafka-certificate" },
+      ],
+      grace: 259_200_000,
+      settle: 4_500_000,
+    });
+    // Each set as long as a roll of it may take.
+    assert.deepEqual(containerOf(cronJob).command.slice(4), ["--timeout", `${(420 + 2 * 420) * 1000}ms`]);
     assert.equal(at(cronJob, `${TEMPLATE}.activeDeadlineSeconds`), 420 + 2 * 420 + 60);
     const large = ["kafka", "more"].map(
       (name) => ({ name, replicas: 100, kind: "broker", ...times, certificate: { secret: name } }) as const,
@@ -140,19 +144,20 @@ describe("a stack's restarts over renewed certificates", () => {
     (await made(change))
       .all("CronJob")
       .filter(({ name }) => name === "renewals-look")
-      .flatMap((cronJob) => containerOf(cronJob).command.filter((word) => word.startsWith("--set=")));
+      .flatMap((cronJob) => orderOf(renewRole, cronJob).sets)
+      .map(({ name, replicas, certificate }) => `${name}:${replicas}=${certificate}`);
 
   it("R-TLS-03 are there where nodes know each other by certificates, controllers first", async () => {
     assert.deepEqual(await setsOf(dedicated), [
-      "--set=kafka-controller:3=kafka-controller-certificate",
-      "--set=kafka:3=kafka-certificate",
+      "kafka-controller:3=kafka-controller-certificate",
+      "kafka:3=kafka-certificate",
     ]);
-    assert.deepEqual(await setsOf(combined), ["--set=kafka:3=kafka-certificate"]);
+    assert.deepEqual(await setsOf(combined), ["kafka:3=kafka-certificate"]);
   });
 
   it("R-TLS-03 follow the nodes to the Certificates of another authority", async () => {
     const certificates = { authority: { generation: 2, rotation: "sign" } } as const;
-    assert.deepEqual(await setsOf({ ...combined, certificates }), ["--set=kafka:3=kafka-certificate-2"]);
+    assert.deepEqual(await setsOf({ ...combined, certificates }), ["kafka:3=kafka-certificate-2"]);
   });
 
   it("R-TLS-03 are of an ensemble first, and of the sets that speak to controllers, on the way from ZooKeeper", async () => {
@@ -163,7 +168,7 @@ describe("a stack's restarts over renewed certificates", () => {
         coordination: { mode: "zookeeper", phase: name },
       } as SettingsInput);
     const [members, controllers, brokers] = ["zookeeper", "kafka-controller", "kafka"].map(
-      (name) => `--set=${name}:3=${name}-certificate`,
+      (name) => `${name}:3=${name}-certificate`,
     );
     assert.deepEqual(await phase("zookeeper"), [members]);
     assert.deepEqual(await phase("controllers"), [members, controllers]);
@@ -171,7 +176,7 @@ describe("a stack's restarts over renewed certificates", () => {
     assert.deepEqual(await phase("rollback"), [members]);
     const alone = { kafka: { version: "3.9.2", replicas: 1 }, zookeeper: { replicas: 1 } } as const;
     const coordination = { mode: "zookeeper" } as const;
-    assert.deepEqual(await setsOf({ ...alone, coordination }), ["--set=zookeeper:1=zookeeper-certificate"]);
+    assert.deepEqual(await setsOf({ ...alone, coordination }), ["zookeeper:1=zookeeper-certificate"]);
     const plain = { security: { mode: "scram" } } as const;
     assert.deepEqual(await setsOf({ ...alone, ...plain, coordination }), []);
   });

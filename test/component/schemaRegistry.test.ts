@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import type { types } from "@pulumi/kubernetes";
 import type { SettingsInput } from "../../components/schema.ts";
+import { proxyRole, schemasRole } from "../../components/schemaRegistry/job.ts";
 import { platform } from "../../stacks/platform.ts";
 import { PRESETS } from "../../stacks/presets/index.ts";
 import { providers } from "../../stacks/provider.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
+import { orderOf } from "../support/orders.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, type World, world } from "../support/world.ts";
 
@@ -67,10 +69,10 @@ describe("KafkaSchemaRegistry", () => {
 
   it("lets applications register by one setting, else those alone who know its key", async () => {
     const closed = await make({ schemaRegistry: on });
-    assert.ok(containers(closed)[1]?.command?.includes("--key"));
+    assert.ok(orderOf(proxyRole, closed.one("Deployment")).key);
     assert.equal(closed.all("Secret").filter(({ name }) => name === "schema-registry-key").length, 1);
     const open = await make({ schemaRegistry: { ...on, applicationsRegister: true } });
-    assert.ok(!containers(open)[1]?.command?.includes("--key"));
+    assert.equal(orderOf(proxyRole, open.one("Deployment")).key, undefined);
     assert.equal(open.all("Secret").filter(({ name }) => name === "schema-registry-key").length, 0);
   });
 
@@ -86,11 +88,8 @@ describe("KafkaSchemaRegistry", () => {
     });
     const job = one("Job", "schema-registry-schemas-register");
     assert.match(String(at(job, "metadata.name")), /^schema-registry-schemas-[0-9a-f]+$/);
-    const drift = at(
-      one("CronJob", "schema-registry-schemas-drift"),
-      "spec.jobTemplate.spec.template.spec.containers.0",
-    );
-    assert.ok((drift as { command: string[] }).command.includes("--check"));
+    assert.equal(orderOf(schemasRole, job).check, false);
+    assert.equal(orderOf(schemasRole, one("CronJob", "schema-registry-schemas-drift")).check, true);
   });
 
   it("begins with the schemas of the newest backup, and lets restores bring them back", async () => {
@@ -102,7 +101,7 @@ describe("KafkaSchemaRegistry", () => {
       command: string[];
       env: { name: string; value: string }[];
     };
-    assert.equal(job.command[job.command.indexOf("--kind") + 1], "apicurio");
+    assert.equal(orderOf(schemasRole, { inputs: job }).kind, "apicurio");
     assert.ok(job.env.some(({ name, value }) => name === "BACKUP_BUCKET" && value === "kafka-backups"));
     const restore = at(one("CronJob", "backup-restore"), "spec.jobTemplate.spec.template.spec.containers.0.env");
     assert.deepEqual(

@@ -1,9 +1,12 @@
 /** A running stack goes from plaintext to TLS and logins: what each step registers for nodes, for the agent and for applications. */
+
 import assert from "node:assert/strict";
 import { PARTS } from "../../components/parts.ts";
 import type { SettingsInput } from "../../components/schema.ts";
+import { reconcileRole } from "../../components/topics/job.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
+import { orderOf } from "../support/orders.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, type World, world } from "../support/world.ts";
@@ -75,11 +78,11 @@ describe("a stack that goes from plaintext to TLS", function () {
   it("lets the agent in without a login until nodes use logins, and has it write theirs before", () => {
     const logins = [1, 2, 3].map((index) => command(index).includes("--client-config"));
     assert.deepEqual(logins, [false, true, true]);
-    assert.match(
-      command(1),
-      /--login-brokers \S+:9192\S* --login-config \/etc\/kafka-platform\/door\/client.properties/,
-    );
-    assert.doesNotMatch(command(2), /--login-brokers/);
+    const sasl = (index: number) =>
+      orderOf(reconcileRole, step(index).one("Job", "topics-reconcile")).users?.saslEndpoint;
+    assert.match(sasl(1)?.brokers ?? "", /^\S+:9192/);
+    assert.equal(sasl(1)?.clientConfig, "/etc/kafka-platform/sasl-login/client.properties");
+    assert.equal(sasl(2), undefined);
     const written = (index: number) => Object.keys(at(step(index).one("ConfigMap", "users-files"), "data") as object);
     // Those of parts that are off are there to be taken away.
     const ofParts = PARTS.flatMap(({ logins = [] }) => logins.map((login) => `kafka-${login}`)).sort();

@@ -1,8 +1,11 @@
 /** Teams that ask in their own namespaces: what the program that answers them may do there, and what it is told. */
+
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
+import { reconcileRole } from "../../components/topics/job.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
+import { orderOf } from "../support/orders.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, expectSecret, world } from "../support/world.ts";
@@ -70,10 +73,9 @@ describe("KafkaTeamRequests", () => {
       ...BOTH,
       security: { mode: "scram-tls", tokens: { client: { issuer: "kubernetes" } } },
     });
-    const [container] = at(one("Job", "topics-reconcile"), "spec.template.spec.containers") as { command: string[] }[];
-    const kept = container?.command[container.command.indexOf("--kept") + 1] ?? "";
+    const kept = orderOf(reconcileRole, one("Job", "topics-reconcile")).users?.kept ?? [];
     assert.deepEqual(
-      kept.split(",").filter((name) => name.endsWith(":")),
+      kept.filter((name) => name.endsWith(":")),
       ["system:serviceaccount:shop:", "system:serviceaccount:shop-batch:"],
     );
     const rules = at(one("ConfigMap", "team-requests-rules"), "data") as Record<string, string>;

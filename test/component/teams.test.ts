@@ -134,7 +134,7 @@ users: { checkout: { writes: [shop.orders] } }`,
     const catalogue = JSON.parse(String(at(named("kafka-catalogue-shop"), "data[shop.json]"))) as Catalogue;
     assert.deepEqual(catalogue.topics, { "shop.orders": { purpose: "Orders", readers: ["billing"], schemas: [] } });
     const exporter = JSON.stringify(at(one("Deployment", "monitoring-exporter"), "spec.template.spec"));
-    assert.match(exporter, /"--catalogues"/);
+    assert.match(exporter, /\\"catalogues\\":/);
     assert.match(exporter, /"configMap":\{"name":"kafka-catalogue-shop"\}/);
     assert.ok(named("kafka-dashboard-teams"));
   }).timeout(60_000);

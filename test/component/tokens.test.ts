@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
+import { reconcileRole } from "../../components/topics/job.ts";
 import { parseUserFile } from "../../kafka/access/userFile.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
+import { orderOf } from "../support/orders.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { at, type RecordedResource, world } from "../support/world.ts";
@@ -77,7 +79,7 @@ describe("logins by the tokens of pods", () => {
     assert.deepEqual([spec.logins, spec.accounts], [["orders"], ["system:serviceaccount:shop:orders"]]);
     const [job] = all("Job").filter(({ name }) => name === "topics-reconcile");
     assert.ok(job);
-    assert.match(JSON.stringify(at(job, "spec")), /"--owned","system:serviceaccount:"/);
+    assert.deepEqual(orderOf(reconcileRole, job).users?.owned, ["system:serviceaccount:"]);
     const gone = await make(byToken({ state: "absent" }));
     assert.equal(filesOf(gone.one("ConfigMap", "users-files"))["orders"]?.includes("account"), false);
   });

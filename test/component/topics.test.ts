@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { labels } from "../../components/shared/labels.ts";
 import { KafkaTopics, type KafkaTopicsArgs } from "../../components/topics/component.ts";
+import { reconcileRole } from "../../components/topics/job.ts";
 import { shardTopics } from "../../components/topics/shards.ts";
 import { identity, runtime, topic } from "../support/fixtures.ts";
+import { orderOf } from "../support/orders.ts";
 import { at, type RecordedResource, valueOf, world } from "../support/world.ts";
 
 const BROKERS = "kafka-0.kafka-headless.kafka.svc.cluster.local:9092";
@@ -34,7 +36,6 @@ interface Pod {
   readonly volumes: readonly { name: string; projected?: object; configMap?: object }[];
 }
 const podOf = (resource: RecordedResource, path = "spec.template.spec") => at(resource, path) as Pod;
-const driftPod = (resource: RecordedResource) => podOf(resource, "spec.jobTemplate.spec.template.spec");
 
 describe("KafkaTopics", () => {
   it("R-TOP-05 creates topics by a one-shot Job that knows the brokers from KAFKA_BROKERS", async () => {
@@ -49,21 +50,13 @@ describe("KafkaTopics", () => {
     const job = one("Job");
     assert.match(String(at(job, "metadata.name")), /^kafka-topics-init-[0-9a-f]{8}$/);
     const [container] = podOf(job).containers;
-    assert.deepEqual(container.command, [
-      "node",
-      "/opt/agent/agent.mjs",
-      "reconcile",
-      "--cluster-id",
-      "$(CLUSTER_ID)",
-      "--topics",
-      "/etc/kafka-platform/topics",
-      "--broker-config",
-      "/etc/kafka-platform/brokers/broker-config.json",
-      "--brokers",
-      "$(KAFKA_BROKERS)",
-      "--metadata-version",
-      "4.3-IV0",
-    ]);
+    assert.deepEqual(container.command.toSpliced(3, 1), ["node", "/opt/agent/agent.mjs", "reconcile"]);
+    assert.deepEqual(orderOf(reconcileRole, job), {
+      topics: "/etc/kafka-platform/topics",
+      brokerConfig: "/etc/kafka-platform/brokers/broker-config.json",
+      metadataVersion: "4.3-IV0",
+      endOfCompaction: false,
+    });
     assert.deepEqual(container.env, [
       { name: "KAFKA_BROKERS", value: BROKERS },
       { name: "CLUSTER_ID", value: CLUSTER },
@@ -136,9 +129,10 @@ describe("KafkaTopics", () => {
     const repair = (await make()).one("CronJob");
     assert.equal(at(repair, "spec.schedule"), "17 * * * *");
     assert.equal(at(repair, "spec.concurrencyPolicy"), "Forbid");
-    assert.ok(!driftPod(repair).containers[0].command.includes("--check"));
+    const { check, unattended } = orderOf(reconcileRole, repair);
+    assert.deepEqual([check, unattended], [undefined, true]);
     const report = (await make({ drift: { schedule: "17 * * * *", action: "report" } })).one("CronJob");
-    assert.ok(driftPod(report).containers[0].command.includes("--check"));
+    assert.equal(orderOf(reconcileRole, report).check, true);
     assert.deepEqual((await make({ drift: { schedule: null, action: "repair" } })).all("CronJob"), []);
   });
 
@@ -154,8 +148,8 @@ describe("KafkaTopics", () => {
   });
 
   it("finalises a metadata version on KRaft alone", async () => {
-    const without = podOf((await make({ metadataVersion: null })).one("Job")).containers[0].command;
-    assert.ok(!without.includes("--metadata-version"));
+    const without = (await make({ metadataVersion: null })).one("Job");
+    assert.equal(orderOf(reconcileRole, without).metadataVersion, undefined);
   });
 
   it("has no object whose removal would delete a topic", async () => {

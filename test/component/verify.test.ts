@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { labels } from "../../components/shared/labels.ts";
 import { KafkaVerify, type KafkaVerifyArgs } from "../../components/verify/component.ts";
+import { verifyRole } from "../../components/verify/job.ts";
 import { parseVerifySpec } from "../../components/verify/spec.ts";
 import { identity, runtime } from "../support/fixtures.ts";
+import { orderOf } from "../support/orders.ts";
 import { at, world } from "../support/world.ts";
 
 const make = (change: Partial<KafkaVerifyArgs> = {}) =>
@@ -34,17 +36,12 @@ describe("KafkaVerify", () => {
     const { inventory, one } = await make();
     assert.deepEqual(inventory(), ["ConfigMap verify-spec", "Job verify-check", "KafkaVerify verify"]);
     const [container] = at(one("Job"), "spec.template.spec.containers") as [{ command: string[] }];
-    assert.deepEqual(container.command.slice(2), [
-      "verify",
-      "--spec",
-      "/etc/kafka-platform/verify/spec.json",
-      "--topics",
-      "/etc/kafka-platform/topics",
-      "--round-trip",
-      "_verify",
-      "--timeout",
-      "150s",
-    ]);
+    assert.deepEqual(orderOf(verifyRole, one("Job")), {
+      spec: "/etc/kafka-platform/verify/spec.json",
+      topics: "/etc/kafka-platform/topics",
+      roundTrip: "_verify",
+    });
+    assert.deepEqual(container.command.slice(4), ["--timeout", "150000ms"]);
     const spec = parseVerifySpec("spec.json", String(at(one("ConfigMap"), "data[spec.json]")));
     assert.deepEqual(spec.controllers, [0]);
   });

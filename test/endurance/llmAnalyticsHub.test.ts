@@ -2,7 +2,9 @@
  * LLM Analytics Hub's production case on real pods, with everything that the system asks for switched on; its members and its brokers
  * are restarted, with writes all along.
  */
+
 import assert from "node:assert/strict";
+import { renewRole } from "../../components/rollout/job.ts";
 import { llmAnalyticsHub } from "../../stacks/presets/llmAnalyticsHub.ts";
 import { connection, handshake } from "../support/handshakes.ts";
 import { clientCertificate, newAuthority } from "../support/issuing.ts";
@@ -10,6 +12,7 @@ import { assertUnharmed } from "../support/judge.ts";
 import { topicFacts, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
 import { PRODUCTION } from "../support/llmAnalyticsHub.ts";
 import { startLoad } from "../support/load.ts";
+import { amendOrder } from "../support/orders.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";
 import { renewCertificate } from "../support/renewCertificate.ts";
 import { OF_TODAY, scan } from "../support/scan.ts";
@@ -131,7 +134,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     const before = await uids();
     await renewCertificate(platform.stack, "zookeeper-certificate");
     const pod = await platform.pods.podOfCronJob("kafka-renewals");
-    for (const { command } of pod.containers) command?.push("--grace", "0s", "--settle", "0s");
+    amendOrder(renewRole, pod, { grace: 0, settle: 0 });
     const { log, succeeded } = await platform.runPod("renewals", pod, platform.stack.namespace, 600);
     assert.ok(succeeded, log);
     const restarted = [...log.matchAll(/^~ restart (\S+)/gm)].map(([, name]) => name);

@@ -1,9 +1,12 @@
 /** Nodes on real pods are restarted over certificates that were renewed since they began, with writes all along. */
+
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
+import { renewRole } from "../../components/rollout/job.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { isReady, until } from "../support/kube.ts";
 import { loadRoles, startLoad } from "../support/load.ts";
+import { amendOrder } from "../support/orders.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";
 import { renewCertificate } from "../support/renewCertificate.ts";
 import { STAGING } from "../support/selfMonitor.ts";
@@ -37,7 +40,7 @@ describe("restarts over renewed certificates", function () {
     const uids = async () => (await pods()).map(({ metadata }) => metadata?.uid);
     const restarts = async () => {
       const pod = await platform.pods.podOfCronJob("kafka-renewals");
-      for (const { command } of pod.containers) command?.push("--grace", "0s", "--settle", "0s");
+      amendOrder(renewRole, pod, { grace: 0, settle: 0 });
       const run = await platform.runPod("renewals", pod, platform.stack.namespace, 600);
       assert.ok(run.succeeded, run.log);
       return run.log;

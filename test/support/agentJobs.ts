@@ -53,10 +53,7 @@ export async function runJob(input: SettingsInput, name: string): Promise<string
     ...Object.fromEntries(env.map((one) => [one.name, one.value])),
     CLUSTER_ID,
   };
-  const args = command
-    .slice(2)
-    .map((arg) => arg.replaceAll(/\$\((\w+)\)/g, (_, variable: string) => environment[variable] ?? ""))
-    .map((arg) => (arg.startsWith("/etc/") ? join(root, arg) : arg));
+  const args = command.slice(2).map((arg) => arg.replaceAll(/(?<=^|")\/etc\//g, `${root}/etc/`));
   let said = "";
   const stream = { write: (text: string) => (said += text) };
   try {

@@ -1,4 +1,5 @@
 /** A real broker that authenticates and authorises, and the agent's bundle, as its Job runs it, against it. */
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -10,12 +11,14 @@ import { bundleAgent } from "../../agent/bundle.ts";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
 import { kafkaHome, SMALL_LOGS } from "../../bench/tools.ts";
 import type { ReconcileReport } from "../../components/topics/job/reconcile.ts";
+import { reconcileRole } from "../../components/topics/job.ts";
 import { jaasLine } from "../../kafka/access/jaas.ts";
 import { deriveAcls, type Grant } from "../../kafka/access/roles.ts";
 import { renderUserFile, type UserSpec } from "../../kafka/access/userFile.ts";
 import { type Cluster, type ClusterOptions, openCluster } from "../../kafka/client/connection.ts";
 import { propertyLine } from "../../kafka/properties.ts";
 import { NO_GRANT } from "./grants.ts";
+import { argv } from "./orders.ts";
 
 export const ADMIN = { username: "kafka-admin", password: "only-for-this-test" };
 
@@ -109,15 +112,21 @@ export class GuardedBroker {
   async reconcile(
     users: readonly UserSpec[],
     passwords = passwordsOf(users),
-    ...further: string[]
+    { check = false, owned = [] }: { check?: boolean; owned?: readonly string[] } = {},
   ): Promise<Reconciled> {
     const files = Object.fromEntries(users.map((one) => [one.name, renderUserFile(one)]));
     const topics = { orders: "partitions=1\nreplication.factor=1\n" };
-    const run = await this.agent<ReconcileReport>(
-      "reconcile",
-      ...["--topics", this.#write("topics", topics), "--users", this.#write("users", files)],
-      ...["--passwords", this.#write("passwords", passwords), "--kept", ADMIN.username, ...further],
-    );
+    const order = reconcileRole.order({
+      topics: this.#write("topics", topics),
+      users: {
+        files: this.#write("users", files),
+        passwords: this.#write("passwords", passwords),
+        kept: [ADMIN.username],
+        owned,
+      },
+      check,
+    });
+    const run = await this.agent<ReconcileReport>(...argv(order));
     for (const password of Object.values(passwords)) {
       assert.ok(!`${JSON.stringify(run.report)}${run.lines}`.includes(password), "a password is in the output");
     }

@@ -1,4 +1,5 @@
 /** A worker of MirrorMaker as a process beside the test, with the properties and connectors that a stack gives to its pods. */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -9,6 +10,7 @@ import { freePorts } from "../../bench/brokers.ts";
 import { type Connector, renderConnector } from "../../components/connect/config/connector.ts";
 import { OWN_LOGIN, REST_PORT, WORKER_PATHS, workerProperties } from "../../components/connect/config/workers.ts";
 import { ConnectApi } from "../../components/connect/job/rest.ts";
+import { connectorsRole } from "../../components/connect/job.ts";
 import { MIRROR_MAKER, NOTED_EVERY_MS } from "../../components/mirrorMaker/connectors.ts";
 import { connectorsBack, connectorsOf } from "../../components/mirrorMaker/copies.ts";
 import type { SettingsInput } from "../../components/schema.ts";
@@ -100,7 +102,7 @@ export async function startMirrorWorker(options: MirrorWorkerOptions): Promise<M
         }
       },
     };
-    const common = ["--url", url, "--termination-log", join(folder, "last-words"), "--brokers", brokers];
+    const common = ["--termination-log", join(folder, "last-words"), "--brokers", brokers];
     const code = await run([role, ...common, ...args], {}, { out, err: out });
     return { code, lines };
   };
@@ -111,7 +113,8 @@ export async function startMirrorWorker(options: MirrorWorkerOptions): Promise<M
     }
     rmSync(folder, { recursive: true, force: true });
   };
-  const { code, lines } = await agent("connectors", ["--connectors", declared, "--timeout", "120s"]);
+  const order = connectorsRole.order({ connectors: declared, url }, 120_000);
+  const { code, lines } = await agent(order.role, order.args);
   if (code !== 0) {
     const said = readFileSync(log, "utf8").slice(-3000);
     await end();
@@ -121,7 +124,7 @@ export async function startMirrorWorker(options: MirrorWorkerOptions): Promise<M
     dr: (role, args = [], heard) => {
       const isChange = role === "dr-switch";
       const login = ["--client-config", isChange ? changes : looks, ...(isChange ? ["--connectors-back", back] : [])];
-      return agent(role, ["--connectors", declared, "--here", "here", ...login, ...args], heard);
+      return agent(role, ["--connectors", declared, "--url", url, "--here", "here", ...login, ...args], heard);
     },
     pause: async (connector) => {
       const api = new ConnectApi(url);

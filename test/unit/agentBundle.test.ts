@@ -41,7 +41,7 @@ describe("agent bundle", () => {
       assert.match(node("--help"), /reconcile .*verify/s);
       // A role that loads the client library and ends with the code of its failure.
       writeFileSync(join(folder, "client.properties"), "");
-      assert.throws(() => node("reconcile", "--topics", ".", "--brokers", "127.0.0.1:1"), { status: 64 });
+      assert.throws(() => node("reconcile", '{"topics":"."}', "--brokers", "127.0.0.1:1"), { status: 64 });
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -4,7 +4,11 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "../../agent/cli.ts";
+import { renewRole } from "../../components/rollout/job.ts";
 import { tail, writeTerminationMessage } from "../../components/shared/runtime/exit.ts";
+import { reconcileRole } from "../../components/topics/job.ts";
+import { verifyRole } from "../../components/verify/job.ts";
+import { argv } from "../support/orders.ts";
 
 /** Runs the command line in this process and gives what it wrote. */
 async function agent(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
@@ -24,6 +28,9 @@ async function closedPort(): Promise<number> {
   await new Promise((resolve) => server.close(resolve));
   return typeof address === "object" && address ? address.port : 0;
 }
+
+const RECONCILE = argv(reconcileRole.order({ topics: "/nowhere" }));
+const VERIFY = argv(verifyRole.order({ spec: "/nowhere" }));
 
 describe("agent command line", () => {
   let folder: string;
@@ -52,37 +59,16 @@ describe("agent command line", () => {
 
   for (const [problem, args, message] of [
     ["an unknown role", ["reconsile"], /unknown command 'reconsile'.*\n.*Did you mean reconcile/],
-    [
-      "a metadata version that no release has",
-      ["preflight", "--brokers", "k:1", "--replicas", "3", "--reads", "4.9"],
-      /argument '4\.9' is invalid\. Allowed choices are .*4\.3-IV0/,
-    ],
-    ["an unknown option", ["reconcile", "--brokers", "k:1", "--topics", ".", "--chekc"], /unknown option '--chekc'/],
-    ["no brokers", ["reconcile", "--topics", "."], /'--brokers <list>' not specified/],
-    [
-      "a broker without a port",
-      ["reconcile", "--topics", ".", "--brokers", "kafka"],
-      /found broker "kafka", expected host:port/,
-    ],
-    [
-      "a time-out that is none",
-      ["reconcile", "--topics", ".", "--brokers", "k:1", "--timeout", "soon"],
-      /such as 300s/,
-    ],
-    ["no records", ["verify", "--spec", "x", "--brokers", "k:1", "--records", "0"], /integer from 1/],
-    ["no set of nodes", ["renew", "--brokers", "k:1"], /'--set <name:replicas=certificate>' not specified/],
-    [
-      "a set that is none",
-      ["renew", "--brokers", "k:1", "--set", "kafka=3"],
-      /found "kafka=3", expected set:replicas=certificate such as kafka:3=kafka-certificate/,
-    ],
-    [
-      "a grace that is none",
-      ["renew", "--brokers", "k:1", "--set", "kafka:3=c", "--grace", "long"],
-      /expected a duration such as 300s/,
-    ],
-    ["a folder that is not there", ["reconcile", "--topics", "/nowhere", "--brokers", "k:1"], /ENOENT.*nowhere/],
-    ["a spec that is not there", ["verify", "--spec", "/nowhere", "--brokers", "k:1"], /ENOENT.*nowhere/],
+    ["an unknown option", [...RECONCILE, "--brokers", "k:1", "--chekc"], /unknown option '--chekc'/],
+    ["no brokers", RECONCILE, /'--brokers <list>' not specified/],
+    ["a broker without a port", [...RECONCILE, "--brokers", "kafka"], /found broker "kafka", expected host:port/],
+    ["a time-out that is none", [...RECONCILE, "--brokers", "k:1", "--timeout", "soon"], /such as 300s/],
+    ["no records", [...VERIFY, "--brokers", "k:1", "--records", "0"], /integer from 1/],
+    ["no order", ["renew", "--brokers", "k:1"], /missing required argument 'order'/],
+    ["an order that is cut off", ["renew", '{"sets":[', "--brokers", "k:1"], /expected a JSON object/],
+    ["an order that is no object", ["renew", "null", "--brokers", "k:1"], /expected a JSON object/],
+    ["a folder that is not there", [...RECONCILE, "--brokers", "k:1"], /ENOENT.*nowhere/],
+    ["a spec that is not there", [...VERIFY, "--brokers", "k:1"], /ENOENT.*nowhere/],
   ] as const) {
     it(`ends with 64 for ${problem}`, async () => {
       const { code, stdout, stderr } = await agent(args);
@@ -94,14 +80,14 @@ describe("agent command line", () => {
   it("ends with 64 for a security protocol that it does not speak, named", async () => {
     const config = file("client.properties", "security.protocol=KERBEROS\n");
     const topics = mkdtempSync(join(folder, "topics-"));
-    const args = ["reconcile", "--topics", topics, "--brokers", "k:1", "--client-config", config];
+    const args = [...argv(reconcileRole.order({ topics })), "--brokers", "k:1", "--client-config", config];
     const { code, stdout } = await agent(args);
     assert.equal(code, 64);
     assert.match(stdout, /client.properties: found security.protocol=KERBEROS, expected PLAINTEXT or SSL or/);
   });
 
   it("fails where it is to ask the API server and its pod was given no token", async () => {
-    const { code, stdout } = await agent(["renew", "--set", "kafka:3=c", "--grace", "0s", "--settle", "0s"], {
+    const { code, stdout } = await agent(argv(renewRole.order({ sets: [], grace: 0, settle: 0 })), {
       KAFKA_BROKERS: "k:1",
     });
     assert.equal(code, 1);
@@ -112,7 +98,14 @@ describe("agent command line", () => {
     const topics = mkdtempSync(join(folder, "topics-"));
     const termination = file("termination", "");
     const brokers = `127.0.0.1:${await closedPort()}`;
-    const args = ["reconcile", "--topics", topics, "--timeout", "1s", "--json", "--termination-log", termination];
+    const args = [
+      ...argv(reconcileRole.order({ topics })),
+      "--timeout",
+      "1s",
+      "--json",
+      "--termination-log",
+      termination,
+    ];
     const { code, stdout } = await agent(args, { KAFKA_BROKERS: brokers });
     assert.equal(code, 1);
     const { outcome, message } = JSON.parse(stdout) as Record<string, string>;

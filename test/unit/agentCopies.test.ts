@@ -68,7 +68,7 @@ const run = (of: World, copies: number, minInSync: number, change: Partial<Recon
         check: false,
         unattended: false,
         wait: true,
-        copies: { internal: copies, throttle: null, room: true },
+        replication: { internal: copies, throttle: null, room: true },
         deadline: Date.now() + 8_000,
         ...change,
       },
@@ -118,7 +118,7 @@ describe("reconcile with another replication factor", () => {
     assert.deepEqual([begun(one), minima(one)[0]], [1, "1"]);
     // A scheduled run finds the numbers of copies as they are declared.
     await assert.rejects(
-      run(one, 3, 2, { deadline: Date.now() + 300, copies: undefined, unattended: true }),
+      run(one, 3, 2, { deadline: Date.now() + 300, replication: undefined, unattended: true }),
       /still to move/,
     );
     const { code, lines } = await run(one, 3, 2);
@@ -138,7 +138,7 @@ describe("reconcile with another replication factor", () => {
   for (const [what, change, says] of [
     [
       "where nobody asked for it",
-      { copies: undefined },
+      { replication: undefined },
       /^! refuse orders {2}replication\.factor 1 → 3: .*allow the rule/m,
     ],
     [
@@ -164,6 +164,6 @@ describe("reconcile with another replication factor", () => {
     assert.equal(code, 3);
     assert.match(lines.join("\n"), /too little disk space for more replicas: broker 1 would hold 4 GiB/);
     assert.deepEqual([begun(one), minima(one)[0]], [0, "1"]);
-    assert.equal((await run(one, 3, 2, { copies: { internal: 3, throttle: null, room: false } })).code, 0);
+    assert.equal((await run(one, 3, 2, { replication: { internal: 3, throttle: null, room: false } })).code, 0);
   });
 });

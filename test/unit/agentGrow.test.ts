@@ -1,7 +1,7 @@
 /** Growth of volume claims, against an API server in memory. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { type Claim, nextStep, parseWanted } from "../../components/rollout/volumes/claims.ts";
+import { type Claim, nextStep } from "../../components/rollout/volumes/claims.ts";
 import { grow } from "../../components/rollout/volumes/grow.ts";
 import type { Claims } from "../../components/rollout/volumes/kubernetes.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
@@ -36,7 +36,8 @@ async function runGrow(claims: Claims, milliseconds: number, wanted: readonly st
     out: { write: (text: string) => (stdout += text) },
     err: { write: (text: string) => (stderr += text) },
   });
-  const code = await grow(claims, wanted.map(parseWanted), Date.now() + milliseconds, out, isNew);
+  const sized = wanted.map((one) => one.split("=")).map(([name = "", size = ""]) => ({ name, size }));
+  const code = await grow(claims, sized, Date.now() + milliseconds, out, isNew);
   return { code, text: stderr, report: JSON.parse(stdout) as Record<string, unknown> };
 }
 
@@ -116,9 +117,5 @@ describe("growth of claims", () => {
     const { code, text } = await run(fake, 800, "a=2Gi");
     assert.equal(code, 1);
     assert.match(text, /^x claim a: it has 1 GiB of 2Gi, ControllerResizeError: quota exceeded$/m);
-  });
-
-  it("refuses what is no claim and size", () => {
-    for (const bad of ["", "a", "a=", "a=big", "A=1Gi"]) assert.throws(() => parseWanted(bad), /expected claim=size/);
   });
 });

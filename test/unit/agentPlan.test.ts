@@ -84,7 +84,7 @@ describe("topic plan", () => {
       { config: { "cleanup.policy": "delete" } },
       { config: {}, defaults: { "cleanup.policy": "compact" } },
       [
-        "! refuse user.events  cleanup.policy compact → delete: the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up` (--end-compaction)",
+        "! refuse user.events  cleanup.policy compact → delete: the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up`",
       ],
     ],
     [
@@ -92,7 +92,7 @@ describe("topic plan", () => {
       { config: { "cleanup.policy": "compact,delete", "retention.ms": "-1" } },
       { config: { "cleanup.policy": "compact" }, defaults: { "retention.bytes": "1048576" } },
       [
-        "! refuse user.events  cleanup.policy compact → compact,delete: the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up` (--end-compaction)",
+        "! refuse user.events  cleanup.policy compact → compact,delete: the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up`",
       ],
     ],
     [

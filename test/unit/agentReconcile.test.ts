@@ -134,7 +134,7 @@ describe("reconcile", () => {
     assert.deepEqual(changes(kafka), []);
     assert.match(
       out.terminationMessage[0] ?? "",
-      /^! refuse a {2}cleanup\.policy compact → delete: .*--end-compaction/,
+      /^! refuse a {2}cleanup\.policy compact → delete: .*compaction-ended/,
     );
     const unattended = await run(kafka, desired, { unattended: true });
     assert.deepEqual([unattended.code, [...kafka.topics.keys()]], [2, ["a", "new"]]);

@@ -7,7 +7,6 @@ import {
   findings,
   nextStep,
   type Pod,
-  parseWanted,
   type Timing,
 } from "../../components/rollout/renewals/nodes.ts";
 import { type RenewReport, renew } from "../../components/rollout/renewals/renew.ts";
@@ -161,18 +160,13 @@ describe("which node is restarted next", () => {
     const why = "stuck: kafka-0 was restarted and counts as old still: clocks differ";
     assert.equal(step([set("kafka", [old, old])], DUE, ["kafka-0"]), why);
   });
-
-  it("reads sets as name:replicas=certificate", () => {
-    const wanted = { name: "kafka", replicas: 3, certificate: "kafka-certificate" };
-    assert.deepEqual(parseWanted("kafka:3=kafka-certificate"), wanted);
-    for (const bad of ["", "kafka", "kafka=c", "kafka:0=c", "kafka:x=c", "kafka:3=", "Kafka:3=c"]) {
-      assert.throws(() => parseWanted(bad), /expected set:replicas=certificate such as/, bad);
-    }
-  });
 });
 
 describe("the role that restarts nodes over renewed certificates", () => {
-  const SETS = ["kafka-controller:1=kafka-controller-certificate", "kafka:2=kafka-certificate"].map(parseWanted);
+  const SETS = [
+    { name: "kafka-controller", replicas: 1, certificate: "kafka-controller-certificate" },
+    { name: "kafka", replicas: 2, certificate: "kafka-certificate" },
+  ];
   let api: TlsApi;
   let asked: Asked[];
   let respond: (asked: Asked) => { status: number; body: unknown };

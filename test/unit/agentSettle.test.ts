@@ -1,7 +1,6 @@
-/** What the agent does once brokers have changed, and moving partitions by hand, against an in-memory cluster. */
+/** What the agent does once brokers have changed, against an in-memory cluster. */
 import assert from "node:assert/strict";
 import { UnsupportedApiError } from "@platformatic/kafka";
-import { reassign } from "../../components/rollout/reassign/role.ts";
 import { observeCluster } from "../../components/rollout/reassign/state.ts";
 import { newcomers, type SettleOptions, settle } from "../../components/rollout/settle/settle.ts";
 import { layoutOf, leftOver, runRole } from "../support/agentRole.ts";
@@ -140,20 +139,5 @@ describe("settle", () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0, 1] });
     await assert.rejects(settling(fake, { deadline: Date.now() + 300 }), /1 partition under-replicated: a-0/);
-  });
-});
-
-describe("reassign", () => {
-  const byHand = (fake: FakeBrokers, replicas: number, dryRun: boolean) =>
-    runRole((out) => reassign(fake.cluster, { replicas, throttle: null, dryRun, deadline: Date.now() + 10_000 }, out));
-
-  it("shows what would move with exit 2, and moves it without --dry-run", async () => {
-    const fake = fakeBrokers(3, { "a-0": [2], "a-1": [0], "a-2": [0] });
-    const shown = await byHand(fake, 2, true);
-    assert.deepEqual([shown.code, shown.lines[0]], [2, "~ a-0  [2] → [1]"]);
-    assert.ok(!fake.calls.includes("AlterPartitionReassignments"));
-    assert.equal((await byHand(fake, 2, false)).code, 0);
-    assert.deepEqual(layoutOf(fake), { "a-0": [1], "a-1": [0], "a-2": [0] });
-    assert.equal((await byHand(fake, 2, true)).code, 0);
   });
 });

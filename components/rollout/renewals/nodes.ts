@@ -150,17 +150,3 @@ export interface Wanted {
   /** Name of its Certificate. */
   readonly certificate: string;
 }
-
-/**
- * Reads `name:replicas=certificate`.
- * @throws Error that names what was found
- */
-export function parseWanted(text: string): Wanted {
-  const [, name, replicas, certificate] = /^([a-z0-9][-a-z0-9]*):(\d+)=([a-z0-9][-a-z0-9.]*)$/.exec(text) ?? [];
-  if (name === undefined || certificate === undefined || Number(replicas) < 1) {
-    throw new Error(
-      `found ${JSON.stringify(text)}, expected set:replicas=certificate such as kafka:3=kafka-certificate`,
-    );
-  }
-  return { name, replicas: Number(replicas), certificate };
-}

@@ -27,7 +27,7 @@ export interface SettleOptions {
   /** Whether the metadata log is to know its voters; default false. */
   readonly prepareQuorum?: boolean;
   /** Voters that there are to be, where others can join them. */
-  readonly voters?: WantedVoters;
+  readonly voters?: WantedVoters | undefined;
 }
 
 /** The document of `--json`. */

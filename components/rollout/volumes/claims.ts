@@ -48,15 +48,3 @@ export function nextStep({ size }: Wanted, claim: Claim | undefined): Step {
 /** Kubernetes writes a size that is no whole number of bytes, such as 1.2Ti, in thousandths of them. */
 const bytes = (quantity: string): number =>
   /^\d+m$/.test(quantity) ? Math.ceil(Number(quantity.slice(0, -1)) / 1000) : (quantityBytes(quantity) ?? 0);
-
-/**
- * Reads `name=size`.
- * @throws Error that names what was found
- */
-export function parseWanted(text: string): Wanted {
-  const [, name, size] = /^([a-z0-9][-a-z0-9.]*)=(\S+)$/.exec(text) ?? [];
-  if (name === undefined || size === undefined || quantityBytes(size) === undefined) {
-    throw new Error(`found ${JSON.stringify(text)}, expected claim=size such as data-kafka-0=500Gi`);
-  }
-  return { name, size };
-}

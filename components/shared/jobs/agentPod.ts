@@ -1,7 +1,9 @@
-/** The pod of a Job or CronJob that runs one role of the agent. */
+/** The pod of a Job, CronJob or Deployment that runs one role of the agent. */
+
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { API_ACCESS } from "../../../kafka/paths.ts";
+import { CLUSTER_ID, learned } from "../learned.ts";
 import { anywhere, type ContainerResources, hardenedContainer, hardenedPod, type NodeChoice, scratch } from "../pod.ts";
 
 export interface AgentRuntime {
@@ -17,9 +19,8 @@ export interface AgentRuntime {
 }
 
 export interface AgentRun {
-  /** Role of the agent, also the container's name: `reconcile`, `verify`. */
+  /** Role of the agent, also the container's name. A role's `order()` gives this and `args`, see runtime/role.ts. */
   readonly role: string;
-  /** Arguments after the role. `$(KAFKA_BROKERS)` stands for the broker list. */
   readonly args: readonly string[];
   /** Every broker, `host:port` separated by commas. */
   readonly brokers: string;
@@ -31,11 +32,19 @@ export interface AgentRun {
   readonly ownSecrets?: Readonly<Record<string, string>>;
   /** Folder → ConfigMap that may come later than the pod, and appears in it then. Default none. */
   readonly laterInputs?: Readonly<Record<string, string>>;
-  /** Variables that `args` name, beside the brokers. Default none. */
+  /** Variables beside the brokers, such as values that only an `up` knows. Default none. */
   readonly variables?: Readonly<Record<string, pulumi.Input<string>>>;
   /** Whether the pod gets the token of its ServiceAccount. Default false. */
   readonly apiToken?: boolean;
+  /** `Always` for the pod of a Deployment. Default `Never`: a Job's failed pod stays, and its log with it. */
+  readonly restartPolicy?: "Always" | "Never";
+  /** Ports that the role listens on. Default none. */
+  readonly ports?: readonly types.input.core.v1.ContainerPort[];
+  readonly probes?: Pick<types.input.core.v1.Container, "startupProbe" | "readinessProbe" | "livenessProbe">;
 }
+
+/** Variables that give a role the stack's cluster id, so that it can refuse to change another cluster. */
+export const OWN_CLUSTER = { CLUSTER_ID: learned(CLUSTER_ID) };
 
 const PROGRAM = "/opt/agent";
 const LOGIN = "/etc/kafka-platform/login";
@@ -61,8 +70,7 @@ export function agentPod(runtime: AgentRuntime, run: AgentRun): types.input.core
     ...hardenedPod,
     ...anywhere(runtime.nodes),
     serviceAccountName: runtime.serviceAccount,
-    // A failed pod stays, and its log with it.
-    restartPolicy: "Never",
+    restartPolicy: run.restartPolicy ?? "Never",
     containers: [
       {
         ...hardenedContainer,
@@ -71,6 +79,8 @@ export function agentPod(runtime: AgentRuntime, run: AgentRun): types.input.core
         command: ["node", `${PROGRAM}/agent.mjs`, run.role, ...run.args, ...access],
         env: Object.entries({ KAFKA_BROKERS: run.brokers, ...run.variables }).map(([name, value]) => ({ name, value })),
         resources: runtime.resources,
+        ...(run.ports && { ports: [...run.ports] }),
+        ...run.probes,
         volumeMounts: [
           { name: "program", mountPath: PROGRAM, readOnly: true },
           ...folders.map(([mountPath], index) => ({ name: `inputs-${index}`, mountPath, readOnly: true })),

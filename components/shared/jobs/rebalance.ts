@@ -1,4 +1,6 @@
-/** How replicas may move when brokers join or go, or topics get another number of copies; {@link Settings}.kafka.rebalance fits. */
+import { quantityBytes } from "../../../kafka/values/units.ts";
+
+/** How replicas may move when brokers join or go, or topics get another replication factor; {@link Settings}.kafka.rebalance fits. */
 export interface Rebalance {
   /** Most that each broker copies a second, such as `50Mi`, or `unlimited`. */
   readonly throttle: string;
@@ -11,7 +13,13 @@ export interface Rebalance {
 /** Time for what surrounds a move: starting, asking, ending. Milliseconds. */
 export const JOB_OVERHEAD_MS = 600_000;
 
-/** The agent's options, the same for each role that moves replicas. */
-export function movingOptions({ throttle, timeout }: Rebalance): string[] {
-  return ["--throttle", throttle, "--timeout", `${timeout + JOB_OVERHEAD_MS / 2}ms`];
+/** `--timeout` of a role that moves replicas, in milliseconds. */
+export const movingTimeout = ({ timeout }: Rebalance): number => timeout + JOB_OVERHEAD_MS / 2;
+
+/** Bytes a second; null for no limit. */
+export function throttleOf({ throttle }: Rebalance): number | null {
+  if (throttle === "unlimited") return null;
+  const bytes = Math.floor(quantityBytes(throttle) ?? 0);
+  if (bytes < 1) throw new Error(`rebalance.throttle: found "${throttle}", expected a size such as 50Mi, or unlimited`);
+  return bytes;
 }

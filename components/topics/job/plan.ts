@@ -158,7 +158,7 @@ function planTopic(
       field: "replication.factor",
       found: actual.replicationFactor,
       wanted: spec.replicationFactor,
-      reason: `replicas move only where that is asked for; set replicationFactor to ${actual.replicationFactor}, or allow the rule replication-factor-changed for one \`up\` (--copies)`,
+      reason: `replicas move only where that is asked for; set replicationFactor to ${actual.replicationFactor}, or allow the rule replication-factor-changed for one \`up\``,
     });
   }
   const [former, next] = [actual.config, spec.config].map((own) => ({ ...actual.defaults, ...own })) as [
@@ -173,7 +173,7 @@ function planTopic(
       found: former[POLICY] ?? "default",
       wanted: spec.config[POLICY] ?? "default",
       reason:
-        "the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up` (--end-compaction)",
+        "the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up`",
     });
   }
   const changes = configChanges(spec.config, actual.config);

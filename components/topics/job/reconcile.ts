@@ -35,7 +35,7 @@ export interface Desired {
 }
 
 /** That replicas may be added and taken away. */
-export interface CopiesOptions {
+export interface ReplicationOptions {
   /** Copies of Kafka's internal topics; those of declared topics are declared. */
   readonly internal: number;
   /** Bytes a second and broker; null for no limit. */
@@ -55,7 +55,7 @@ export interface ReconcileOptions {
   /** Wait until every broker shows the new partitions with leaders, and lets new logins in. */
   readonly wait: boolean;
   /** Default: another number of copies is refused. */
-  readonly copies?: CopiesOptions | undefined;
+  readonly replication?: ReplicationOptions | undefined;
   /** Default: a topic that is compacted stays so. */
   readonly endOfCompaction?: boolean;
   readonly deadline: number;
@@ -100,7 +100,7 @@ export async function reconcile(
   const start = Date.now();
   const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
   const { topics, brokerConfig, metadataVersion, access } = desired;
-  const { copies } = options;
+  const { replication: copies } = options;
   // A run that nobody looks at leaves to an `up` what that one refuses.
   const allowed = {
     copies: copies !== undefined,

@@ -681,7 +681,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-8d9b697f
+        name: kafka-preflight-540c64fe
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -723,22 +723,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --replicas
-                  - "3"
-                  - --discovery
-                  - kafka-headless.amazon-api.svc.cluster.local
-                  - --leaving
-                  - kafka-3.kafka-headless.amazon-api.svc.cluster.local
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"discovery":"kafka-headless.amazon-api.svc.cluster.local","leaving":"kafka-3.kafka-headless.amazon-api.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-1.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-2.zookeeper.amazon-api.svc.cluster.local:2181"],"voters":[],"reads":null}'
                   - --timeout
                   - 600000ms
-                  - --phase
-                  - zookeeper
-                  - --members
-                  - zookeeper-0.zookeeper.amazon-api.svc.cluster.local:2181,zookeeper-1.zookeeper.amazon-api.svc.cluster.local:2181,zookeeper-2.zookeeper.amazon-api.svc.cluster.local:2181
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-1.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-2.kafka-headless.amazon-api.svc.cluster.local:9092
@@ -801,7 +788,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-d592e323
+        name: kafka-settle-3bd413b8
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -843,10 +830,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - --replicas
-                  - "3"
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"throttle":52428800,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                 env:
@@ -975,15 +959,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - reconcile
-                      - --cluster-id
-                      - $(CLUSTER_ID)
-                      - --topics
-                      - /etc/kafka-platform/topics
-                      - --broker-config
-                      - /etc/kafka-platform/brokers/broker-config.json
-                      - --brokers
-                      - $(KAFKA_BROKERS)
-                      - --unattended
+                      - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","unattended":true}'
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-1.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-2.kafka-headless.amazon-api.svc.cluster.local:9092
@@ -1065,7 +1041,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-6084a651
+        name: kafka-topics-init-c4c58d0f
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1107,14 +1083,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --broker-config
-                  - /etc/kafka-platform/brokers/broker-config.json
-                  - --brokers
-                  - $(KAFKA_BROKERS)
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","endOfCompaction":false}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-1.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-2.kafka-headless.amazon-api.svc.cluster.local:9092
@@ -1274,7 +1243,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-8c59bea4
+        name: kafka-verify-fe25cf03
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1316,14 +1285,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - --spec
-                  - /etc/kafka-platform/verify/spec.json
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --round-trip
-                  - _kafka-platform-verify
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
                   - --timeout
-                  - 150s
+                  - 150000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-1.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-2.kafka-headless.amazon-api.svc.cluster.local:9092
@@ -1438,7 +1402,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-8a2ee9c4
+        name: kafka-volumes-8043a0af
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1480,18 +1444,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-kafka-0=10Gi
-                  - --claim=data-kafka-1=10Gi
-                  - --claim=data-kafka-2=10Gi
-                  - --claim=data-zookeeper-0=5Gi
-                  - --claim=logs-zookeeper-0=5Gi
-                  - --claim=data-zookeeper-1=5Gi
-                  - --claim=logs-zookeeper-1=5Gi
-                  - --claim=data-zookeeper-2=5Gi
-                  - --claim=logs-zookeeper-2=5Gi
+                  - '{"claims":[{"name":"data-kafka-0","size":"10Gi"},{"name":"data-kafka-1","size":"10Gi"},{"name":"data-kafka-2","size":"10Gi"},{"name":"data-zookeeper-0","size":"5Gi"},{"name":"logs-zookeeper-0","size":"5Gi"},{"name":"data-zookeeper-1","size":"5Gi"},{"name":"logs-zookeeper-1","size":"5Gi"},{"name":"data-zookeeper-2","size":"5Gi"},{"name":"logs-zookeeper-2","size":"5Gi"}],"isNew":true}'
                   - --timeout
                   - 1740000ms
-                  - --new
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-1.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-2.kafka-headless.amazon-api.svc.cluster.local:9092

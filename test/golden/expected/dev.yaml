@@ -1081,7 +1081,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-connect-a02c7942
+        name: kafka-connect-a74be58c
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1123,12 +1123,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - connectors
-                  - --connectors
-                  - /etc/kafka-platform/connectors
-                  - --url
-                  - http://kafka-connect.kafka.svc.cluster.local:8083
+                  - '{"connectors":"/etc/kafka-platform/connectors","url":"http://kafka-connect.kafka.svc.cluster.local:8083"}'
                   - --timeout
-                  - 840s
+                  - 840000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
@@ -1218,7 +1215,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: ksqldb-volumes-deb64744
+        name: ksqldb-volumes-a1318caa
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1260,7 +1257,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-ksqldb-0=10Gi
+                  - '{"claims":[{"name":"data-ksqldb-0","size":"10Gi"}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -1790,7 +1787,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-86e349f5
+        name: kafka-preflight-50462f6e
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1832,22 +1829,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --replicas
-                  - "1"
-                  - --discovery
-                  - kafka-headless.kafka.svc.cluster.local
-                  - --leaving
-                  - kafka-1.kafka-headless.kafka.svc.cluster.local
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":1,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-1.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0"}'
                   - --timeout
                   - 600000ms
-                  - --voters
-                  - "0"
-                  - --reads
-                  - 4.3-IV0
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
@@ -1952,16 +1936,9 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - schemas
-                      - --schemas
-                      - /etc/kafka-platform/schemas/schemas.json
-                      - --url
-                      - http://schema-registry.kafka.svc.cluster.local:8081
+                      - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":true}'
                       - --timeout
-                      - 540s
-                      - --alone
-                      - --key
-                      - /run/secrets/kafka-platform/key/key
-                      - --check
+                      - 540000ms
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
@@ -2037,7 +2014,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: schema-registry-schemas-ea199a81
+        name: schema-registry-schemas-4fd82f22
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2079,15 +2056,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - schemas
-                  - --schemas
-                  - /etc/kafka-platform/schemas/schemas.json
-                  - --url
-                  - http://schema-registry.kafka.svc.cluster.local:8081
+                  - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":false}'
                   - --timeout
-                  - 540s
-                  - --alone
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - 540000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
@@ -2317,12 +2288,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - registry-proxy
-                  - --upstream
-                  - http://127.0.0.1:8082
-                  - --prefix
-                  - /apis/ccompat/v7
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - '{"port":8081,"upstream":"http://127.0.0.1:8082","prefix":"/apis/ccompat/v7","key":"/run/secrets/kafka-platform/key/key"}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
@@ -2520,7 +2486,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-683b4eb4
+        name: kafka-settle-d64434b9
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2562,10 +2528,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - --replicas
-                  - "1"
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":1,"throttle":52428800,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                 env:
@@ -2694,17 +2657,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - reconcile
-                      - --cluster-id
-                      - $(CLUSTER_ID)
-                      - --topics
-                      - /etc/kafka-platform/topics
-                      - --broker-config
-                      - /etc/kafka-platform/brokers/broker-config.json
-                      - --brokers
-                      - $(KAFKA_BROKERS)
-                      - --metadata-version
-                      - 4.3-IV0
-                      - --unattended
+                      - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","unattended":true}'
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
@@ -2786,7 +2739,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-29e3affa
+        name: kafka-topics-init-7d548137
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2828,16 +2781,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --broker-config
-                  - /etc/kafka-platform/brokers/broker-config.json
-                  - --brokers
-                  - $(KAFKA_BROKERS)
-                  - --metadata-version
-                  - 4.3-IV0
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","endOfCompaction":false}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
@@ -3326,7 +3270,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-38e13fae
+        name: kafka-verify-305f8924
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3368,14 +3312,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - --spec
-                  - /etc/kafka-platform/verify/spec.json
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --round-trip
-                  - _kafka-platform-verify
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
                   - --timeout
-                  - 150s
+                  - 150000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
@@ -3507,7 +3446,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-15afe5dc
+        name: kafka-volumes-6a041e06
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3549,10 +3488,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-kafka-0=10Gi
+                  - '{"claims":[{"name":"data-kafka-0","size":"10Gi"}],"isNew":true}'
                   - --timeout
                   - 1740000ms
-                  - --new
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092

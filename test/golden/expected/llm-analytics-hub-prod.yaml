@@ -1382,6 +1382,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
+                  - '{"port":9308,"interval":15000,"excludeGroup":[]}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -2698,7 +2699,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-18daa4d8
+        name: kafka-preflight-c4e9e46d
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2740,22 +2741,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --replicas
-                  - "3"
-                  - --discovery
-                  - kafka-headless.llm-analytics-hub.svc.cluster.local
-                  - --leaving
-                  - kafka-3.kafka-headless.llm-analytics-hub.svc.cluster.local
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"discovery":"kafka-headless.llm-analytics-hub.svc.cluster.local","leaving":"kafka-3.kafka-headless.llm-analytics-hub.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181"],"voters":[],"reads":null}'
                   - --timeout
                   - 600000ms
-                  - --phase
-                  - zookeeper
-                  - --members
-                  - zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181,zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181,zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -2872,13 +2860,9 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - renew
-                      - --set=zookeeper:3=zookeeper-certificate
-                      - --grace
-                      - 259200s
-                      - --settle
-                      - 4500s
+                      - '{"sets":[{"name":"zookeeper","replicas":3,"certificate":"zookeeper-certificate"}],"grace":259200000,"settle":4500000}'
                       - --timeout
-                      - 1980s
+                      - 1980000ms
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092
@@ -3056,7 +3040,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-80b1ae47
+        name: kafka-settle-79f8647a
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3098,10 +3082,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - --replicas
-                  - "3"
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"throttle":52428800,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                   - --client-config
@@ -3239,21 +3220,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - reconcile
-                      - --cluster-id
-                      - $(CLUSTER_ID)
-                      - --topics
-                      - /etc/kafka-platform/topics
-                      - --broker-config
-                      - /etc/kafka-platform/brokers/broker-config.json
-                      - --brokers
-                      - $(KAFKA_BROKERS)
-                      - --users
-                      - /etc/kafka-platform/users
-                      - --passwords
-                      - /etc/kafka-platform/passwords
-                      - --kept
-                      - kafka-broker,kafka-admin,kafka-verify
-                      - --unattended
+                      - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"unattended":true}'
                       - --client-config
                       - /etc/kafka-platform/login/client.properties
                     env:
@@ -3358,7 +3325,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-1735866d
+        name: kafka-topics-init-7c4e8597
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3400,20 +3367,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --broker-config
-                  - /etc/kafka-platform/brokers/broker-config.json
-                  - --brokers
-                  - $(KAFKA_BROKERS)
-                  - --users
-                  - /etc/kafka-platform/users
-                  - --passwords
-                  - /etc/kafka-platform/passwords
-                  - --kept
-                  - kafka-broker,kafka-admin,kafka-verify
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"endOfCompaction":false}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -3752,7 +3706,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-7977c656
+        name: kafka-verify-31108985
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3794,14 +3748,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - --spec
-                  - /etc/kafka-platform/verify/spec.json
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --round-trip
-                  - _kafka-platform-verify
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
                   - --timeout
-                  - 150s
+                  - 150000ms
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -3925,7 +3874,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-9bb27f2b
+        name: kafka-volumes-ea7c07fe
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3967,21 +3916,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-kafka-0=500Gi
-                  - --claim=logs-kafka-0=100Gi
-                  - --claim=data-kafka-1=500Gi
-                  - --claim=logs-kafka-1=100Gi
-                  - --claim=data-kafka-2=500Gi
-                  - --claim=logs-kafka-2=100Gi
-                  - --claim=data-zookeeper-0=100Gi
-                  - --claim=logs-zookeeper-0=50Gi
-                  - --claim=data-zookeeper-1=100Gi
-                  - --claim=logs-zookeeper-1=50Gi
-                  - --claim=data-zookeeper-2=100Gi
-                  - --claim=logs-zookeeper-2=50Gi
+                  - '{"claims":[{"name":"data-kafka-0","size":"500Gi"},{"name":"logs-kafka-0","size":"100Gi"},{"name":"data-kafka-1","size":"500Gi"},{"name":"logs-kafka-1","size":"100Gi"},{"name":"data-kafka-2","size":"500Gi"},{"name":"logs-kafka-2","size":"100Gi"},{"name":"data-zookeeper-0","size":"100Gi"},{"name":"logs-zookeeper-0","size":"50Gi"},{"name":"data-zookeeper-1","size":"100Gi"},{"name":"logs-zookeeper-1","size":"50Gi"},{"name":"data-zookeeper-2","size":"100Gi"},{"name":"logs-zookeeper-2","size":"50Gi"}],"isNew":true}'
                   - --timeout
                   - 1740000ms
-                  - --new
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092

@@ -1671,7 +1671,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-connect-78de62ff
+        name: kafka-connect-d88faedf
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1713,12 +1713,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - connectors
-                  - --connectors
-                  - /etc/kafka-platform/connectors
-                  - --url
-                  - http://kafka-connect.kafka.svc.cluster.local:8083
+                  - '{"connectors":"/etc/kafka-platform/connectors","url":"http://kafka-connect.kafka.svc.cluster.local:8083"}'
                   - --timeout
-                  - 840s
+                  - 840000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -2300,7 +2297,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: ksqldb-volumes-b2e3c49c
+        name: ksqldb-volumes-b2c31cb0
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2342,7 +2339,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-ksqldb-0=10Gi
+                  - '{"claims":[{"name":"data-ksqldb-0","size":"10Gi"}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -2890,6 +2887,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
+                  - '{"port":9308,"interval":15000,"excludeGroup":[]}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -4120,7 +4118,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-878eed7c
+        name: kafka-preflight-04e31b78
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4162,22 +4160,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --replicas
-                  - "5"
-                  - --discovery
-                  - kafka-headless.kafka.svc.cluster.local
-                  - --leaving
-                  - kafka-5.kafka-headless.kafka.svc.cluster.local
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0"}'
                   - --timeout
                   - 600000ms
-                  - --voters
-                  - 100,101,102
-                  - --reads
-                  - 4.3-IV0
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -4293,14 +4278,9 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - renew
-                      - --set=kafka-controller:3=kafka-controller-certificate
-                      - --set=kafka:5=kafka-certificate
-                      - --grace
-                      - 259200s
-                      - --settle
-                      - 4500s
+                      - '{"sets":[{"name":"kafka-controller","replicas":3,"certificate":"kafka-controller-certificate"},{"name":"kafka","replicas":5,"certificate":"kafka-certificate"}],"grace":259200000,"settle":4500000}'
                       - --timeout
-                      - 14400s
+                      - 14400000ms
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -4530,16 +4510,9 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - schemas
-                      - --schemas
-                      - /etc/kafka-platform/schemas/schemas.json
-                      - --url
-                      - http://schema-registry.kafka.svc.cluster.local:8081
+                      - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":true}'
                       - --timeout
-                      - 540s
-                      - --alone
-                      - --key
-                      - /run/secrets/kafka-platform/key/key
-                      - --check
+                      - 540000ms
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -4615,7 +4588,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: schema-registry-schemas-ad78412a
+        name: schema-registry-schemas-751c5667
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4657,15 +4630,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - schemas
-                  - --schemas
-                  - /etc/kafka-platform/schemas/schemas.json
-                  - --url
-                  - http://schema-registry.kafka.svc.cluster.local:8081
+                  - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":false}'
                   - --timeout
-                  - 540s
-                  - --alone
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - 540000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -4911,12 +4878,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - registry-proxy
-                  - --upstream
-                  - http://127.0.0.1:8082
-                  - --prefix
-                  - /apis/ccompat/v7
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - '{"port":8081,"upstream":"http://127.0.0.1:8082","prefix":"/apis/ccompat/v7","key":"/run/secrets/kafka-platform/key/key"}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -5142,7 +5104,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-6ed69668
+        name: kafka-settle-b9f9c256
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5184,10 +5146,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - --replicas
-                  - "5"
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":5,"throttle":52428800,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                   - --client-config
@@ -5324,23 +5283,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - reconcile
-                      - --cluster-id
-                      - $(CLUSTER_ID)
-                      - --topics
-                      - /etc/kafka-platform/topics
-                      - --broker-config
-                      - /etc/kafka-platform/brokers/broker-config.json
-                      - --brokers
-                      - $(KAFKA_BROKERS)
-                      - --metadata-version
-                      - 4.3-IV0
-                      - --users
-                      - /etc/kafka-platform/users
-                      - --passwords
-                      - /etc/kafka-platform/passwords
-                      - --kept
-                      - kafka-broker,kafka-admin,kafka-verify
-                      - --unattended
+                      - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"unattended":true}'
                       - --client-config
                       - /etc/kafka-platform/login/client.properties
                     env:
@@ -5444,7 +5387,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-93bd01f4
+        name: kafka-topics-init-c67df1a5
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5486,22 +5429,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --broker-config
-                  - /etc/kafka-platform/brokers/broker-config.json
-                  - --brokers
-                  - $(KAFKA_BROKERS)
-                  - --metadata-version
-                  - 4.3-IV0
-                  - --users
-                  - /etc/kafka-platform/users
-                  - --passwords
-                  - /etc/kafka-platform/passwords
-                  - --kept
-                  - kafka-broker,kafka-admin,kafka-verify
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"endOfCompaction":false}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -6200,7 +6128,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-af55bced
+        name: kafka-verify-f16c1c57
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -6242,14 +6170,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - --spec
-                  - /etc/kafka-platform/verify/spec.json
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --round-trip
-                  - _kafka-platform-verify
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
                   - --timeout
-                  - 150s
+                  - 150000ms
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -6391,7 +6314,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-5cdc9229
+        name: kafka-volumes-1e34b369
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -6433,17 +6356,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-kafka-0=100Gi
-                  - --claim=data-kafka-1=100Gi
-                  - --claim=data-kafka-2=100Gi
-                  - --claim=data-kafka-3=100Gi
-                  - --claim=data-kafka-4=100Gi
-                  - --claim=data-kafka-controller-0=10Gi
-                  - --claim=data-kafka-controller-1=10Gi
-                  - --claim=data-kafka-controller-2=10Gi
+                  - '{"claims":[{"name":"data-kafka-0","size":"100Gi"},{"name":"data-kafka-1","size":"100Gi"},{"name":"data-kafka-2","size":"100Gi"},{"name":"data-kafka-3","size":"100Gi"},{"name":"data-kafka-4","size":"100Gi"},{"name":"data-kafka-controller-0","size":"10Gi"},{"name":"data-kafka-controller-1","size":"10Gi"},{"name":"data-kafka-controller-2","size":"10Gi"}],"isNew":true}'
                   - --timeout
                   - 1740000ms
-                  - --new
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092

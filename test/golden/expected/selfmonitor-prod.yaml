@@ -1334,7 +1334,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-connect-78de62ff
+        name: kafka-connect-d88faedf
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1376,12 +1376,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - connectors
-                  - --connectors
-                  - /etc/kafka-platform/connectors
-                  - --url
-                  - http://kafka-connect.kafka.svc.cluster.local:8083
+                  - '{"connectors":"/etc/kafka-platform/connectors","url":"http://kafka-connect.kafka.svc.cluster.local:8083"}'
                   - --timeout
-                  - 840s
+                  - 840000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -1471,7 +1468,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: ksqldb-volumes-b2e3c49c
+        name: ksqldb-volumes-b2c31cb0
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1513,7 +1510,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-ksqldb-0=10Gi
+                  - '{"claims":[{"name":"data-ksqldb-0","size":"10Gi"}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -2059,6 +2056,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
+                  - '{"port":9308,"interval":15000,"excludeGroup":[]}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -3271,7 +3269,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-1d54b6f9
+        name: kafka-preflight-5dcabbfe
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3313,22 +3311,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --replicas
-                  - "5"
-                  - --discovery
-                  - kafka-headless.kafka.svc.cluster.local
-                  - --leaving
-                  - kafka-5.kafka-headless.kafka.svc.cluster.local
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null}'
                   - --timeout
                   - 600000ms
-                  - --phase
-                  - zookeeper
-                  - --members
-                  - zookeeper-0.zookeeper.kafka.svc.cluster.local:2181,zookeeper-1.zookeeper.kafka.svc.cluster.local:2181,zookeeper-2.zookeeper.kafka.svc.cluster.local:2181
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -3442,16 +3427,9 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - schemas
-                      - --schemas
-                      - /etc/kafka-platform/schemas/schemas.json
-                      - --url
-                      - http://schema-registry.kafka.svc.cluster.local:8081
+                      - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":true}'
                       - --timeout
-                      - 540s
-                      - --alone
-                      - --key
-                      - /run/secrets/kafka-platform/key/key
-                      - --check
+                      - 540000ms
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -3527,7 +3505,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: schema-registry-schemas-ad78412a
+        name: schema-registry-schemas-751c5667
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3569,15 +3547,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - schemas
-                  - --schemas
-                  - /etc/kafka-platform/schemas/schemas.json
-                  - --url
-                  - http://schema-registry.kafka.svc.cluster.local:8081
+                  - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":false}'
                   - --timeout
-                  - 540s
-                  - --alone
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - 540000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -3814,12 +3786,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - registry-proxy
-                  - --upstream
-                  - http://127.0.0.1:8082
-                  - --prefix
-                  - /apis/ccompat/v7
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - '{"port":8081,"upstream":"http://127.0.0.1:8082","prefix":"/apis/ccompat/v7","key":"/run/secrets/kafka-platform/key/key"}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -4042,7 +4009,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-2fa9752e
+        name: kafka-settle-10375ab7
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4084,10 +4051,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - --replicas
-                  - "5"
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":5,"throttle":52428800,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                   - --client-config
@@ -4224,21 +4188,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - reconcile
-                      - --cluster-id
-                      - $(CLUSTER_ID)
-                      - --topics
-                      - /etc/kafka-platform/topics
-                      - --broker-config
-                      - /etc/kafka-platform/brokers/broker-config.json
-                      - --brokers
-                      - $(KAFKA_BROKERS)
-                      - --users
-                      - /etc/kafka-platform/users
-                      - --passwords
-                      - /etc/kafka-platform/passwords
-                      - --kept
-                      - kafka-broker,kafka-admin,kafka-verify
-                      - --unattended
+                      - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"unattended":true}'
                       - --client-config
                       - /etc/kafka-platform/login/client.properties
                     env:
@@ -4342,7 +4292,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-afee6a7b
+        name: kafka-topics-init-22ad3ff4
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4384,20 +4334,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --broker-config
-                  - /etc/kafka-platform/brokers/broker-config.json
-                  - --brokers
-                  - $(KAFKA_BROKERS)
-                  - --users
-                  - /etc/kafka-platform/users
-                  - --passwords
-                  - /etc/kafka-platform/passwords
-                  - --kept
-                  - kafka-broker,kafka-admin,kafka-verify
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"endOfCompaction":false}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -5090,7 +5027,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-1c20b841
+        name: kafka-verify-4e04d480
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5132,14 +5069,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - --spec
-                  - /etc/kafka-platform/verify/spec.json
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --round-trip
-                  - _kafka-platform-verify
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
                   - --timeout
-                  - 150s
+                  - 150000ms
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -5277,7 +5209,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-a7dd34bb
+        name: kafka-volumes-03f1b07a
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5319,17 +5251,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-kafka-0=100Gi
-                  - --claim=data-kafka-1=100Gi
-                  - --claim=data-kafka-2=100Gi
-                  - --claim=data-kafka-3=100Gi
-                  - --claim=data-kafka-4=100Gi
-                  - --claim=data-zookeeper-0=10Gi
-                  - --claim=data-zookeeper-1=10Gi
-                  - --claim=data-zookeeper-2=10Gi
+                  - '{"claims":[{"name":"data-kafka-0","size":"100Gi"},{"name":"data-kafka-1","size":"100Gi"},{"name":"data-kafka-2","size":"100Gi"},{"name":"data-kafka-3","size":"100Gi"},{"name":"data-kafka-4","size":"100Gi"},{"name":"data-zookeeper-0","size":"10Gi"},{"name":"data-zookeeper-1","size":"10Gi"},{"name":"data-zookeeper-2","size":"10Gi"}],"isNew":true}'
                   - --timeout
                   - 1740000ms
-                  - --new
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092

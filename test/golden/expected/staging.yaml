@@ -1191,7 +1191,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-connect-6aa0e22f
+        name: kafka-connect-952861bd
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1233,12 +1233,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - connectors
-                  - --connectors
-                  - /etc/kafka-platform/connectors
-                  - --url
-                  - http://kafka-connect.kafka.svc.cluster.local:8083
+                  - '{"connectors":"/etc/kafka-platform/connectors","url":"http://kafka-connect.kafka.svc.cluster.local:8083"}'
                   - --timeout
-                  - 840s
+                  - 840000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -1749,7 +1746,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: ksqldb-volumes-e3b434b9
+        name: ksqldb-volumes-d4c1fac0
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1791,7 +1788,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-ksqldb-0=10Gi
+                  - '{"claims":[{"name":"data-ksqldb-0","size":"10Gi"}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -2330,6 +2327,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
+                  - '{"port":9308,"interval":15000,"excludeGroup":[]}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2862,7 +2860,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-345dc49b
+        name: kafka-preflight-411c4d80
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2904,22 +2902,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --replicas
-                  - "3"
-                  - --discovery
-                  - kafka-headless.kafka.svc.cluster.local
-                  - --leaving
-                  - kafka-3.kafka-headless.kafka.svc.cluster.local
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0"}'
                   - --timeout
                   - 600000ms
-                  - --voters
-                  - 100,101,102
-                  - --reads
-                  - 4.3-IV0
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -3024,16 +3009,9 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - schemas
-                      - --schemas
-                      - /etc/kafka-platform/schemas/schemas.json
-                      - --url
-                      - http://schema-registry.kafka.svc.cluster.local:8081
+                      - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":true}'
                       - --timeout
-                      - 540s
-                      - --alone
-                      - --key
-                      - /run/secrets/kafka-platform/key/key
-                      - --check
+                      - 540000ms
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -3109,7 +3087,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: schema-registry-schemas-80e8b278
+        name: schema-registry-schemas-f1c08798
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3151,15 +3129,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - schemas
-                  - --schemas
-                  - /etc/kafka-platform/schemas/schemas.json
-                  - --url
-                  - http://schema-registry.kafka.svc.cluster.local:8081
+                  - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":false}'
                   - --timeout
-                  - 540s
-                  - --alone
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - 540000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -3389,12 +3361,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - registry-proxy
-                  - --upstream
-                  - http://127.0.0.1:8082
-                  - --prefix
-                  - /apis/ccompat/v7
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - '{"port":8081,"upstream":"http://127.0.0.1:8082","prefix":"/apis/ccompat/v7","key":"/run/secrets/kafka-platform/key/key"}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -3617,7 +3584,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-94847c9b
+        name: kafka-settle-23013d65
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3659,10 +3626,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - --replicas
-                  - "3"
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"throttle":52428800,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                 env:
@@ -3791,17 +3755,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - reconcile
-                      - --cluster-id
-                      - $(CLUSTER_ID)
-                      - --topics
-                      - /etc/kafka-platform/topics
-                      - --broker-config
-                      - /etc/kafka-platform/brokers/broker-config.json
-                      - --brokers
-                      - $(KAFKA_BROKERS)
-                      - --metadata-version
-                      - 4.3-IV0
-                      - --unattended
+                      - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","unattended":true}'
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -3883,7 +3837,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-01baff33
+        name: kafka-topics-init-fc039cc3
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3925,16 +3879,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --broker-config
-                  - /etc/kafka-platform/brokers/broker-config.json
-                  - --brokers
-                  - $(KAFKA_BROKERS)
-                  - --metadata-version
-                  - 4.3-IV0
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","endOfCompaction":false}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -4424,7 +4369,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-48d415be
+        name: kafka-verify-4f86c02a
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4466,14 +4411,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - --spec
-                  - /etc/kafka-platform/verify/spec.json
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --round-trip
-                  - _kafka-platform-verify
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
                   - --timeout
-                  - 150s
+                  - 150000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -4607,7 +4547,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-c2859be8
+        name: kafka-volumes-e30e8566
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4649,15 +4589,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-kafka-0=50Gi
-                  - --claim=data-kafka-1=50Gi
-                  - --claim=data-kafka-2=50Gi
-                  - --claim=data-kafka-controller-0=10Gi
-                  - --claim=data-kafka-controller-1=10Gi
-                  - --claim=data-kafka-controller-2=10Gi
+                  - '{"claims":[{"name":"data-kafka-0","size":"50Gi"},{"name":"data-kafka-1","size":"50Gi"},{"name":"data-kafka-2","size":"50Gi"},{"name":"data-kafka-controller-0","size":"10Gi"},{"name":"data-kafka-controller-1","size":"10Gi"},{"name":"data-kafka-controller-2","size":"10Gi"}],"isNew":true}'
                   - --timeout
                   - 1740000ms
-                  - --new
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092

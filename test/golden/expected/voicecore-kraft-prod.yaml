@@ -1007,7 +1007,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-connect-b5fc0366
+        name: kafka-connect-5bc22657
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1049,12 +1049,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - connectors
-                  - --connectors
-                  - /etc/kafka-platform/connectors
-                  - --url
-                  - http://kafka-connect.kafka.svc.cluster.local:8083
+                  - '{"connectors":"/etc/kafka-platform/connectors","url":"http://kafka-connect.kafka.svc.cluster.local:8083"}'
                   - --timeout
-                  - 840s
+                  - 840000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -1172,6 +1169,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
+                  - '{"port":9308,"interval":15000,"excludeGroup":[]}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -1641,7 +1639,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-0a48c0a0
+        name: kafka-preflight-44643b0e
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1683,22 +1681,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --replicas
-                  - "3"
-                  - --discovery
-                  - kafka-headless.kafka.svc.cluster.local
-                  - --leaving
-                  - kafka-kraft-3.kafka-headless.kafka.svc.cluster.local
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-kraft-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0,1,2],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0"}'
                   - --timeout
                   - 600000ms
-                  - --voters
-                  - 0,1,2
-                  - --reads
-                  - 4.3-IV0
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -1803,16 +1788,9 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - schemas
-                      - --schemas
-                      - /etc/kafka-platform/schemas/schemas.json
-                      - --url
-                      - http://schema-registry.kafka.svc.cluster.local:8081
+                      - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":true}'
                       - --timeout
-                      - 540s
-                      - --alone
-                      - --key
-                      - /run/secrets/kafka-platform/key/key
-                      - --check
+                      - 540000ms
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -1888,7 +1866,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: schema-registry-schemas-2c10c60d
+        name: schema-registry-schemas-5a0a5a87
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1930,15 +1908,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - schemas
-                  - --schemas
-                  - /etc/kafka-platform/schemas/schemas.json
-                  - --url
-                  - http://schema-registry.kafka.svc.cluster.local:8081
+                  - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":false}'
                   - --timeout
-                  - 540s
-                  - --alone
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - 540000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2176,12 +2148,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - registry-proxy
-                  - --upstream
-                  - http://127.0.0.1:8082
-                  - --prefix
-                  - /apis/ccompat/v7
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - '{"port":8081,"upstream":"http://127.0.0.1:8082","prefix":"/apis/ccompat/v7","key":"/run/secrets/kafka-platform/key/key"}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2376,7 +2343,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-190e839d
+        name: kafka-settle-16580a1d
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2418,10 +2385,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - --replicas
-                  - "3"
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"throttle":52428800,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                 env:
@@ -2550,17 +2514,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - reconcile
-                      - --cluster-id
-                      - $(CLUSTER_ID)
-                      - --topics
-                      - /etc/kafka-platform/topics
-                      - --broker-config
-                      - /etc/kafka-platform/brokers/broker-config.json
-                      - --brokers
-                      - $(KAFKA_BROKERS)
-                      - --metadata-version
-                      - 4.3-IV0
-                      - --unattended
+                      - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","unattended":true}'
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2642,7 +2596,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-74b8c3f9
+        name: kafka-topics-init-26cbb871
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2684,16 +2638,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --broker-config
-                  - /etc/kafka-platform/brokers/broker-config.json
-                  - --brokers
-                  - $(KAFKA_BROKERS)
-                  - --metadata-version
-                  - 4.3-IV0
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","endOfCompaction":false}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2934,7 +2879,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-cc36ab10
+        name: kafka-verify-5ae7a65f
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2976,14 +2921,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - --spec
-                  - /etc/kafka-platform/verify/spec.json
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --round-trip
-                  - _kafka-platform-verify
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
                   - --timeout
-                  - 150s
+                  - 150000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -3136,7 +3076,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-198ef0dd
+        name: kafka-volumes-3a49116c
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3178,12 +3118,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-kafka-kraft-0=100Gi
-                  - --claim=data-kafka-kraft-1=100Gi
-                  - --claim=data-kafka-kraft-2=100Gi
+                  - '{"claims":[{"name":"data-kafka-kraft-0","size":"100Gi"},{"name":"data-kafka-kraft-1","size":"100Gi"},{"name":"data-kafka-kraft-2","size":"100Gi"}],"isNew":true}'
                   - --timeout
                   - 1740000ms
-                  - --new
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092

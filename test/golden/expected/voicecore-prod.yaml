@@ -983,7 +983,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-connect-1de0a814
+        name: kafka-connect-6a258da9
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1025,12 +1025,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - connectors
-                  - --connectors
-                  - /etc/kafka-platform/connectors
-                  - --url
-                  - http://kafka-connect.kafka.svc.cluster.local:8083
+                  - '{"connectors":"/etc/kafka-platform/connectors","url":"http://kafka-connect.kafka.svc.cluster.local:8083"}'
                   - --timeout
-                  - 840s
+                  - 840000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -1148,6 +1145,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
+                  - '{"port":9308,"interval":15000,"excludeGroup":[]}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -1656,7 +1654,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-08cc7b5b
+        name: kafka-preflight-31a524de
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1698,22 +1696,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --replicas
-                  - "3"
-                  - --discovery
-                  - kafka-headless.kafka.svc.cluster.local
-                  - --leaving
-                  - kafka-3.kafka-headless.kafka.svc.cluster.local
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null}'
                   - --timeout
                   - 600000ms
-                  - --phase
-                  - zookeeper
-                  - --members
-                  - zookeeper-0.zookeeper.kafka.svc.cluster.local:2181,zookeeper-1.zookeeper.kafka.svc.cluster.local:2181,zookeeper-2.zookeeper.kafka.svc.cluster.local:2181
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -1818,16 +1803,9 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - schemas
-                      - --schemas
-                      - /etc/kafka-platform/schemas/schemas.json
-                      - --url
-                      - http://schema-registry.kafka.svc.cluster.local:8081
+                      - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":true}'
                       - --timeout
-                      - 540s
-                      - --alone
-                      - --key
-                      - /run/secrets/kafka-platform/key/key
-                      - --check
+                      - 540000ms
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -1903,7 +1881,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: schema-registry-schemas-d4ea7785
+        name: schema-registry-schemas-a001bd92
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1945,15 +1923,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - schemas
-                  - --schemas
-                  - /etc/kafka-platform/schemas/schemas.json
-                  - --url
-                  - http://schema-registry.kafka.svc.cluster.local:8081
+                  - '{"schemas":"/etc/kafka-platform/schemas/schemas.json","url":"http://schema-registry.kafka.svc.cluster.local:8081","kind":"apicurio","alone":true,"key":"/run/secrets/kafka-platform/key/key","check":false}'
                   - --timeout
-                  - 540s
-                  - --alone
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - 540000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2191,12 +2163,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - registry-proxy
-                  - --upstream
-                  - http://127.0.0.1:8082
-                  - --prefix
-                  - /apis/ccompat/v7
-                  - --key
-                  - /run/secrets/kafka-platform/key/key
+                  - '{"port":8081,"upstream":"http://127.0.0.1:8082","prefix":"/apis/ccompat/v7","key":"/run/secrets/kafka-platform/key/key"}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2391,7 +2358,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-ba99fa0c
+        name: kafka-settle-bba36e0c
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2433,10 +2400,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - --replicas
-                  - "3"
-                  - --throttle
-                  - 50Mi
+                  - '{"replicas":3,"throttle":52428800,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                 env:
@@ -2565,15 +2529,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - reconcile
-                      - --cluster-id
-                      - $(CLUSTER_ID)
-                      - --topics
-                      - /etc/kafka-platform/topics
-                      - --broker-config
-                      - /etc/kafka-platform/brokers/broker-config.json
-                      - --brokers
-                      - $(KAFKA_BROKERS)
-                      - --unattended
+                      - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","unattended":true}'
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2655,7 +2611,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-e8aebb8b
+        name: kafka-topics-init-d9eeb5eb
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2697,14 +2653,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - --cluster-id
-                  - $(CLUSTER_ID)
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --broker-config
-                  - /etc/kafka-platform/brokers/broker-config.json
-                  - --brokers
-                  - $(KAFKA_BROKERS)
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","endOfCompaction":false}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2946,7 +2895,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-84493c11
+        name: kafka-verify-f316b504
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2988,14 +2937,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - --spec
-                  - /etc/kafka-platform/verify/spec.json
-                  - --topics
-                  - /etc/kafka-platform/topics
-                  - --round-trip
-                  - _kafka-platform-verify
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
                   - --timeout
-                  - 150s
+                  - 150000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -3144,7 +3088,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-39a3497b
+        name: kafka-volumes-ee4032fe
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3186,15 +3130,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - --claim=data-kafka-0=100Gi
-                  - --claim=data-kafka-1=100Gi
-                  - --claim=data-kafka-2=100Gi
-                  - --claim=data-zookeeper-0=10Gi
-                  - --claim=data-zookeeper-1=10Gi
-                  - --claim=data-zookeeper-2=10Gi
+                  - '{"claims":[{"name":"data-kafka-0","size":"100Gi"},{"name":"data-kafka-1","size":"100Gi"},{"name":"data-kafka-2","size":"100Gi"},{"name":"data-zookeeper-0","size":"10Gi"},{"name":"data-zookeeper-1","size":"10Gi"},{"name":"data-zookeeper-2","size":"10Gi"}],"isNew":true}'
                   - --timeout
                   - 1740000ms
-                  - --new
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092

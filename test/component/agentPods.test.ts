@@ -1,0 +1,99 @@
+/** Every pod that runs the agent has a command line that the agent takes. */
+import assert from "node:assert/strict";
+import { type AnyRole, allRoles, run } from "../../agent/cli.ts";
+import { exportRole } from "../../components/monitoring/job.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import { EXIT } from "../../components/shared/runtime/exit.ts";
+import type { RoleContext } from "../../components/shared/runtime/role.ts";
+import { platform } from "../../stacks/platform.ts";
+import { providers } from "../../stacks/provider.ts";
+import { agentContainers } from "../support/orders.ts";
+import { load } from "../support/settings.ts";
+import { GOLDEN_STACKS, PROGRAMS, recordedStack } from "../support/stacks.ts";
+import { world } from "../support/world.ts";
+
+interface Container {
+  readonly command: readonly string[];
+  readonly env: readonly { readonly name: string; readonly value: string }[];
+  readonly volumeMounts: readonly { readonly mountPath: string }[];
+}
+
+/** Runs the container's command, as the kubelet expands it, with roles that only keep what they were given. */
+async function started({ command, env }: Container) {
+  const variables = Object.fromEntries(env.map(({ name, value }) => [name, value]));
+  const expanded = (word: string) =>
+    word.replaceAll(/\$\$|\$\((\w+)\)/g, (found, name?: string) => (name ? (variables[name] ?? found) : "$"));
+  let given: { input: unknown; context: RoleContext } | undefined;
+  const keep: AnyRole["run"] = (input, context) => {
+    given = { input, context };
+    return Promise.resolve(EXIT.ok);
+  };
+  let said = "";
+  const out = { write: (text: string) => (said += text) };
+  const roles = (await allRoles()).map((role) => ({ ...role, run: keep }));
+  assert.equal(await run(command.slice(2).map(expanded), variables, { out, err: out }, roles), EXIT.ok, said);
+  assert.ok(given);
+  return given;
+}
+
+const containersIn = (resources: readonly { inputs: unknown }[]) =>
+  agentContainers(resources.map(({ inputs }) => inputs)) as unknown as Container[];
+
+/** Those that no golden stack has. */
+const FURTHER_PARTS: SettingsInput = {
+  security: { mode: "scram-tls" },
+  topics: { items: { orders: {} } },
+  backup: { enabled: true, endpoint: "https://s3", bucket: "kafka-backups", secret: "keys", topics: ["orders"] },
+  mirrorMaker: { enabled: true, clusters: { dr: { brokers: "kafka.dr.example.com:9093", secret: "dr-login" } } },
+  teams: { items: { shop: { requests: true, namespaces: ["shop"] } } },
+};
+
+async function containersOf(input: SettingsInput): Promise<Container[]> {
+  const { settings } = load(input);
+  const { resources } = await world(() => platform(settings, providers(settings), PROGRAMS));
+  return containersIn(resources);
+}
+
+const textsIn = (value: unknown): string[] =>
+  typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(textsIn);
+
+describe("pods that run the agent", () => {
+  let containers: Container[];
+  before(async function () {
+    this.timeout(120_000);
+    const recorded = [];
+    for (const stack of GOLDEN_STACKS) recorded.push(...(await recordedStack(stack)).resources);
+    containers = [...containersIn(recorded), ...(await containersOf(FURTHER_PARTS))];
+  });
+
+  it("have a command line that the agent takes, and mount every file and folder that it names", async () => {
+    for (const container of containers) {
+      const { input, context } = await started(container);
+      const paths = textsIn([input, context.clientConfig]).filter((text) => /^\/(etc|run)\//.test(text));
+      for (const path of paths) {
+        const isMounted = container.volumeMounts.some(({ mountPath }) => `${path}/`.startsWith(`${mountPath}/`));
+        assert.ok(isMounted, `${container.command[2] ?? ""} does not mount ${path}`);
+      }
+    }
+  });
+
+  it("are all among those that are tried here", () => {
+    const tried = new Set(containers.map(({ command }) => command[2]));
+    const ordered = "preflight settle grow renew reconcile verify connectors schemas registry-proxy export requests";
+    const withFlags = "backup restore archive drill dr-status dr-switch";
+    for (const name of `${ordered} ${withFlags}`.split(" ")) assert.ok(tried.has(name), name);
+  });
+
+  it("know the stack's cluster id where they must not change another cluster", async () => {
+    const guarded = containers.filter(({ command }) => /^(preflight|reconcile|requests)$/.test(command[2] ?? ""));
+    for (const container of guarded) assert.ok((await started(container)).context.clusterId, container.command[2]);
+  });
+
+  it("get their order unchanged by Kubernetes' expansion of variables", async () => {
+    const groupExclude = ["^a$", "$(KAFKA_BROKERS)", "b$$"];
+    const all = await containersOf({ monitoring: { enabled: true, exporter: { groupExclude } } });
+    const exporter = all.find(({ command }) => command[2] === exportRole.name);
+    assert.ok(exporter);
+    assert.partialDeepStrictEqual((await started(exporter)).input, { excludeGroup: groupExclude });
+  });
+});
