@@ -39,7 +39,7 @@ export const platformObjects = (stack: Stack): Group[] =>
     sidecar(stack),
     nodeMetrics(stack),
     agent(stack),
-    // A Job checks that the cluster can stand the change. An `up` that it stops has touched no pod.
+    // A Job checks that the cluster is healthy enough for the change. An `up` that it stops has touched no pod.
     cluster.preflight(stack),
     backupAheadOfChange(stack),
     // ZooKeeper, controllers and brokers, each once the one before is ready.
@@ -107,7 +107,7 @@ const agent = ({ agentArgs }: Stack) =>
 
 function topics({ settings, steps, movesReplicas, topics: { objects } }: Stack) {
   const isNew = steps.number === 1 && !movesReplicas && !phaseFacts(settings.coordination).ensemble;
-  // Both may move replicas; and a topic that is grown while its first partition moves gets as many copies as that has meanwhile.
+  // Both may move replicas; and a topic that is grown while its first partition moves gets as many replicas as that has meanwhile.
   const settled = isNew ? [] : ["settle"];
   return group("KafkaTopics", "topics", objects, [cluster.migrated(settings), "agent", ...settled]);
 }
@@ -136,7 +136,8 @@ function clients({ settings, labels, access }: Stack) {
 function teamCatalogues({ settings, labels }: Stack) {
   const asking = askingTeams(settings).map(({ name }) => name);
   const all = { labels: labels("kafka"), prefix: settings.names.brokers, catalogues: catalogues(settings), asking };
-  return settings.teams ? group("KafkaCatalogues", "catalogues", cataloguesObjects(all), ["namespace"]) : undefined;
+  const objects = cataloguesObjects({ ...all, topics: settings.topics.items });
+  return objects.length > 0 ? group("KafkaCatalogues", "catalogues", objects, ["namespace"]) : undefined;
 }
 
 function verify({ settings, labels, topics: { files }, brokers, agent: runtime, access }: Stack) {

@@ -16,6 +16,7 @@ import {
   nodeStorage,
   port,
   propertyMap,
+  quantity,
   rate,
   resources,
   retention,
@@ -43,7 +44,11 @@ const brokers = z.strictObject({
     .optional()
     .meta({ description: "Broker JVM heap (-Xms = -Xmx); default half of the memory request, 6g at most" }),
   resources,
-  storage: nodeStorage,
+  storage: nodeStorage.extend({
+    max: quantity.nullable().meta({
+      description: "Size up to which the disk guard expands a data volume that is 75 % full; default null: never",
+    }),
+  }),
   networkThreads: count.meta({ description: "num.network.threads; default 3" }),
   ioThreads: count.meta({ description: "num.io.threads; default 8" }),
   compression: z
@@ -79,8 +84,22 @@ const brokers = z.strictObject({
         description: "Maximum time for reassignments in one up; the next one continues; default 4h",
       }),
       onScaleUp: z.enum(["spread", "leave"]).meta({ description: "spread reassigns partitions to new brokers" }),
+      within: z.number().min(1).max(100).meta({
+        description: "Percent that `deploy balance` lets a broker be over the average; default 10",
+      }),
+      schedule: z.string().nullable().meta({
+        description: "When brokers are balanced without a question, as cron in UTC; default null: never",
+      }),
     })
     .meta({ description: "How replicas are reassigned when the number of brokers or a replication factor changes" }),
+  diskGuard: z
+    .strictObject({
+      free: z.number().min(1).max(50).meta({
+        description: "Percent of a data volume; with less free, producers are throttled; default 5",
+      }),
+    })
+    .nullable()
+    .meta({ description: "Throttles producers before a broker's disk is full; null: off" }),
   config: propertyMap.meta({
     description: "Additional broker properties; keys that the program sets itself are refused",
   }),
@@ -103,7 +122,7 @@ export const kafkaSettings = section({
     replicas: 3,
     // Ours. No CPU limit: throttling makes a broker fall out of the ISR.
     resources: { requests: { cpu: "500m", memory: "2Gi" }, limits: { memory: "2Gi" } },
-    storage: { class: null, data: "20Gi", logs: null },
+    storage: { class: null, data: "20Gi", logs: null, max: null },
     networkThreads: 3, // Kafka's default
     ioThreads: 8, // Kafka's default
     compression: "producer", // Kafka's default
@@ -114,7 +133,9 @@ export const kafkaSettings = section({
     terminationGrace: "300s", // ours: a broker moves its leaders away before it stops
     startupBudget: "1h", // ours: the port opens only after log recovery (KAFKA-14658)
     load: null,
-    rebalance: { throttle: "50Mi", timeout: "4h", onScaleUp: "spread" }, // ours: less than half of a 1 Gbit/s link
+    // Ours: less than half of a 1 Gbit/s link.
+    rebalance: { throttle: "50Mi", timeout: "4h", onScaleUp: "spread", within: 10, schedule: null },
+    diskGuard: { free: 5 },
     config: {},
     jvmOptions: [],
   },

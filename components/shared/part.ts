@@ -74,6 +74,8 @@ export interface PartInput<Stack extends PartStack = PartStack> {
   readonly declared: { readonly topics: readonly string[]; readonly users: readonly string[] };
   /** What a pod needs to run a role of the agent; without a login. */
   readonly agent: AgentRuntime;
+  /** Secret of the platform's admin, as `login` of the agent; undefined without authentication. Prefer a user with fewer ACLs. */
+  readonly adminLogin?: string | undefined;
   /** Program that fetches plugins of Kafka Connect. */
   readonly fetcher: string;
 }

@@ -86,7 +86,7 @@ describe("settings under other names", () => {
     ["topics.partitions", 6, /^use kafka\.defaultPartitions /],
     ["topics.items.orders.retentionHours", 168, /^use retention instead, with its unit$/],
     ["topics.items.orders.maxMessageBytes", 1, /^write it as max\.message\.bytes under topics\.items\.orders\.config$/],
-    ["topics.items.orders.purpose", "Paid orders", /^take it out: topics that a team declares /],
+    ["topics.items.orders.owner", "#shop", /^use contact instead$/],
     ["users.items.shop.authorization", {}, /^use roles /],
     ['connect.connectors.pg["tasks.max"]', 1, /^move it under connect\.connectors\.pg\.config$/],
     ["mirrorMaker.clusters.old.bootstrapServers", "old:9092", /^use brokers instead$/],

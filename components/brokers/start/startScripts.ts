@@ -13,6 +13,7 @@ import { type KeySources, keysFile, TOKEN_FILES } from "../../../kafka/security/
 import { type Distribution, imagePaths } from "../../../kafka/versions.ts";
 import { shellText, type Values } from "../../shared/shellText.ts";
 import { type ZooKeeperAccess, zookeeperValues } from "../../zookeeper/zookeeperStorage.ts";
+import { SIDECAR } from "../sidecarContract.ts";
 import type { ZoneSource } from "./zone.ts";
 
 const SHELL = join(import.meta.dirname, "shell");
@@ -51,7 +52,7 @@ export interface InitScriptInput {
   readonly sizeSetting?: string;
 }
 
-/** The container command of the server. The launcher ends in `exec java`, so SIGTERM reaches Java as process 1. */
+/** The container command of the server. The launcher ends in `exec java`, so SIGTERM reaches Java as process 1, or through the shell of combined.sh. */
 export function startCommand(distribution: Distribution, paths: NodePaths = NODE_PATHS): string[] {
   return [imagePaths(distribution).serverStart, `${paths.rendered}/${FILES.properties}`];
 }
@@ -80,6 +81,7 @@ export function initScript(input: InitScriptInput): string {
     ...pathValues(input.paths ?? NODE_PATHS),
     ...placeValues(input),
     ...(zookeeper && zookeeperValues(input.distribution, zookeeper)),
+    GATE_PORT: SIDECAR.gatePort,
     NODE_ID_BASE: input.nodeIdBase,
     RELEASE: input.metadataVersion,
     STORAGE_TOOL: input.storageTool ?? ofImage.storage,

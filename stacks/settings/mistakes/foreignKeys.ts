@@ -94,9 +94,11 @@ const ROWS: readonly Row[] = [
   { at: /^topics\.items/, key: /^(?:topicName|name)$/, remedy: "take it out: the topic's name is the key above" },
   {
     at: /^topics\.items/,
-    key: /^(?:purpose|description|contact|owner|team|readers|writers)$/,
-    remedy: "take it out: topics that a team declares have a purpose, a contact and readers, as docs/teams.md shows",
+    key: /^(?:readers|writers)$/,
+    remedy: "take it out: topics that a team declares have readers and writers, as docs/teams.md shows",
   },
+  { at: /^topics\.items/, key: /^description$/, remedy: "use purpose instead" },
+  { at: /^topics\.items/, key: /^(?:owner|team)$/, remedy: "use contact instead" },
   { at: /^connect\.connectors/, key: /^connector\.class$/, remedy: "use class instead" },
   { at: /^connect\.connectors\.[^.]+$/, key: /\./, remedy: "move it under {at}.config" },
   { at: /^connect$/, key: /^(?:image|build)$/, remedy: "name the images of plugins in connect.plugins" },

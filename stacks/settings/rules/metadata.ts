@@ -119,9 +119,10 @@ export const METADATA_RULES: readonly Rule[] = [
     overridable: false,
     summary:
       "A cron schedule is one that Kubernetes reads: five fields, each within its range, or a word such as @daily.",
-    check: ({ topics: { drift }, backup }) =>
+    check: ({ kafka, topics: { drift }, backup }) =>
       [
         { path: "topics.drift.schedule", schedule: drift.schedule, orNone: ", or null" },
+        { path: "kafka.rebalance.schedule", schedule: kafka.rebalance.schedule, orNone: ", or null" },
         { path: "backup.schedule", schedule: backup.schedule, orNone: "" },
         { path: "backup.drill.schedule", schedule: backup.drill.schedule, orNone: "" },
       ].flatMap(({ path, schedule, orNone }) => {

@@ -321,7 +321,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[8108 characters, sha256 aad598d7029f2459]"
+        init.sh: "[9043 characters, sha256 3f6f29dc3e4a0980]"
         log4j.properties: |
           log4j.rootLogger=INFO, console
           log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -1243,7 +1243,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-fe25cf03
+        name: kafka-verify-97e90a44
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2198,7 +2198,7 @@ resources:
           - "zookeeper × 3: 5757f889"
           - "kafka × 3: 6f73c8fa"
         resumed: 0
-        settings: 55868f01
+        settings: d40fe603
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

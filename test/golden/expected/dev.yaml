@@ -325,7 +325,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[7108 characters, sha256 078de9c591e10ecd]"
+        init.sh: "[8043 characters, sha256 66a48ed26400b836]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -3270,7 +3270,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-305f8924
+        name: kafka-verify-9c520797
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3696,7 +3696,7 @@ resources:
         pods:
           - "kafka × 1: d6501571"
         resumed: 0
-        settings: ea6e54da
+        settings: 0ac63078
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

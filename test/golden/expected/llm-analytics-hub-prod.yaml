@@ -435,7 +435,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[9944 characters, sha256 4d46d0ccaf563937]"
+        init.sh: "[10879 characters, sha256 5a7e4fc452b3c1d2]"
         log4j.properties: |
           log4j.rootLogger=INFO, console, file
           log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -3706,7 +3706,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-31108985
+        name: kafka-verify-a5b2771a
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4735,7 +4735,7 @@ resources:
           - "zookeeper × 3: 741ca018"
           - "kafka × 3: 1a7188d3"
         resumed: 0
-        settings: 4eba76ac
+        settings: 0b98005c
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

@@ -372,7 +372,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[7108 characters, sha256 078de9c591e10ecd]"
+        init.sh: "[8043 characters, sha256 66a48ed26400b836]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -2101,7 +2101,7 @@ resources:
           # Login: by the certificate of the node.
           ssl.keystore.type=PEM
           ssl.keystore.location=/run/secrets/kafka-platform/certificates/tls-combined.pem
-        init.sh: "[7636 characters, sha256 a0054c1e7a36bbc6]"
+        init.sh: "[8571 characters, sha256 98c02653aedcd03b]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -6128,7 +6128,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-f16c1c57
+        name: kafka-verify-7be989db
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -6577,7 +6577,7 @@ resources:
           - "kafka-controller × 3: bda53ff5"
           - "kafka × 5: f95ea956"
         resumed: 0
-        settings: bf8cc402
+        settings: f1ea3935
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

@@ -348,7 +348,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[9537 characters, sha256 49718065be134275]"
+        init.sh: "[10472 characters, sha256 9594a9df7580f13f]"
         log4j.properties: |
           log4j.rootLogger=INFO, console
           log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -5027,7 +5027,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-4e04d480
+        name: kafka-verify-ac5b815f
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5994,7 +5994,7 @@ resources:
           - "zookeeper × 3: efbb90f8"
           - "kafka × 5: c00a8dc8"
         resumed: 0
-        settings: 96dc0793
+        settings: e7fe4f94
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

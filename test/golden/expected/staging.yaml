@@ -330,7 +330,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[7108 characters, sha256 078de9c591e10ecd]"
+        init.sh: "[8043 characters, sha256 66a48ed26400b836]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -1587,7 +1587,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.controllers=localhost:9093
           security.protocol=PLAINTEXT
-        init.sh: "[7122 characters, sha256 bd22a382ade8ace7]"
+        init.sh: "[8057 characters, sha256 51bf9e6777876302]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -4369,7 +4369,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-4f86c02a
+        name: kafka-verify-8fc3a339
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4806,7 +4806,7 @@ resources:
           - "kafka-controller × 3: cb464bd7"
           - "kafka × 3: 11da4973"
         resumed: 0
-        settings: fe3d00cf
+        settings: 9b53d8eb
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

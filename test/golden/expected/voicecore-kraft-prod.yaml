@@ -334,7 +334,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[7108 characters, sha256 078de9c591e10ecd]"
+        init.sh: "[8043 characters, sha256 66a48ed26400b836]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -2879,7 +2879,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-5ae7a65f
+        name: kafka-verify-f76d8ff5
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3328,7 +3328,7 @@ resources:
         pods:
           - "kafka-kraft × 3: b24b7702"
         resumed: 0
-        settings: 00a62e04
+        settings: a7e1183e
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

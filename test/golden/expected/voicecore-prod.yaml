@@ -328,7 +328,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[8078 characters, sha256 356341d19a5d6cff]"
+        init.sh: "[9013 characters, sha256 363800ecf8555bb6]"
         log4j.properties: |
           log4j.rootLogger=INFO, console
           log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -2895,7 +2895,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-f316b504
+        name: kafka-verify-33370f94
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3864,7 +3864,7 @@ resources:
           - "zookeeper × 3: 891c37bf"
           - "kafka × 3: e2df6e71"
         resumed: 0
-        settings: 499dfb92
+        settings: 426dea97
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

@@ -185,4 +185,29 @@ if [ "$free" -gt $((least * 8)) ]; then
     dd if=/dev/zero of="$reserve" bs=1024 count="$least" 2>/dev/null || rm -f "$reserve"
 fi
 
+
+# Kills a stopping server once the sidecar says that no controller is left to agree to its shutdown.
+kill_without_quorum() {
+  bash -c 'exec 3<>/dev/tcp/127.0.0.1/9081 && printf "GET /quorum-gone HTTP/1.0\r\n\r\n" >&3 &&
+    read -r _ status _ <&3 && [ "$status" = 200 ]' 2>/dev/null || return 0
+  echo "the metadata quorum is gone, so the controlled shutdown cannot finish: the server is killed, and recovers its logs when it starts"
+  kill -KILL "$server"
+}
+
+if [ "$#" -gt 0 ] && grep -qx 'process.roles=broker,controller' "$properties" &&
+  grep -Eq '^controller\.quorum\.(voters|bootstrap\.servers)=.*,' "$properties"; then
+  "$@" &
+  server=$!
+  trap 'again=1; kill -QUIT "$server" || true' QUIT
+  trap 'again=1; kill -TERM "$server" || true; kill_without_quorum &' TERM
+  # A signal ends `wait` at once.
+  again=1
+  while [ -n "$again" ]; do
+    again=''
+    status=0
+    wait "$server" || status=$?
+  done
+  exit "$status"
+fi
+
 [ "$#" -eq 0 ] || exec "$@"

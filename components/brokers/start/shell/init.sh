@@ -28,5 +28,7 @@ storage_tool='__STORAGE_TOOL__'
 . ./format.sh
 . ./reserve.sh
 
-## The same process becomes the server, so that signals reach it.
+. ./combined.sh
+
+## On any other node the same process becomes the server, so that signals reach it.
 [ "$#" -eq 0 ] || exec "$@"
