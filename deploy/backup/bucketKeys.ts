@@ -1,9 +1,9 @@
 /** The Secret with the keys to the backups' bucket, which is lost with its namespace. */
 import { readFileSync } from "node:fs";
-import { CoreV1Api, type V1Namespace, type V1Secret } from "@kubernetes/client-node";
+import type { V1Namespace, V1Secret } from "@kubernetes/client-node";
+import { apiServer } from "../../stacks/apiServer/client.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
-import { ask, isStatus } from "../cluster/ask.ts";
+import { ignoring } from "../../stacks/apiServer/retry.ts";
 import { hasSecretKey } from "../cluster/cluster.ts";
 
 const [ID, SECRET] = ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"] as const;
@@ -41,22 +41,15 @@ export async function storeKeys(
   { namespace, secret }: BucketSecret,
   keys: Readonly<Record<string, string>>,
 ): Promise<void> {
-  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
+  const { core } = apiServer(access);
   const body: unknown = { metadata: { name: secret }, stringData: keys };
-  await ask(async () => {
-    // Where it is there without keys, the first pod that reads it says so.
-    await core.createNamespacedSecret({ namespace, body: body as V1Secret }).catch(unlessThere);
-  });
+  // Where it is there without keys, the first pod that reads it says so.
+  await core.createNamespacedSecret({ namespace, body: body as V1Secret }).catch(ignoring(409));
 }
 
 export async function ensureNamespace(access: ClusterAccess, name: string): Promise<void> {
-  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
   const body: unknown = { metadata: { name } };
-  await ask(async () => {
-    await core.createNamespace({ body: body as V1Namespace }).catch(unlessThere);
-  });
-}
-
-function unlessThere(error: unknown): void {
-  if (!isStatus(error, 409)) throw error;
+  await apiServer(access)
+    .core.createNamespace({ body: body as V1Namespace })
+    .catch(ignoring(409));
 }

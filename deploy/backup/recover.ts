@@ -3,14 +3,12 @@ import "../engine/lightSdk.ts";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { AppsV1Api, CoreV1Api } from "@kubernetes/client-node";
 import { missingKey } from "../../components/backup/location.ts";
 import { FORMER_CLUSTER, isId, timeOf } from "../../components/backup/metadata/format.ts";
 import type { Settings } from "../../components/settings.ts";
+import { apiServer } from "../../stacks/apiServer/client.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
 import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { ask } from "../cluster/ask.ts";
 import { stackAccess } from "../cluster/stackAccess.ts";
 import { failingParts, waitingText } from "../cluster/waitingParts.ts";
 import { type EngineOptions, settingsFile } from "../engine/engine.ts";
@@ -118,11 +116,10 @@ async function checkBackup(stack: string, { backup }: Settings, engine: EngineOp
 
 /** What is there would be taken apart, or have other records than the archive. */
 async function checkEmpty(access: ClusterAccess, { namespace: { name: namespace }, names }: Settings): Promise<void> {
-  const kubeconfig = loadKubeconfig(access);
-  const [apps, core] = [kubeconfig.makeApiClient(AppsV1Api), kubeconfig.makeApiClient(CoreV1Api)];
+  const { apps, core } = apiServer(access);
   const [{ items: sets }, { items: claims }] = await Promise.all([
-    ask(() => apps.listNamespacedStatefulSet({ namespace })),
-    ask(() => core.listNamespacedPersistentVolumeClaim({ namespace })),
+    apps.listNamespacedStatefulSet({ namespace }),
+    core.listNamespacedPersistentVolumeClaim({ namespace }),
   ]);
   if (sets.some(({ metadata }) => metadata?.name === names.brokers))
     throw new Error(

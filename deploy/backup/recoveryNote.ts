@@ -1,8 +1,8 @@
 /** How far a recovery is, in a ConfigMap of the new namespace: the same command continues after what is done. */
-import { CoreV1Api, type V1ConfigMap } from "@kubernetes/client-node";
+import type { V1ConfigMap } from "@kubernetes/client-node";
+import { apiServer } from "../../stacks/apiServer/client.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
-import { ask, isStatus } from "../cluster/ask.ts";
+import { ignoring } from "../../stacks/apiServer/retry.ts";
 
 const NAME = "kafka-recovery";
 
@@ -17,23 +17,19 @@ export interface RecoveryNote {
 }
 
 export async function readRecovery(access: ClusterAccess, namespace: string): Promise<RecoveryNote | undefined> {
-  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
-  try {
-    const { data = {} } = await ask(() => core.readNamespacedConfigMap({ namespace, name: NAME }));
-    const { begun = "", done = "", backup, warnings = "" } = data;
-    const steps = done.split("\n").filter(Boolean);
-    // An earlier release noted no backup, and its pods can't tell whose records are in one: another `up` renews them.
-    if (backup === undefined) return { begun: Date.parse(begun), done: steps.filter((step) => !step.startsWith("up")) };
-    return {
-      begun: Date.parse(begun),
-      done: steps,
-      backup: backup === "" ? undefined : backup,
-      warnings: warnings.split("\n").filter(Boolean),
-    };
-  } catch (error) {
-    if (isStatus(error, 404)) return undefined;
-    throw error;
-  }
+  const { core } = apiServer(access);
+  const found = await core.readNamespacedConfigMap({ namespace, name: NAME }).catch(ignoring(404));
+  if (found === undefined) return undefined;
+  const { begun = "", done = "", backup, warnings = "" } = found.data ?? {};
+  const steps = done.split("\n").filter(Boolean);
+  // An earlier release noted no backup, and its pods can't tell whose records are in one: another `up` renews them.
+  if (backup === undefined) return { begun: Date.parse(begun), done: steps.filter((step) => !step.startsWith("up")) };
+  return {
+    begun: Date.parse(begun),
+    done: steps,
+    backup: backup === "" ? undefined : backup,
+    warnings: warnings.split("\n").filter(Boolean),
+  };
 }
 
 export async function writeRecovery(
@@ -41,7 +37,7 @@ export async function writeRecovery(
   namespace: string,
   { begun, done, backup, warnings = [] }: RecoveryNote,
 ): Promise<void> {
-  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
+  const { core } = apiServer(access);
   const data = {
     begun: new Date(begun).toISOString(),
     done: done.join("\n"),
@@ -49,21 +45,11 @@ export async function writeRecovery(
     warnings: warnings.join("\n"),
   };
   const body: unknown = { metadata: { name: NAME }, data };
-  await ask(async () => {
-    try {
-      await core.replaceNamespacedConfigMap({ namespace, name: NAME, body: body as V1ConfigMap });
-    } catch (error) {
-      if (!isStatus(error, 404)) throw error;
-      await core.createNamespacedConfigMap({ namespace, body: body as V1ConfigMap });
-    }
-  });
+  const request = { namespace, name: NAME, body: body as V1ConfigMap };
+  const replaced = await core.replaceNamespacedConfigMap(request).catch(ignoring(404));
+  if (replaced === undefined) await core.createNamespacedConfigMap(request).catch(ignoring(409));
 }
 
 export async function endRecovery(access: ClusterAccess, namespace: string): Promise<void> {
-  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
-  await ask(async () => {
-    await core.deleteNamespacedConfigMap({ namespace, name: NAME }).catch((error: unknown) => {
-      if (!isStatus(error, 404)) throw error;
-    });
-  });
+  await apiServer(access).core.deleteNamespacedConfigMap({ namespace, name: NAME }).catch(ignoring(404));
 }

@@ -1,12 +1,12 @@
-/** The few questions that `npm start` asks a cluster: run this pod once, what did it say, which pods are ill and why. */
+/** What commands ask a cluster: run this pod once and return its log, and which pods are not ready and why. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { BatchV1Api, CoreV1Api, type V1Job, type V1Pod, type V1PodSpec } from "@kubernetes/client-node";
-import { ownPods, selector, WITHOUT_MESH } from "../../components/shared/labels.ts";
+import type { CoreV1Api, V1Job, V1Pod, V1PodSpec } from "@kubernetes/client-node";
+import { type App, ownPods, selector, WITHOUT_MESH } from "../../components/shared/labels.ts";
 import { humanDuration } from "../../kafka/values/units.ts";
+import { apiServer } from "../../stacks/apiServer/client.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
-import { ask, isStatus, problemOf } from "./ask.ts";
+import { ignoring, problemOf } from "../../stacks/apiServer/retry.ts";
 
 export interface PodRun {
   readonly succeeded: boolean;
@@ -45,8 +45,8 @@ const TO_START = 60;
  * @throws Error where there is none
  */
 export async function agentPodOf(access: ClusterAccess, namespace: string, job: string): Promise<V1PodSpec> {
-  const batch = loadKubeconfig(access).makeApiClient(BatchV1Api);
-  const { items } = await ask(() => batch.listNamespacedJob({ namespace }));
+  const { batch } = apiServer(access);
+  const { items } = await batch.listNamespacedJob({ namespace });
   const [newest] = items
     .filter(({ metadata }) => metadata?.name?.startsWith(`${job}-`))
     .sort((left, right) => made(right) - made(left));
@@ -58,8 +58,8 @@ export async function agentPodOf(access: ClusterAccess, namespace: string, job: 
 
 /** Pods that CronJobs of the namespace run, by the role of the agent in them. */
 export async function scheduledPodsOf(access: ClusterAccess, namespace: string, role: string): Promise<V1PodSpec[]> {
-  const batch = loadKubeconfig(access).makeApiClient(BatchV1Api);
-  const { items } = await ask(() => batch.listNamespacedCronJob({ namespace }));
+  const { batch } = apiServer(access);
+  const { items } = await batch.listNamespacedCronJob({ namespace });
   const pods = items.flatMap(({ spec }) => spec.jobTemplate.spec?.template.spec ?? []);
   return pods.filter(({ containers }) => containers[0]?.name === role);
 }
@@ -80,6 +80,12 @@ export async function scheduledPodOf(access: ClusterAccess, namespace: string, r
   return pod;
 }
 
+/** The platform's pods with this `app` label. */
+export async function podsOfApp(core: CoreV1Api, namespace: string, app: App): Promise<V1Pod[]> {
+  const labels = Object.entries(ownPods(selector(app))).map((label) => label.join("="));
+  return (await core.listNamespacedPod({ namespace, labelSelector: labels.join() })).items;
+}
+
 export interface SecretKey {
   readonly namespace: string;
   readonly secret: string;
@@ -88,14 +94,9 @@ export interface SecretKey {
 
 /** Whether a Secret is there and has a key; true where the account may not see Secrets. */
 export async function hasSecretKey(access: ClusterAccess, { namespace, secret, key }: SecretKey): Promise<boolean> {
-  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
-  try {
-    const { data = {} } = await ask(() => core.readNamespacedSecret({ namespace, name: secret }));
-    return Object.hasOwn(data, key);
-  } catch (error) {
-    if (!isStatus(error, 404) && !isStatus(error, 403)) throw error;
-    return isStatus(error, 403);
-  }
+  const { core } = apiServer(access);
+  const read = core.readNamespacedSecret({ namespace, name: secret }).catch(ignoring(404));
+  return (await read.then((found) => Object.hasOwn(found?.data ?? {}, key), ignoring(403))) ?? true;
 }
 
 function made({ metadata }: V1Job): number {
@@ -109,8 +110,8 @@ export function runLabels(name: string): Record<string, string> {
 
 /** Jobs of {@link runOnce} by this name that have not ended. */
 export async function activeRuns(access: ClusterAccess, namespace: string, name: string): Promise<V1Job[]> {
-  const batch = loadKubeconfig(access).makeApiClient(BatchV1Api);
-  const { items } = await ask(() => batch.listNamespacedJob({ namespace, labelSelector: `${LABEL}=${name}` }));
+  const { batch } = apiServer(access);
+  const { items } = await batch.listNamespacedJob({ namespace, labelSelector: `${LABEL}=${name}` });
   return items.filter((job) => !hasEnded(job));
 }
 
@@ -132,7 +133,7 @@ export async function runOnce(
   const { namespace, name, pod, seconds, remove = false } = run;
   // A pod that its own deadline ends keeps its log; one that its Job's ends is deleted.
   const spec: object = Object.assign({}, pod, { activeDeadlineSeconds: seconds });
-  const batch = loadKubeconfig(access).makeApiClient(BatchV1Api);
+  const { batch } = apiServer(access);
   // A name of its own a run: nothing to wait for where an earlier one is still being deleted.
   const job = `${name}-${Date.now().toString(36)}`;
   const labels = runLabels(job);
@@ -145,16 +146,10 @@ export async function runOnce(
       template: { metadata: { labels, annotations: WITHOUT_MESH.annotations }, spec },
     },
   };
-  await ask(async () => {
-    try {
-      await batch.createNamespacedJob({ namespace, body: body as V1Job });
-    } catch (error) {
-      // Made by an attempt whose answer was lost.
-      if (!isStatus(error, 409)) throw error;
-    }
-  });
+  await batch.createNamespacedJob({ namespace, body: body as V1Job }).catch(ignoring(409));
   const ended = await watchRun(access, { ...run, job });
-  if (remove) await ask(() => batch.deleteNamespacedJob({ namespace, name: job, propagationPolicy: "Background" }));
+  if (remove)
+    await batch.deleteNamespacedJob({ namespace, name: job, propagationPolicy: "Background" }).catch(ignoring(404));
   return ended;
 }
 
@@ -165,22 +160,23 @@ export async function runOnce(
  */
 export async function watchRun(access: ClusterAccess, run: StartedRun): Promise<PodRun> {
   const { namespace, job, seconds, tailLines } = run;
-  const loaded = loadKubeconfig(access);
-  const batch = loaded.makeApiClient(BatchV1Api);
-  const core = loaded.makeApiClient(CoreV1Api);
-  const until = Date.now() + (seconds + TO_START + 10) * 1000;
+  const retryMs = (seconds + TO_START + 10) * 1000;
+  const until = Date.now() + retryMs;
   const say = (problem: string): void => run.say?.(`${problem}; Job ${job} goes on meanwhile`);
+  const { core, batch } = apiServer(access, { retryMs, say });
+  // A log that can't be read is no reason to wait.
+  const logs = apiServer(access).core;
   try {
     for (;;) {
       const labelSelector = `${LABEL}=${job}`;
-      const { items } = await ask(() => core.listNamespacedPod({ namespace, labelSelector }), { until, say });
+      const { items } = await core.listNamespacedPod({ namespace, labelSelector });
       // The Job counts its pod only seconds after that has ended.
       const status = items[0]?.status;
       const phase = status?.phase ?? "";
-      const found = await ask(() => batch.readNamespacedJob({ namespace, name: job }), { until, say });
+      const found = await batch.readNamespacedJob({ namespace, name: job });
       const isOver = ["Succeeded", "Failed"].includes(phase) || (found.status?.failed ?? 0) > 0 || hasEnded(found);
       if (isOver || Date.now() > until) {
-        const said = items[0] ? await logOf(core, items[0], tailLines) : "its pod is gone, or was never made";
+        const said = items[0] ? await logOf(logs, items[0], tailLines) : "its pod is gone, or was never made";
         const exitCode = items[0]?.status?.containerStatuses?.[0]?.state?.terminated?.exitCode;
         const tooLong =
           status?.reason === TOO_LONG ||
@@ -188,7 +184,7 @@ export async function watchRun(access: ClusterAccess, run: StartedRun): Promise<
         const end = tooLong ? `\nstopped after ${humanDuration(seconds * 1000)}, the longest that it may take` : "";
         return { succeeded: phase === "Succeeded", log: `${said}${end}`, exitCode, tooLong };
       }
-      if (run.heard && items[0] && phase === "Running") run.heard(await logOf(core, items[0], tailLines));
+      if (run.heard && items[0] && phase === "Running") run.heard(await logOf(logs, items[0], tailLines));
       await sleep(POLL_MS);
     }
   } catch (error) {
@@ -200,7 +196,7 @@ async function logOf(core: CoreV1Api, pod: V1Pod, tailLines = 50): Promise<strin
   const name = pod.metadata?.name ?? "";
   const namespace = pod.metadata?.namespace ?? "";
   try {
-    return (await ask(() => core.readNamespacedPodLog({ name, namespace, tailLines }))).trimEnd();
+    return (await core.readNamespacedPodLog({ name, namespace, tailLines })).trimEnd();
   } catch {
     // A container that never started has no log; its state says why.
     const states = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
@@ -209,14 +205,14 @@ async function logOf(core: CoreV1Api, pod: V1Pod, tailLines = 50): Promise<strin
   }
 }
 
-const isReady = (pod: V1Pod): boolean =>
+export const isReady = (pod: V1Pod): boolean =>
   pod.status?.phase === "Succeeded" ||
   (pod.status?.conditions ?? []).some(({ type, status }) => type === "Ready" && status === "True");
 
 /** Each pod of the namespace that is neither ready nor done, with the end of its log. */
 export async function illPods(access: ClusterAccess, namespace: string): Promise<string[]> {
-  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
-  const { items } = await ask(() => core.listNamespacedPod({ namespace }));
+  const { core } = apiServer(access);
+  const { items } = await core.listNamespacedPod({ namespace });
   const ill = items.filter((pod) => !isReady(pod));
   return Promise.all(
     ill.map(async (pod) => {

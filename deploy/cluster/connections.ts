@@ -1,9 +1,9 @@
 /** Who is connected to a stack's brokers: the kernel's own list in each broker's pod, with the names of pods for their addresses. */
-import { CoreV1Api, type V1Pod } from "@kubernetes/client-node";
+import type { V1Pod } from "@kubernetes/client-node";
 import { openPorts } from "../../components/networkPolicies/flows.ts";
-import { ownPods, selector } from "../../components/shared/labels.ts";
-import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
+import { apiServer } from "../../stacks/apiServer/client.ts";
 import type { EngineOptions } from "../engine/engine.ts";
+import { podsOfApp } from "./cluster.ts";
 import { execIn } from "./podExec.ts";
 import { stackAccess } from "./stackAccess.ts";
 
@@ -50,10 +50,8 @@ function addressOf(hex: string): string {
 export async function connections(stack: string, options: EngineOptions = {}): Promise<Connection[]> {
   const { access, settings } = stackAccess(stack, options);
   const namespace = settings.namespace.name;
-  const kubeconfig = loadKubeconfig(access);
-  const core = kubeconfig.makeApiClient(CoreV1Api);
-  const labels = Object.entries(ownPods(selector("kafka"))).map(([key, value]) => `${key}=${value}`);
-  const { items } = await core.listNamespacedPod({ namespace, labelSelector: labels.join(",") });
+  const { core, kubeconfig } = apiServer(access);
+  const items = await podsOfApp(core, namespace, "kafka");
   const brokers = items.filter(({ status }) => status?.phase === "Running");
   const nodes = new Set(brokers.map(({ status }) => status?.podIP));
   // Whoever may not list them all sees addresses.

@@ -2,11 +2,10 @@
  * Says of pods that cannot start or answer why: no node takes them, or their node is dead. The Kubernetes provider waits for their Job or
  * StatefulSet without a word of it: it passes on warnings and errors of pods, and counts this as neither.
  */
-import { CoreV1Api } from "@kubernetes/client-node";
 import { ownPods } from "../../components/shared/labels.ts";
-import { type ClusterAccess, loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
+import { apiServer } from "../../stacks/apiServer/client.ts";
+import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { remediesFor } from "../engine/remedies.ts";
-import { ask } from "./ask.ts";
 import { waitingNodes } from "./waitingNodes.ts";
 
 export interface PodLook {
@@ -39,8 +38,8 @@ interface Node {
 }
 
 export async function lookAtPods(access: ClusterAccess, namespaces: readonly string[]): Promise<PodLook> {
-  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
-  const lists = await Promise.all(namespaces.map((namespace) => ask(() => core.listNamespacedPod({ namespace }))));
+  const { core } = apiServer(access);
+  const lists = await Promise.all(namespaces.map((namespace) => core.listNamespacedPod({ namespace })));
   const unready = lists.flatMap(({ items }) => items).filter((pod) => !isReady(pod));
   const names = new Set(unready.map(({ spec }) => spec?.nodeName).filter((name) => name !== undefined));
   // An account of the namespace alone may not read nodes.
@@ -83,7 +82,7 @@ export function deadNodes(pods: readonly Pod[], nodes: readonly Node[]): string[
     return [
       `Node ${name} is not Ready since ${since}, and with it ${theirs.sort().join(", ")}: ${why}. They come back with the node. If it is lost, ` +
         `make sure that it is off and run \`kubectl taint nodes ${name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute\`; ` +
-        "docs/runbooks/kafka-operations.md, “A lost host”, has the steps after it.",
+        "docs/runbooks/troubleshooting.md, “A lost host”, has the steps after it.",
     ];
   });
 }

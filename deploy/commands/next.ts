@@ -3,7 +3,7 @@
  * where nothing of the step was applied.
  */
 import { readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { join } from "node:path";
 import { parse } from "yaml";
 import type { Settings } from "../../components/settings.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
@@ -14,10 +14,8 @@ import { editStackFile, saysOnly } from "../../stacks/next/edit.ts";
 import { type Change, type Procedure, procedures, type Step } from "../../stacks/next/steps.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
-import { loadSettings } from "../../stacks/settings/load.ts";
-import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
 import { settingsFile } from "../engine/engine.ts";
+import { stackSettings } from "../stackSettings.ts";
 
 export interface StepChoice {
   /** Such as `security` or `user/billing`. */
@@ -25,14 +23,6 @@ export interface StepChoice {
   /** The way back in place of the way forward. */
   readonly back?: boolean | undefined;
   readonly towards?: SecurityMode | undefined;
-}
-
-const today = (): string => new Date().toISOString().slice(0, 10);
-
-function settingsOf(stack: string, file = settingsFile(stack)): Settings {
-  const teamFiles = teamFilesOf(PROJECT_ROOT, stack);
-  const input = stackFileInput(dirname(file), basename(stack), file);
-  return loadSettings(input, { today: today(), running: (next) => next, teamFiles }).settings;
 }
 
 /** Where a stack stands in one of these changes. */
@@ -55,7 +45,7 @@ export function standing(
   const values = readApplied(applied);
   if (values === undefined)
     throw new Error(`Stack "${stack}" was never brought up: its first \`up\` may take any value, without steps.`);
-  const settings = keepKind(settingsOf(stack, file), values);
+  const settings = keepKind(stackSettings(stack, { file }).settings, values);
   const previous = settingsBefore(values, settings);
   if (previous instanceof Error) throw previous;
   const former = { ...previous, kubernetes: settings.kubernetes };
@@ -141,7 +131,7 @@ export async function takeStep(
   const progress = { hasBegun: false };
   try {
     // What the file says then may be refused: by a rule of the settings, at once.
-    settingsOf(stack, file);
+    stackSettings(stack, { file });
     await apply(() => {
       progress.hasBegun = true;
     });

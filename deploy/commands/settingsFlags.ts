@@ -2,12 +2,12 @@
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type Command, Option } from "commander";
-import { type SettingsInput, SettingsSchema } from "../../components/schema.ts";
+import { SettingsSchema } from "../../components/schema.ts";
+import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { fromJson } from "../../stacks/settings/files/engineValue.ts";
 import { parseYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { type LoadedSettings, loadSettings, type Problem, SettingsError } from "../../stacks/settings/load.ts";
-import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
+import { type StackSource, stackSettings, today } from "../stackSettings.ts";
 
 export interface StackOptions {
   readonly stack?: string;
@@ -38,29 +38,23 @@ export function stackOptions(command: Command): Command {
  * @param dir folder of Pulumi.yaml
  * @throws SettingsError with every problem at once
  */
-export function settingsFromOptions(options: StackOptions, dir = process.cwd()): LoadedSettings {
-  const input = inputFromOptions(options, dir);
-  const today = new Date().toISOString().slice(0, 10);
-  const { set = [] } = options;
-  const stack = options.stack === undefined ? undefined : stackOf(options.stack, dir).name;
-  const teamFiles = stack === undefined ? undefined : teamFilesOf(dir, stack);
-  return loadSettings(input, { today, set: parseSet(set), teamFiles });
-}
-
-/** A stack by its name, also that of `organization/project/dev`, or by its file. */
-function stackOf(stated: string, dir: string): { readonly name: string; readonly file?: string } {
-  const name = basename(stated);
-  const isFile = /\.ya?ml$/.test(name) && !existsSync(join(dir, `Pulumi.${name}.yaml`));
-  return isFile ? { name: name.replace(/^Pulumi\.|\.ya?ml$/g, ""), file: stated } : { name };
-}
-
-function inputFromOptions({ stack, preset, env }: StackOptions, dir: string): SettingsInput {
-  if (stack !== undefined) {
-    const { name, file } = stackOf(stack, dir);
-    return stackFileInput(dir, name, file, true);
-  }
+export function settingsFromOptions(
+  { stack, preset, env, set: pairs = [] }: StackOptions,
+  dir = process.cwd(),
+): LoadedSettings {
+  const set = parseSet(pairs);
+  if (stack !== undefined) return namedSettings(stack, { dir, set, isNew: true });
   // An unknown name is left for the schema to refuse.
-  return { preset: preset ?? "none", environment: env ?? "dev" } as SettingsInput;
+  return loadSettings({ preset: preset ?? "none", environment: env ?? "dev" }, { today: today(), set });
+}
+
+/** @param stack its name, also that of `organization/project/dev`, or the path of its file */
+export function namedSettings(stack: string, source: StackSource = {}): LoadedSettings {
+  const name = basename(stack);
+  const isFile = /\.ya?ml$/.test(name) && !existsSync(join(source.dir ?? PROJECT_ROOT, `Pulumi.${name}.yaml`));
+  return isFile
+    ? stackSettings(name.replace(/^Pulumi\.|\.ya?ml$/g, ""), { ...source, file: stack })
+    : stackSettings(name, source);
 }
 
 /**

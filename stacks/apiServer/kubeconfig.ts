@@ -4,9 +4,44 @@ import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
 import { KubeConfig } from "@kubernetes/client-node";
 
+export interface ClusterAccess {
+  /** Its path, several as $KUBECONFIG has them, or its text, which the Kubernetes provider takes too. */
+  readonly kubeconfig: string;
+  /** kubeconfig context; the current one where it is absent. */
+  readonly context?: string;
+}
+
 /** Paths as $KUBECONFIG has them, with `;` between them on Windows; default kubectl's own file. */
 export const defaultKubeconfig = (env: Readonly<Record<string, string | undefined>> = process.env): string =>
   env["KUBECONFIG"] || join(homedir(), ".kube", "config");
+
+/** The cluster that settings or flags name; for what they leave out, the one of kubectl. */
+export const clusterAccess = (
+  { kubeconfig, context }: { readonly kubeconfig?: string | null; readonly context?: string | null },
+  env = process.env,
+): ClusterAccess => ({ kubeconfig: kubeconfig || defaultKubeconfig(env), ...(context ? { context } : {}) });
+
+const isText = (kubeconfig: string): boolean => /[\n{]/.test(kubeconfig);
+
+/** A pod without a kubeconfig uses its ServiceAccount, as kubectl and the provider do. */
+function filesOf(kubeconfig: string): KubeConfig[] {
+  const own = new KubeConfig();
+  if (isText(kubeconfig)) {
+    own.loadFromString(kubeconfig);
+    return [own];
+  }
+  const all = kubeconfig.replace(/^~(?=[/\\])/, homedir());
+  const paths = (existsSync(all) ? [all] : all.split(delimiter)).filter((path) => existsSync(path));
+  if (paths.length === 0 && kubeconfig === defaultKubeconfig({}) && process.env["KUBERNETES_SERVICE_HOST"]) {
+    own.loadFromCluster();
+    return [own];
+  }
+  return paths.map((path) => {
+    const file = new KubeConfig();
+    file.loadFromFile(path);
+    return file;
+  });
+}
 
 const named = <T extends { readonly name: string }>(lists: readonly (readonly T[])[]): T[] => {
   const byName = new Map<string, T>();
@@ -21,20 +56,13 @@ const named = <T extends { readonly name: string }>(lists: readonly (readonly T[
  * @throws Error that names the files where none of them exists, and the contexts where the one that is asked for is none of them
  */
 export function loadKubeconfig({ kubeconfig, context }: ClusterAccess): KubeConfig {
-  const paths = existsSync(kubeconfig) ? [kubeconfig] : kubeconfig.split(delimiter).filter((path) => path !== "");
-  const files = paths
-    .filter((path) => existsSync(path))
-    .map((path) => {
-      const one = new KubeConfig();
-      one.loadFromFile(path);
-      return one;
-    });
-  if (files.length === 0)
-    throw new Error(`No kubeconfig at ${paths.join(", ")}: name one by --kubeconfig or $KUBECONFIG.`);
+  const files = filesOf(kubeconfig);
+  if (files.length === 0) throw new Error(`No kubeconfig at ${kubeconfig}: name one by --kubeconfig or $KUBECONFIG.`);
   const contexts = named(files.map((file) => file.contexts));
   if (context !== undefined && !contexts.some(({ name }) => name === context)) {
     const found = contexts.map(({ name }) => name).join(", ") || "none";
-    throw new Error(`No context ${context} in ${paths.join(", ")}: found ${found}.`);
+    // The text has credentials.
+    throw new Error(`No context ${context} in ${isText(kubeconfig) ? "the kubeconfig" : kubeconfig}: found ${found}.`);
   }
   const merged = new KubeConfig();
   merged.loadFromOptions({
@@ -44,11 +72,4 @@ export function loadKubeconfig({ kubeconfig, context }: ClusterAccess): KubeConf
     currentContext: context ?? files.map((file) => file.currentContext).find(Boolean) ?? "",
   });
   return merged;
-}
-
-export interface ClusterAccess {
-  /** Its path, or several as $KUBECONFIG has them. */
-  readonly kubeconfig: string;
-  /** kubeconfig context; the current one where it is absent. */
-  readonly context?: string;
 }

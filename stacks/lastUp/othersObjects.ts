@@ -8,10 +8,10 @@ import type { Settings } from "../../components/settings.ts";
 import { ownPods } from "../../components/shared/labels.ts";
 import { formatPath } from "../../components/shared/settings/path.ts";
 import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
+import { lazyClient } from "../apiServer/lazyClient.ts";
 import { type Named, namedObjects } from "../settings/rules/names.ts";
 import { appliedValues, settingsBefore } from "./appliedSettings.ts";
 import type { LastUp } from "./read.ts";
-import { answer, limited, load, requireNode } from "./volumesLook.ts";
 
 export type PlacedObject = Pick<Named, "kind" | "namespace" | "name">;
 /** What an object says of its owner. */
@@ -143,29 +143,23 @@ const platformOf = (data: Readonly<Record<string, string>> = {}): string[] =>
   (/^[^.]+\.([^.]+)\.svc\b/.exec(data["KAFKA_BOOTSTRAP_SERVERS"] ?? "") ?? []).slice(1);
 
 export const findInCluster: Find = async (settings, objects) => {
-  requireNode();
-  const [{ CoreV1Api, RbacAuthorizationV1Api }, config, soon] = await Promise.all([
-    import("@kubernetes/client-node"),
-    load(settings.kubernetes),
-    limited(),
-  ]);
-  const [core, rbac] = [config.makeApiClient(CoreV1Api), config.makeApiClient(RbacAuthorizationV1Api)];
+  const { core, rbac, ignoring } = await lazyClient(settings.kubernetes);
   const labelSelector = MARK.map((one) => one.join("=")).join();
   const isEmpty = async (namespace: string): Promise<boolean> => {
     const one = { namespace, limit: 1 };
     const lists = await Promise.all([
-      core.listNamespacedPod(one, soon),
-      core.listNamespacedService(one, soon),
-      core.listNamespacedPersistentVolumeClaim(one, soon),
+      core.listNamespacedPod(one),
+      core.listNamespacedService(one),
+      core.listNamespacedPersistentVolumeClaim(one),
     ]);
     return lists.every(({ items }) => items.length === 0);
   };
   const readers: Readonly<Record<string, (one: PlacedObject) => Promise<Found>>> = {
     Namespace: async ({ name }) => {
-      const found = await core.readNamespace({ name }, soon);
+      const found = await core.readNamespace({ name });
       const [maps, services] = await Promise.all([
-        core.listNamespacedConfigMap({ namespace: name, labelSelector }, soon),
-        core.listNamespacedService({ namespace: name, labelSelector }, soon),
+        core.listNamespacedConfigMap({ namespace: name, labelSelector }),
+        core.listNamespacedService({ namespace: name, labelSelector }),
       ]);
       const itself = services.items.length > 0 ? [name] : [];
       const platforms = [...itself, ...maps.items.flatMap(({ data }) => platformOf(data))];
@@ -173,16 +167,16 @@ export const findInCluster: Find = async (settings, objects) => {
       return { ...told(found, platforms), isEmpty: mayBeEmpty && (await isEmpty(name)) };
     },
     ConfigMap: async (one) => {
-      const found = await core.readNamespacedConfigMap(one, soon);
+      const found = await core.readNamespacedConfigMap(one);
       return told(found, platformOf(found.data));
     },
-    Secret: async (one) => told(await core.readNamespacedSecret(one, soon)),
-    ServiceAccount: async (one) => told(await core.readNamespacedServiceAccount(one, soon)),
-    Role: async (one) => told(await rbac.readNamespacedRole(one, soon)),
-    RoleBinding: async (one) => told(await rbac.readNamespacedRoleBinding(one, soon)),
-    ClusterRole: async (one) => told(await rbac.readClusterRole(one, soon)),
+    Secret: async (one) => told(await core.readNamespacedSecret(one)),
+    ServiceAccount: async (one) => told(await core.readNamespacedServiceAccount(one)),
+    Role: async (one) => told(await rbac.readNamespacedRole(one)),
+    RoleBinding: async (one) => told(await rbac.readNamespacedRoleBinding(one)),
+    ClusterRole: async (one) => told(await rbac.readClusterRole(one)),
     ClusterRoleBinding: async (one) => {
-      const found = await rbac.readClusterRoleBinding(one, soon);
+      const found = await rbac.readClusterRoleBinding(one);
       return told(
         found,
         (found.subjects ?? []).flatMap(({ namespace }) => namespace ?? []),
@@ -194,7 +188,7 @@ export const findInCluster: Find = async (settings, objects) => {
     const read = readers[one.kind];
     // A new stack may have thousands of objects in namespaces that it makes itself.
     if (read === undefined || absent.has(one.namespace)) return undefined;
-    const found = await answer(read(one));
+    const found = await read(one).catch(ignoring(403, 404));
     if (found === undefined && one.kind === "Namespace") absent.add(one.name);
     return found;
   };

@@ -4,10 +4,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
 import { ApiException, V1PodSpec } from "@kubernetes/client-node";
-import { ask } from "../../deploy/cluster/ask.ts";
 import { hasSecretKey, runOnce } from "../../deploy/cluster/cluster.ts";
 import { execIn } from "../../deploy/cluster/podExec.ts";
 import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
+import { retried } from "../../stacks/apiServer/retry.ts";
 import { type FakeJobs, startJobs } from "../support/fakeJobs.ts";
 
 const pod = Object.assign(new V1PodSpec(), {
@@ -35,7 +35,7 @@ describe("a pod that a command runs", () => {
 
   it("asks again no sooner than a busy API server wants it", async () => {
     const times: number[] = [];
-    const answer = await ask(() => {
+    const answer = await retried(() => {
       times.push(Date.now());
       const busy = new ApiException(429, "busy", {}, { "retry-after": "1" });
       return times.length === 1 ? Promise.reject(busy) : Promise.resolve("done");
