@@ -3,7 +3,7 @@
 import { load } from "./load.mjs";
 
 const COMMANDS = {
-  init: ["deploy/commands/init", "write a Pulumi project with a stack file into this folder"],
+  init: ["deploy/commands/init", "write a stack file, and a Pulumi project around it, into this folder"],
   start: [
     "deploy/commands/start",
     "bring up a Kubernetes, a Pulumi engine and a stack on this machine, and prove that Kafka works",
@@ -12,9 +12,9 @@ const COMMANDS = {
   config: ["deploy/commands/config", "check a stack file, or explain every value of it"],
   request: ["deploy/commands/request", "check what a team asks for, without a cluster"],
   render: ["deploy/commands/render", "write a stack as plain YAML"],
-  deploy: ["deploy/commands/deploy", "preview, bring up, verify or destroy a stack"],
+  deploy: ["deploy/commands/deploy", "preview, deploy, verify or destroy a stack, or run Kafka's tools on it"],
   backup: ["deploy/commands/backup", "list, compare and restore backups"],
-  dr: ["deploy/commands/dr", "have clients change over from another cluster to a stack, and back"],
+  dr: ["deploy/commands/dr", "switchover, failover and failback between another cluster and a stack"],
   benchmark: ["deploy/commands/benchmark", "measure a running platform against its target"],
   local: ["local/cli", "this machine's own cluster: status, down, logs"],
 };

@@ -1,5 +1,7 @@
 /** The settings of a stack, as every command loads them: its stack file, its teams' files, and `--set` on top. */
-import { basename } from "node:path";
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { parse } from "yaml";
 import { PROJECT_ROOT } from "../stacks/projectFolder.ts";
 import { stackFileInput } from "../stacks/settings/files/stackFile.ts";
 import type { SetValues } from "../stacks/settings/layers.ts";
@@ -15,6 +17,10 @@ export interface StackSource {
   /** Checks as strictly as for a first `up`. Default false: what a running stack may keep is accepted. */
   readonly isNew?: boolean;
 }
+
+/** Keys of settings in a stack file begin with it. */
+export const projectName = (): string =>
+  (parse(readFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), "utf8")) as { name: string }).name;
 
 /** Overrides of rules end by this date. */
 export const today = (): string => new Date().toISOString().slice(0, 10);

@@ -3,16 +3,16 @@
  * `npm run backup`: makes, shows and restores backups of a platform's metadata and of chosen records. The work is done by a pod in the
  * cluster, like that of the nightly CronJob, so that neither brokers nor bucket have to be reached from here.
  */
-import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import { spanOf } from "../../components/backup/archive/day.ts";
 import { isId } from "../../components/backup/metadata/format.ts";
 import { runBackupRole } from "../backup/backupRole.ts";
 import { scheduledPodsOf } from "../cluster/cluster.ts";
-import { accessOf, type ClusterFlags, withClusterFlags } from "./clusterFlags.ts";
+import { runProgram, say } from "./arguments.ts";
+import { announcedPlatform, type Platform, type PlatformFlags, withPlatformFlags } from "./clusterFlags.ts";
 import type { TargetFlags } from "./stackTarget.ts";
 
-interface Flags extends ClusterFlags {
-  readonly namespace: string;
+interface Flags extends PlatformFlags {
   readonly only?: string;
   readonly yes?: true;
 }
@@ -24,13 +24,9 @@ interface Records {
   readonly id?: string;
 }
 
-const say = (text: string): void => {
-  process.stderr.write(`${text}\n`);
-};
-
-async function runRole(role: string, args: readonly string[], flags: Flags): Promise<void> {
-  const access = await accessOf(flags, say);
-  const { namespace, yes: changes = false } = flags;
+async function runRole(role: string, args: readonly string[], flags: Flags, platform?: Platform): Promise<void> {
+  const { access, namespace } = platform ?? (await announcedPlatform(flags));
+  const { yes: changes = false } = flags;
   const ended = await runBackupRole(access, { namespace, role, args, changes, say });
   process.stdout.write(`${ended.log}\n`);
   if (role === "backup-show" && ended.succeeded && !hasBeginning(ended.log))
@@ -47,38 +43,35 @@ const hasBeginning = (log: string): boolean =>
 
 /** A backup, and what came to archived topics since the last run. */
 async function backUp(flags: Flags): Promise<void> {
-  await runRole("backup", [], flags);
-  const archives = await scheduledPodsOf(await accessOf(flags, say), flags.namespace, "archive");
-  if (archives.length > 0) await runRole("archive", [], flags);
+  const platform = await announcedPlatform(flags);
+  await runRole("backup", [], flags, platform);
+  const archives = await scheduledPodsOf(platform.access, platform.namespace, "archive");
+  if (archives.length > 0) await runRole("archive", [], flags, platform);
 }
 
 /** Restores a sample of each archived topic now. */
 async function drill(flags: Flags): Promise<void> {
-  const { namespace } = flags;
-  if ((await scheduledPodsOf(await accessOf(flags, say), namespace, "drill")).length === 0)
+  const platform = await announcedPlatform(flags);
+  const { access, namespace } = platform;
+  if ((await scheduledPodsOf(access, namespace, "drill")).length === 0)
     throw new Error(
       `Namespace ${namespace} has no CronJob for drills: name the topics to archive in backup.topics, and leave backup.drill.enabled on.`,
     );
-  await runRole("drill", [], flags);
+  await runRole("drill", [], flags, platform);
 }
 
 const program = new Command("backup")
-  .description(
-    "Backups of topics, ACLs, quotas, committed offsets, schemas and chosen records, in the bucket of a stack's settings.",
-  )
+  .description("Back up and restore topics, ACLs, quotas, committed offsets, schemas and the records of chosen topics.")
   .showHelpAfterError()
   .exitOverride();
 
-function verb(name: string, text: string): Command {
-  const command = program.command(name).description(text);
-  return withClusterFlags(command.option("--namespace <name>", "namespace of the platform", "kafka"));
-}
+const verb = (name: string, text: string): Command => withPlatformFlags(program.command(name).description(text));
 
 /** A verb that is about one backup. */
 function verbOfOne(name: string, text: string, role: string): Command {
   return verb(name, text)
-    .argument("[id]", "of a backup, as `list` has it; default the newest one")
-    .option("--only <kinds>", "some of topics,acls,quotas,users,groups,schemas")
+    .argument("[id]", "id of a backup, as `list` prints it; default: the newest")
+    .option("--only <kinds>", "only these kinds, of topics,acls,quotas,users,groups,schemas")
     .action((id: string | undefined, flags: Flags) => runRole(role, chosen(id, flags), flags));
 }
 
@@ -101,13 +94,17 @@ verb("list", "List backups, the newest first, and topics whose records are archi
 verb("drill", "Restore a sample of each archived topic, compare it, and delete it again.").action(drill);
 verbOfOne("show", "Print what a backup holds, or which records of a topic are archived.", "backup-show");
 verbOfOne("diff", "Say how the cluster differs from a backup; exit code 2 when it does.", "backup-diff");
-verbOfOne("restore", "Show what a backup would bring back, or the records of a topic.", "restore")
-  .option("--topic <name>", "an archived topic: its records go into the topic --to")
-  .option("--to <name>", "a topic that is made for them, or empty")
-  .option("--date <date>", "only a day of the records' own times, such as 2024-01-31")
+verbOfOne(
+  "restore",
+  "Show what a restore of a backup, or of a topic's records, would change; with --yes, restore.",
+  "restore",
+)
+  .option("--topic <name>", "restore the records of this archived topic into the topic --to")
+  .option("--to <name>", "target topic for the records: a new or an empty one")
+  .option("--date <date>", "only records with a timestamp of this day, such as 2024-01-31")
   .option("--zone <name>", "time zone of that day, such as Europe/Berlin; default UTC")
-  .option("--id <id>", "which topic, where the plan names another one of that name")
-  .option("--yes", "bring it back")
+  .option("--id <id>", "topic id, where the archive has several topics of that name")
+  .option("--yes", "restore; without it nothing is changed")
   .action(async (backup: string | undefined, flags: Flags & Records) => {
     const { topic, to, date, zone, id } = flags;
     const given = Object.entries({ topic, to, date, zone, id }).flatMap(([key, value]) =>
@@ -123,10 +120,10 @@ verbOfOne("restore", "Show what a backup would bring back, or the records of a t
 
 program
   .command("recover")
-  .description("Bring a platform back whose cluster is lost: by its stack file and its bucket, into an empty cluster.")
-  .argument("<stack>", "whose Pulumi.<stack>.yaml is here")
-  .option("--yes", "do it; without, the steps are shown")
-  .option("--backup <id>", "whose topics, offsets and records come back; default the newest of before", backupId)
+  .description("Rebuild a platform whose cluster is lost, in an empty cluster, from its stack file and its bucket.")
+  .argument("<stack>", "name of the stack")
+  .option("--yes", "recover; without it the steps are only shown")
+  .option("--backup <id>", "the backup to restore; default: the newest one of the lost cluster", backupId)
   .option("--kubeconfig <path>", "as for `npm run deploy`: what `npm start -- --kubeconfig` brought up on that cluster")
   .option("--context <name>", "context of that kubeconfig; default its current one")
   .addOption(new Option("--local", "the cluster of `npm start` on this machine").conflicts("kubeconfig"))
@@ -142,9 +139,4 @@ program
     },
   );
 
-try {
-  await program.parseAsync();
-} catch (error) {
-  if (!(error instanceof CommanderError)) say(error instanceof Error ? error.message : String(error));
-  process.exitCode = error instanceof CommanderError && error.exitCode === 0 ? 0 : 1;
-}
+await runProgram(program);

@@ -1,42 +1,19 @@
 #!/usr/bin/env node
 /** `npm run benchmark`: a pod in the cluster measures whether the brokers keep up with what the stack's settings promise. */
-import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
-import { durationMs } from "../../kafka/values/units.ts";
-import { SettingsError } from "../../stacks/settings/load.ts";
-import { count } from "./arguments.ts";
+import { Command, InvalidArgumentError, Option } from "commander";
+import { count, duration, runProgram, say } from "./arguments.ts";
 import { type BenchmarkFlags, benchmarkRun, runBenchmark } from "./benchmarkRun.ts";
-import { accessOf, type ClusterFlags, withClusterFlags } from "./clusterFlags.ts";
-import { settingsFromOptions } from "./settingsFlags.ts";
-
-const say = (text: string): void => {
-  process.stderr.write(`${text}\n`);
-};
+import { type ClusterFlags, stackCluster, withClusterFlags } from "./clusterFlags.ts";
 
 async function run(stack: string, flags: BenchmarkFlags & ClusterFlags): Promise<void> {
-  const { settings } = settingsFromOptions({ stack });
+  const { settings, access } = await stackCluster(stack, flags);
   const wanted = benchmarkRun(settings, flags);
-  const access = await accessOf({ ...flags, ...contextOf(flags, settings.kubernetes) }, say);
   say(`A pod in ${settings.namespace.name} runs the benchmark, for ${wanted.seconds} s at most.`);
   const done = await runBenchmark(access, settings, wanted);
   process.stdout.write(`${done.log}\n`);
   process.exitCode = done.succeeded ? 0 : (done.exitCode ?? 1);
 }
 
-/** The stack's own cluster, unless a flag names one. */
-function contextOf(flags: ClusterFlags, own: { readonly context: string | null; readonly kubeconfig: string | null }) {
-  if (flags.local || flags.kubeconfig !== undefined) return {};
-  const { context, kubeconfig } = own;
-  return {
-    ...(kubeconfig === null ? {} : { kubeconfig }),
-    ...(context === null || flags.context !== undefined ? {} : { context }),
-  };
-}
-
-function duration(text: string): number {
-  const value = durationMs(text);
-  if (value === undefined) throw new InvalidArgumentError('Expected a duration such as "60s".');
-  return value;
-}
 function rate(text: string): number {
   const value = Number(text);
   if (!(value > 0)) throw new InvalidArgumentError("Expected a number above 0.");
@@ -61,11 +38,4 @@ const program = withClusterFlags(
   .addHelpText("after", "\nExit codes: 0 met, 2 missed, 3 inconclusive, 1 failed.")
   .action(run);
 
-try {
-  await program.parseAsync();
-} catch (error) {
-  if (error instanceof SettingsError)
-    for (const { path, found, remedy } of error.problems) say(`${path}: found ${found}; ${remedy}`);
-  else if (!(error instanceof CommanderError)) say(error instanceof Error ? error.message : String(error));
-  process.exitCode = error instanceof CommanderError && error.exitCode === 0 ? 0 : 1;
-}
+await runProgram(program);

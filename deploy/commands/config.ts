@@ -1,7 +1,11 @@
 /** `npm run config -- check|explain <stack>`: are the settings right, and where does each of them come from. */
 import { Command } from "commander";
+import type { Settings } from "../../components/settings.ts";
+import { humanBytes } from "../../kafka/values/units.ts";
+import { demand } from "../../stacks/demand.ts";
 import { explain, renderExplanation } from "../../stacks/settings/explain.ts";
 import { type LoadedSettings, type Problem, SettingsError } from "../../stacks/settings/load.ts";
+import { table } from "./arguments.ts";
 import { type StackOptions, settingsFromOptions, stackOptions } from "./settingsFlags.ts";
 
 interface Options extends StackOptions {
@@ -13,12 +17,12 @@ const program = new Command("config")
   .showHelpAfterError();
 
 stackOptions(program.command("check"))
-  .description("Print every problem at once; exit code 1 where one is an error.")
+  .description("Print every problem, then the cores, memory and disk that the stack requests. Exit code 1 on an error.")
   .argument("[stack]", "name of the stack or its file, short for --stack")
   .option("--json", "problems as JSON")
   .action((stack: string | undefined, options: Options) => {
-    const { problems } = attempt(stack, options);
-    print(options, problems, () => [...problems.map(readable), summary(problems)].join("\n"));
+    const { loaded, problems } = attempt(stack, options);
+    print(options, problems, () => report(problems, loaded));
     process.exitCode = problems.some(({ severity }) => severity === "error") ? 1 : 0;
   });
 
@@ -32,7 +36,7 @@ stackOptions(program.command("explain"))
     const named = options.stack !== undefined || options.preset !== undefined;
     const { loaded, problems } = attempt(named ? undefined : stack, options);
     if (!loaded) {
-      print(options, problems, () => [...problems.map(readable), summary(problems)].join("\n"));
+      print(options, problems, () => report(problems));
       process.exitCode = 1;
       return;
     }
@@ -60,6 +64,24 @@ function attempt(
 
 function print(options: Options, data: unknown, text: () => string): void {
   process.stdout.write(`${options.json === true ? JSON.stringify(data, undefined, 2) : text()}\n`);
+}
+
+function report(problems: readonly Problem[], loaded?: LoadedSettings): string {
+  return [...problems.map(readable), summary(problems), ...(loaded ? ["", ...requests(loaded.settings)] : [])].join(
+    "\n",
+  );
+}
+
+function requests(settings: Settings): string[] {
+  const { total, byApp } = demand(settings);
+  const rows = [...byApp, ["total", total] as const].map(([app, { pods, cpu, memory, storage }]) => [
+    app,
+    String(pods),
+    String(Number(cpu.toFixed(2))),
+    humanBytes(memory),
+    storage === 0 ? "-" : humanBytes(storage),
+  ]);
+  return table([["REQUESTS", "PODS", "CORES", "MEMORY", "DISK"], ...rows]);
 }
 
 /** A problem over four lines, for people; `--json` and `pulumi preview` have one a line. */

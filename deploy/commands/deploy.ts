@@ -2,23 +2,26 @@
 /** `npm run deploy`: the deploy library on the command line. It asks, shows and exits; the library does the work. */
 import "../engine/lightSdk.ts";
 import { createInterface } from "node:readline/promises";
-import { Command, CommanderError, Option } from "commander";
+import { Command, Option } from "commander";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { connections, connectionsText } from "../cluster/connections.ts";
 import { verify } from "../cluster/verify.ts";
 import { failingParts, waitingParts, waitingText } from "../cluster/waitingParts.ts";
-import type { EngineOptions } from "../engine/engine.ts";
+import { type EngineOptions, settingsFile } from "../engine/engine.ts";
 import * as operations from "../engine/operations.ts";
 import { withProgram } from "../engine/programProcess.ts";
 import { stepTimes } from "../engine/stepTimes.ts";
 import { DataLossError, destroyedData, losesData, type OperationResult, type UpOptions } from "../index.ts";
 import { liveProgress } from "../plan/liveProgress.ts";
 import { doneText, outputsText, planText } from "../plan/progress.ts";
-import { count } from "./arguments.ts";
+import { count, runProgram, say } from "./arguments.ts";
 import { exitCode, exitCodeHelp, STOPPED, UNCONFIRMED, UNHEALTHY } from "./exitCodes.ts";
+import { addKafkaCommands } from "./kafkaCommands.ts";
 import * as next from "./next.ts";
 import { whenOrphaned } from "./orphaned.ts";
+import { parseSet, setOption } from "./settingsFlags.ts";
 import { stackTarget } from "./stackTarget.ts";
+import { withSettings } from "./whatIf.ts";
 
 interface Flags {
   readonly yes?: true;
@@ -33,13 +36,10 @@ interface Flags {
   readonly parallel?: number;
   readonly back?: true;
   readonly to?: SecurityMode;
+  readonly set?: readonly string[];
 }
 
 class Unconfirmed extends Error {}
-
-const say = (text: string): void => {
-  process.stderr.write(`${text}\n`);
-};
 
 /** One Ctrl-C arrives twice: from the terminal, and passed on by npm. */
 const SAME_MS = 1_000;
@@ -101,23 +101,30 @@ function show(result: unknown, text: string, flags: Flags): void {
 }
 
 /** Who loses a connection by this plan. It helps the reader, so that a cluster that does not tell is no failure. */
-async function cutOff(stack: string, plan: OperationResult, flags: Flags): Promise<string> {
+async function cutOff(stack: string, plan: OperationResult, engine: EngineOptions): Promise<string> {
   if (!plan.warnings.some(({ text }) => text.includes("[clients-cut-off]"))) return "";
-  const found = await connections(stack, await target(stack, flags)).catch(() => undefined);
+  const found = await connections(stack, engine).catch(() => undefined);
   const closing = found?.filter(({ closes }) => closes);
   if (closing === undefined) return "\nWho is connected to what closes could not be seen.";
   return `\nConnected to what closes:\n${connectionsText(closing)}`;
 }
 
 async function runPreview(stack: string, flags: Flags): Promise<void> {
-  const result = await operations.preview(stack, await options(stack, flags));
-  show(result, planText(result) + (flags.json ? "" : await cutOff(stack, result, flags)), flags);
+  const set = parseSet(flags.set ?? []);
+  const base = await options(stack, flags);
+  const preview = async (engine: UpOptions) => {
+    const result = await operations.preview(stack, engine);
+    show(result, planText(result) + (flags.json ? "" : await cutOff(stack, result, engine)), flags);
+  };
+  if (set.length === 0) return preview(base);
+  const file = settingsFile(stack, base.configFile);
+  return withSettings(stack, file, set, (configFile) => preview({ ...base, configFile }));
 }
 
 /** Shows what an `up` would do, and asks. */
 async function asked(stack: string, flags: Flags, base: UpOptions): Promise<OperationResult> {
   const plan = await operations.preview(stack, base);
-  say(planText(plan) + (await cutOff(stack, plan, flags)));
+  say(planText(plan) + (await cutOff(stack, plan, base)));
   const dangerous = losesData(plan.steps);
   if (dangerous.length > 0 && !flags.confirmReplace) throw new DataLossError(stack, dangerous);
   if (plan.steps.length > 0) await confirm(`Bring stack "${stack}" to this?`, flags);
@@ -177,13 +184,13 @@ async function runRefresh(stack: string, flags: Flags): Promise<void> {
 }
 
 const program = new Command("deploy")
-  .description("Operate one stack of this program through the Pulumi engine.")
+  .description("Preview, deploy, inspect and destroy a stack.")
   .showHelpAfterError()
   .exitOverride()
   .addHelpText("after", exitCodeHelp);
 
 const FLAGS = {
-  yes: new Option("--yes", "go on without a question"),
+  yes: new Option("--yes", "don't ask for confirmation"),
   json: new Option("--json", "print the result as JSON on standard output; progress stays on standard error"),
   local: new Option("--local", "use the cluster, the engine and the state of `npm start` on this machine"),
   kubeconfig: new Option(
@@ -191,11 +198,14 @@ const FLAGS = {
     "use what `npm start -- --kubeconfig` brought up on that cluster",
   ).conflicts("local"),
   context: new Option("--context <name>", "context of that kubeconfig; default its current one"),
-  refresh: new Option("--refresh", "read the real state of every resource first"),
-  expect: new Option("--expect-no-changes", "fail where anything differs"),
+  refresh: new Option("--refresh", "read every resource from the cluster first"),
+  expect: new Option("--expect-no-changes", "fail if anything would change"),
   replace: new Option("--confirm-replace", "allow a plan that deletes or replaces what holds data"),
-  approved: new Option("--approved <fingerprint>", "apply this plan of `preview --json`, or nothing"),
-  parallel: new Option("--parallel <n>", "resources worked on at a time").argParser(count),
+  approved: new Option(
+    "--approved <fingerprint>",
+    "apply only if the plan has this fingerprint, which `preview --json` prints",
+  ),
+  parallel: new Option("--parallel <n>", "how many resources are changed at a time").argParser(count),
 };
 
 /** A command with the flags that say which stack, and how its result is printed. */
@@ -211,29 +221,34 @@ function command(name: string, text: string, flags: readonly Option[], run: (s: 
 }
 
 const { yes, refresh, expect, replace, approved, parallel } = FLAGS;
-command("preview", "Show what `up` would change. Touches nothing.", [refresh, expect, parallel], runPreview);
-command("up", "Bring the stack to its settings.", [yes, refresh, expect, replace, approved, parallel], runUp);
+command(
+  "preview",
+  "Show what `up` would change. Changes nothing.",
+  [setOption(), refresh, expect, parallel],
+  runPreview,
+);
+command("up", "Create or update the stack.", [yes, refresh, expect, replace, approved, parallel], runUp);
 ofStack(
   "next",
-  "Show changes that take several `up`s (security mode, CA, passwords, KRaft, releases), or take the next step of one.",
+  "Show changes that take several `up`s (security mode, CA, passwords, KRaft, controllers, upgrades), or take the next step of one.",
   [
     yes,
     replace,
     parallel,
-    new Option("--back", "the way back"),
-    new Option("--to <mode>", "security mode that `security` is to lead to").choices([
+    new Option("--back", "take the step back instead"),
+    new Option("--to <mode>", "with `security`: the mode to change to; default: scram-tls").choices([
       "plaintext",
       "scram",
       "scram-tls",
     ]),
   ],
 )
-  .argument("[name]", "security, ca, passwords, user/<name>, kraft or upgrade")
+  .argument("[name]", "security, ca, passwords, user/<name>, kraft, quorum, controllers or upgrade")
   .action((stack: string, name: string | undefined, flags: Flags) => runNext(stack, name, flags));
-command("refresh", "Take the real state of every resource into the stack's state.", [expect, parallel], runRefresh);
+command("refresh", "Update Pulumi's state from the cluster.", [expect, parallel], runRefresh);
 command(
   "destroy",
-  "Delete the stack's resources, and with a namespace that it made all volumes there; what is protected stops it.",
+  "Delete the stack. A namespace that it created is deleted with all volumes. Refused while deletionProtection is on.",
   [yes, parallel],
   runDestroy,
 );
@@ -250,16 +265,15 @@ command("outputs", "Print the stack's outputs; secrets stay hidden.", [], async 
   const result = await operations.outputs(stack, await options(stack, flags));
   show(result, outputsText(result), flags);
 });
-command("cancel", "Release the lock that a dead operation left.", [yes], async (stack, flags) => {
+command("cancel", "Release the state lock that a killed operation left behind.", [yes], async (stack, flags) => {
   await confirm(`Release the lock of stack "${stack}"? Only if its operation is dead.`, flags);
   await operations.cancel(stack, await options(stack, flags));
   show({ stack, cancelled: true }, `The lock of stack "${stack}" is released.`, flags);
 });
 
-try {
-  await program.parseAsync();
-} catch (error) {
-  // commander has already said what it had to say.
-  if (!(error instanceof CommanderError)) say(error instanceof Error ? error.message : String(error));
-  process.exitCode = error instanceof Unconfirmed ? UNCONFIRMED : stopped === undefined ? exitCode(error) : STOPPED;
-}
+addKafkaCommands(program);
+
+await runProgram(program, (error) => {
+  if (error instanceof Unconfirmed) return UNCONFIRMED;
+  return stopped === undefined ? exitCode(error) : STOPPED;
+});

@@ -5,15 +5,13 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import type { V1PodSpec } from "@kubernetes/client-node";
-import { Command, CommanderError, InvalidArgumentError } from "commander";
-import { durationMs } from "../../kafka/values/units.ts";
+import { Command } from "commander";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { activeRuns, runOnce, scheduledPodsOf, watchRun } from "../cluster/cluster.ts";
-import { count } from "./arguments.ts";
-import { accessOf, type ClusterFlags, withClusterFlags } from "./clusterFlags.ts";
+import { count, duration, runProgram, say } from "./arguments.ts";
+import { announcedPlatform, type PlatformFlags, withPlatformFlags } from "./clusterFlags.ts";
 
-interface Flags extends ClusterFlags {
-  readonly namespace: string;
+interface Flags extends PlatformFlags {
   readonly cluster?: string;
   readonly topics?: string;
   readonly records?: number;
@@ -27,10 +25,6 @@ interface Flags extends ClusterFlags {
 const LONGEST = { "dr-status": 600, "dr-rehearse": 6 * 3600, "dr-switch": 7 * 24 * 3600 } as const;
 type Role = keyof typeof LONGEST;
 const WHOLE_LOG = 100_000;
-
-const say = (text: string): void => {
-  process.stderr.write(`${text}\n`);
-};
 
 /** Writes each line once, as it comes. */
 function teller(): (log: string) => void {
@@ -47,13 +41,13 @@ async function podOf(access: ClusterAccess, namespace: string, role: Role): Prom
   const [pod, another] = await scheduledPodsOf(access, namespace, host);
   if (pod && !another) return pod;
   throw new Error(
-    `Namespace ${namespace} has ${pod ? "several stacks" : "no stack"} with mirrorMaker; expected one with mirrorMaker.enabled and an entry in its clusters: name it by --namespace.`,
+    `Namespace ${namespace} has ${pod ? "several stacks" : "no stack"} with mirrorMaker; expected one with mirrorMaker.enabled and an entry in its clusters: name it by --stack.`,
   );
 }
 
 async function run(role: Role, args: readonly string[], flags: Flags): Promise<void> {
-  const access = await accessOf(flags, say);
-  const { namespace, cluster, topics } = flags;
+  const { access, namespace } = await announcedPlatform(flags);
+  const { cluster, topics } = flags;
   const pod = await podOf(access, namespace, role);
   const [container] = pod.containers;
   const [node = "", program = "", , ...told] = (container?.command ?? []).filter((word) => word !== "--note");
@@ -95,13 +89,16 @@ async function runningJob(
   );
 }
 
-function duration(text: string): string {
-  if (durationMs(text) === undefined) throw new InvalidArgumentError('Expected a duration such as "60s".');
+/** The agent gets it as it was typed. */
+function within(text: string): string {
+  duration(text);
   return text;
 }
 
 const program = new Command("dr")
-  .description("Have clients change over from another cluster to a stack whose MirrorMaker copies it, and back.")
+  .description(
+    "Switchover, failover and failback between a source cluster and the stack whose MirrorMaker replicates it.",
+  )
   .showHelpAfterError()
   .exitOverride();
 
@@ -109,47 +106,47 @@ function verb(name: string, text: string): Command {
   const command = program
     .command(name)
     .description(text)
-    .option("--namespace <name>", "namespace of the platform", "kafka")
-    .option("--cluster <alias>", "the other cluster, as mirrorMaker.clusters names it; default the only one");
-  return withClusterFlags(command);
+    .option("--cluster <alias>", "the source cluster, as mirrorMaker.clusters names it; default: the only one");
+  return withPlatformFlags(command);
 }
-const TOPICS = ["--topics <patterns>", "some of the copied topics, separated by commas; default all"] as const;
+const TOPICS = ["--topics <patterns>", "only these replicated topics, separated by commas; default: all"] as const;
 const WITHIN = [
   "--within <duration>",
-  "how long writers wait at most before they go on where they were; default 2m",
+  "longest time for which writes are blocked; after it clients stay on their cluster; default: 2m",
 ] as const;
 const withinOf = ({ within }: Flags): string[] => (within === undefined ? [] : ["--within", within]);
 
-verb("status", "Say how far each copied topic is behind; exit code 2 unless all are whole.")
+verb("status", "Show the replication lag of each topic; exit code 2 unless all have caught up.")
   .option(...TOPICS)
   .action((flags: Flags) => run("dr-status", [], flags));
-verb("rehearse", "Compare records with their copies, by count, key and checksum; exit code 2 where they differ.")
+verb("rehearse", "Compare the records of both clusters, by count, key and checksum; exit code 2 where they differ.")
   .option(...TOPICS)
-  .option("--records <n>", "the last ones of each partition; default 10000", count)
+  .option("--records <n>", "how many of the last records of each partition; default: 10000", count)
   .action((flags: Flags) =>
     run("dr-rehearse", flags.records === undefined ? [] : ["--records", String(flags.records)], flags),
   );
-verb("switch", "Show how clients change over to this stack, and do it with --yes.")
+verb("switch", "Switchover: show the steps that move clients to this stack; with --yes, take them.")
   .option(...TOPICS)
-  .option(WITHIN[0], WITHIN[1], duration)
-  .option("--undo", "let them go on at the other cluster, as long as nobody has written here")
-  .option("--source-lost", "the other cluster is gone: go on with what is here, and say what is missing")
-  .option("--yes", "do it")
+  .option(WITHIN[0], WITHIN[1], within)
+  .option("--undo", "return clients to the source cluster, as long as nobody has written to this stack")
+  .option(
+    "--source-lost",
+    "failover: the source cluster is lost; continue with the records that are here, and list what is missing",
+  )
+  .option("--yes", "take the steps; without it nothing is changed")
   .action((flags: Flags) => {
     if (flags.undo && flags.sourceLost) program.error("--undo needs the cluster that --source-lost says is gone");
     if (flags.sourceLost && flags.topics !== undefined) program.error("--source-lost is about all topics");
     const asked = [flags.undo && "--undo", flags.sourceLost && "--source-lost", flags.yes && "--yes"];
     return run("dr-switch", [...withinOf(flags), ...asked.filter((flag) => flag !== undefined)], flags);
   });
-verb("back", "Show how clients return to the other cluster, with what was written here since, and do it with --yes.")
-  .option("--topics <patterns>", "topics that the other cluster never had, to go there as well")
-  .option(WITHIN[0], WITHIN[1], duration)
-  .option("--yes", "do it")
+verb(
+  "back",
+  "Failback: show the steps that return clients and new records to the source cluster; with --yes, take them.",
+)
+  .option("--topics <patterns>", "also replicate these topics, which the source cluster never had")
+  .option(WITHIN[0], WITHIN[1], within)
+  .option("--yes", "take the steps; without it nothing is changed")
   .action((flags: Flags) => run("dr-switch", ["--back", ...withinOf(flags), ...(flags.yes ? ["--yes"] : [])], flags));
 
-try {
-  await program.parseAsync();
-} catch (error) {
-  if (!(error instanceof CommanderError)) say(error instanceof Error ? error.message : String(error));
-  process.exitCode = error instanceof CommanderError && error.exitCode === 0 ? 0 : 1;
-}
+await runProgram(program);

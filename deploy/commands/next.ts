@@ -3,8 +3,6 @@
  * where nothing of the step was applied.
  */
 import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { parse } from "yaml";
 import type { Settings } from "../../components/settings.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { settingsBefore } from "../../stacks/lastUp/appliedSettings.ts";
@@ -12,10 +10,9 @@ import { keepKind } from "../../stacks/lastUp/kept.ts";
 import { readApplied } from "../../stacks/lastUp/read.ts";
 import { editStackFile, saysOnly } from "../../stacks/next/edit.ts";
 import { type Change, type Procedure, procedures, type Step } from "../../stacks/next/steps.ts";
-import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { settingsFile } from "../engine/engine.ts";
-import { stackSettings } from "../stackSettings.ts";
+import { projectName, stackSettings } from "../stackSettings.ts";
 
 export interface StepChoice {
   /** Such as `security` or `user/billing`. */
@@ -122,7 +119,7 @@ export async function takeStep(
   const bytes = readFileSync(file);
   const { text } = decodeYaml(bytes);
   const original = bytes.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
-  const { name: project } = parse(readFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), "utf8")) as { name: string };
+  const project = projectName();
   const edited = editStackFile(original, project, changes);
   if (!saysOnly(original, edited, project, changes)) {
     throw new Error(`${file} can't be edited; write this into it, and run \`up\`:\n${changesText(changes)}`);

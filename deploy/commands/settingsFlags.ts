@@ -17,6 +17,12 @@ export interface StackOptions {
   readonly builtOnly?: boolean;
 }
 
+export const setOption = (): Option =>
+  new Option(
+    "--set <key=value>",
+    'a setting on top of the stack file, its value as YAML; repeatable, e.g. --set kafka.heap=2g --set topics.items["a.b"].partitions=6',
+  ).argParser((pair, pairs: readonly string[] | undefined) => [...(pairs ?? []), pair]);
+
 /** Adds the options to a command. */
 export function stackOptions(command: Command): Command {
   const { preset, environment } = SettingsSchema.shape;
@@ -24,12 +30,7 @@ export function stackOptions(command: Command): Command {
     .option("--stack <name>", "a stack of this project: reads Pulumi.<name>.yaml; or the path of such a file")
     .addOption(new Option("--preset <name>", "a preset instead of a stack").choices(preset.options).conflicts("stack"))
     .addOption(new Option("--env <name>", "the preset's environment").choices(environment.options).conflicts("stack"))
-    .option(
-      "--set <key=value>",
-      'a setting on top, its value as YAML; repeatable, e.g. --set kafka.heap=2g --set topics.items["a.b"].partitions=6',
-      (pair: string, pairs: readonly string[]) => [...pairs, pair],
-      [],
-    )
+    .addOption(setOption())
     .addOption(new Option("--built-only", "for scripts of before: every part of a preset is built").hideHelp());
 }
 
