@@ -52,6 +52,9 @@ export async function stackCluster(
   flags: ClusterFlags,
 ): Promise<{ readonly settings: Settings; readonly access: ClusterAccess }> {
   const { settings } = namedSettings(stack);
+  // An ESC environment may have the stack's $KUBECONFIG: without it the command would act on another cluster.
+  if (!flags.local && flags.kubeconfig === undefined)
+    await (await import("../engine/esc.ts")).importEscVariables(stack);
   return { settings, access: await accessOf(flags, settings.kubernetes) };
 }
 

@@ -11,11 +11,20 @@ import { type EngineOptions, settingsFile } from "../engine/engine.ts";
 import * as operations from "../engine/operations.ts";
 import { withProgram } from "../engine/programProcess.ts";
 import { stepTimes } from "../engine/stepTimes.ts";
-import { DataLossError, destroyedData, losesData, type OperationResult, type UpOptions } from "../index.ts";
+import {
+  DataLossError,
+  destroyedData,
+  losesData,
+  type OperationResult,
+  review,
+  reviewMarkdown,
+  type UpOptions,
+} from "../index.ts";
 import { liveProgress } from "../plan/liveProgress.ts";
 import { doneText, outputsText, planText } from "../plan/progress.ts";
+import { cutsClientsOff } from "../plan/reading.ts";
 import { count, runProgram, say } from "./arguments.ts";
-import { exitCode, exitCodeHelp, STOPPED, UNCONFIRMED, UNHEALTHY } from "./exitCodes.ts";
+import { exitCode, exitCodeHelp, REFUSED, STOPPED, UNCONFIRMED, UNHEALTHY } from "./exitCodes.ts";
 import { addKafkaCommands } from "./kafkaCommands.ts";
 import * as next from "./next.ts";
 import { whenOrphaned } from "./orphaned.ts";
@@ -26,6 +35,7 @@ import { withSettings } from "./whatIf.ts";
 interface Flags {
   readonly yes?: true;
   readonly json?: true;
+  readonly markdown?: true;
   readonly local?: true;
   readonly kubeconfig?: string;
   readonly context?: string;
@@ -102,7 +112,7 @@ function show(result: unknown, text: string, flags: Flags): void {
 
 /** Who loses a connection by this plan. It helps the reader, so that a cluster that does not tell is no failure. */
 async function cutOff(stack: string, plan: OperationResult, engine: EngineOptions): Promise<string> {
-  if (!plan.warnings.some(({ text }) => text.includes("[clients-cut-off]"))) return "";
+  if (!cutsClientsOff(plan)) return "";
   const found = await connections(stack, engine).catch(() => undefined);
   const closing = found?.filter(({ closes }) => closes);
   if (closing === undefined) return "\nWho is connected to what closes could not be seen.";
@@ -113,6 +123,12 @@ async function runPreview(stack: string, flags: Flags): Promise<void> {
   const set = parseSet(flags.set ?? []);
   const base = await options(stack, flags);
   const preview = async (engine: UpOptions) => {
+    if (flags.markdown) {
+      const seen = await review(stack, engine);
+      process.stdout.write(reviewMarkdown(seen));
+      if (seen.outcome === "refused") process.exitCode = REFUSED;
+      return;
+    }
     const result = await operations.preview(stack, engine);
     show(result, planText(result) + (flags.json ? "" : await cutOff(stack, result, engine)), flags);
   };
@@ -133,7 +149,10 @@ async function asked(stack: string, flags: Flags, base: UpOptions): Promise<Oper
 
 /** @param begun called before anything changes */
 async function runUp(stack: string, flags: Flags, begun?: () => void): Promise<void> {
-  await withProgram(await options(stack, flags), (base) => previewedUp(stack, flags, base, begun));
+  const base = await options(stack, flags);
+  const up = (own: UpOptions) => previewedUp(stack, flags, own, begun);
+  // An approved `up` starts a program process of its own.
+  await (flags.approved === undefined ? withProgram(base, up) : up(base));
 }
 
 async function previewedUp(stack: string, flags: Flags, base: UpOptions, begun?: () => void): Promise<void> {
@@ -192,6 +211,9 @@ const program = new Command("deploy")
 const FLAGS = {
   yes: new Option("--yes", "don't ask for confirmation"),
   json: new Option("--json", "print the result as JSON on standard output; progress stays on standard error"),
+  markdown: new Option("--markdown", "print the plan, or the refusal, as the comment of a pull request").conflicts(
+    "json",
+  ),
   local: new Option("--local", "use the cluster, the engine and the state of `npm start` on this machine"),
   kubeconfig: new Option(
     "--kubeconfig <path>",
@@ -224,7 +246,7 @@ const { yes, refresh, expect, replace, approved, parallel } = FLAGS;
 command(
   "preview",
   "Show what `up` would change. Changes nothing.",
-  [setOption(), refresh, expect, parallel],
+  [setOption(), FLAGS.markdown, refresh, expect, parallel],
   runPreview,
 );
 command("up", "Create or update the stack.", [yes, refresh, expect, replace, approved, parallel], runUp);

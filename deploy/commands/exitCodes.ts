@@ -4,6 +4,7 @@ import { SettingsError } from "../../components/shared/settings/problem.ts";
 import * as errors from "../engine/errors.ts";
 
 export const UNCONFIRMED = 2;
+export const REFUSED = 3;
 /** What `verify` found is for a person to look at. */
 export const UNHEALTHY = 10;
 /** As a shell has it for Ctrl-C. */
@@ -15,7 +16,7 @@ const CODES: readonly (readonly [code: number, meaning: string, ...failures: Fai
   [0, "done"],
   [1, "any other failure"],
   [UNCONFIRMED, "wrong usage, or not confirmed", CommanderError],
-  [3, "refused by a rule; nothing was changed", errors.RefusedByRuleError, SettingsError],
+  [REFUSED, "refused by a rule; nothing was changed", errors.RefusedByRuleError, SettingsError],
   [4, "changes where --expect-no-changes allows none", errors.UnexpectedChangesError],
   [5, "a resource failed; the same command again resumes", errors.ResourceFailedError],
   [6, "the stack is locked by another operation", errors.StackLockedError],

@@ -1,6 +1,7 @@
 /** On which cluster, by which engine and state a command works on a stack, by the flags that say so. */
 import { resolve } from "node:path";
 import type { EngineOptions } from "../engine/engine.ts";
+import { importEscVariables } from "../engine/esc.ts";
 import { clusterTarget, localTarget } from "../start/local.ts";
 
 export interface TargetFlags {
@@ -16,6 +17,11 @@ export async function stackTarget(
 ): Promise<EngineOptions> {
   if (context !== undefined && kubeconfig === undefined) throw new Error("--context goes with --kubeconfig.");
   if (local) return localTarget(stack, say);
-  if (kubeconfig === undefined) return {};
+  if (kubeconfig === undefined) {
+    await importEscVariables(stack).catch((error: unknown) => {
+      say(`warning: ${error instanceof Error ? error.message : String(error)}`);
+    });
+    return {};
+  }
   return clusterTarget(stack, { kubeconfig: resolve(kubeconfig), ...(context ? { context } : {}) }, say);
 }

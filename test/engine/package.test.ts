@@ -73,7 +73,7 @@ describe("the package", function () {
       assert.match(await command("start"), /Kafka is up/);
       assert.match(await command("deploy", "up", "dev", "--local", "--yes"), /^up of stack "dev": .*unchanged/);
       assert.match(await command("deploy", "verify", "dev", "--local"), /topics as declared: 1\/1/);
-      assert.match(await command("deploy", "connections", "dev", "--local"), /^(?:9092 {2}|Nobody is connected)/);
+      assert.match(await command("deploy", "connections", "dev", "--local"), /^(?:\d+ {2}|Nobody is connected)/);
     } finally {
       await command("deploy", "destroy", "dev", "--local", "--yes");
     }

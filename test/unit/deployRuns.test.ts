@@ -121,7 +121,7 @@ describe("a pod that a command runs", () => {
       api.log = 'topics  {"name":"z"}';
       assert.match((await backup("show")).stderr, /The beginning is missing.*--only/);
       api.log = `2027-01-31T02-17-04Z-3f9a  by schedule: 1 topic\n${api.log}`;
-      assert.equal((await backup("show")).stderr, "");
+      assert.equal((await backup("show")).stderr, "Context fake, namespace kafka.\n");
     });
   });
 });

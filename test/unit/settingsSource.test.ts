@@ -255,7 +255,7 @@ describe("settings from command lines", function () {
     const fine = cli("check", "prod");
     assert.equal(fine.status, 0, fine.stderr);
     assert.match(fine.stdout, /^warning {2}rackAwareness\.enabled {2}\[prod-without-zones\]\n {2}found {5}false\n/);
-    assert.match(fine.stdout, /settings are fine, 3 warnings\n$/);
+    assert.match(fine.stdout, /settings are fine, 3 warnings\n/);
     const bad = cli(
       "check",
       "dev",

@@ -1,0 +1,104 @@
+/** A newcomer's first stack, by the commands that README has: `init`, `npm start`, and then each command that names the stack. */
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { appendFileSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import type { V1Secret } from "@kubernetes/client-node";
+import type { TopicUse } from "../../deploy/cluster/topicUse.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { layout, net } from "../../local/layout.ts";
+import { apiServer } from "../../stacks/apiServer/client.ts";
+import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
+import { until } from "../support/kube.ts";
+import { startS3Server } from "../support/s3Server.ts";
+
+const STACK = "test-first";
+const FILE = join(PROJECT_ROOT, `Pulumi.${STACK}.yaml`);
+
+function begin(words: string, input = "") {
+  const child = spawn(process.execPath, ["deploy/command.mjs", ...words.split(" ")], { cwd: PROJECT_ROOT });
+  child.stdin.end(input);
+  const all = Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
+  return { child, ended: all.then(([stdout, stderr]) => ({ code: child.exitCode, stdout, stderr })) };
+}
+
+async function run(words: string, input?: string): Promise<string> {
+  const { code, stdout, stderr } = await begin(words, input).ended;
+  assert.equal(code, 0, `${words}: ${stdout}${stderr}`);
+  return stdout;
+}
+
+describe("the stack that init writes", function () {
+  this.timeout(900_000);
+  const { kubeconfig } = layout(cacheFolder());
+  const tool = (words: string) => `deploy tool ${STACK} ${words} --kubeconfig ${kubeconfig}`;
+  const who = async () =>
+    JSON.parse(await run(`deploy who ${STACK} orders --json --kubeconfig ${kubeconfig}`)) as TopicUse;
+
+  before(async () => {
+    const [, next = ""] = /^ {2}npm start -- (.*)$/m.exec(await run(`init --stack ${STACK}`)) ?? [];
+    assert.match(await run(`start ${next}`), /Kafka is up/);
+  });
+  after(async () => {
+    await run(`deploy destroy ${STACK} --local --yes`).finally(() => {
+      rmSync(FILE);
+    });
+  });
+
+  it("has its user's Secret in the application's namespace", async () => {
+    const secret = { namespace: `${STACK}-apps`, name: "kafka-client-app" };
+    const { data = {} } = await apiServer({ kubeconfig }).core.readNamespacedSecret(secret);
+    assert.ok(Object.values(data).some((value) => atob(value).includes("SASL_SSL")));
+  });
+
+  it("runs Kafka's tools with their input, output and exit code", async () => {
+    assert.match(await run(`deploy tool ${STACK} --local kafka-topics.sh --list`), /^orders$/m);
+    await run(tool("kafka-console-producer.sh --topic orders"), "héllo\n");
+    const read = "kafka-console-consumer --topic orders --group app --from-beginning --max-messages 1";
+    assert.equal(await run(tool(read)), "héllo\n");
+    assert.equal((await begin(tool("kafka-topics.sh --describe --topic none")).ended).code, 1);
+    assert.match(await run(tool("kafka-cluster.sh cluster-id")), /^Cluster ID: /m);
+    assert.match(await run(tool("--controller kafka-metadata-quorum.sh describe --status")), /^LeaderId: /m);
+  });
+
+  it("says who uses its topic; Ctrl-C ends a tool in the pod, too", async () => {
+    const reader = begin(tool("kafka-console-consumer.sh --topic orders --group reports"));
+    const membersAre = (members: number) =>
+      until(`group reports to have ${members} members`, 180, async () => {
+        const use = await who();
+        return use.groups.some((one) => one.group === "reports" && one.members === members) && use;
+      });
+    const use = await membersAre(1).finally(() => reader.child.kill("SIGINT"));
+    assert.deepEqual(use.users, [{ user: "app", team: null, write: "allowed", read: "allowed" }]);
+    assert.deepEqual(use.groups[0], { group: "app", members: 0, lag: 0 });
+    assert.equal((await reader.ended).code, 130);
+    await until("the consumer to leave", 120, async () => (await who()).groups.every(({ members }) => members === 0));
+  });
+
+  it("previews a setting that its file doesn't have", async () => {
+    const before = readFileSync(FILE, "utf8");
+    const plan = await run(`deploy preview ${STACK} --local --set topics.items.orders.partitions=12`);
+    assert.match(plan, /orders.*6.*12/);
+    assert.equal(readFileSync(FILE, "utf8"), before);
+  });
+
+  it("is backed up by its name", async () => {
+    const s3 = await startS3Server("kafka-backups", net.node);
+    try {
+      const namespace = `kafka-${STACK}`;
+      const body: unknown = { metadata: { name: "keys" }, stringData: s3.secret };
+      await apiServer({ kubeconfig }).core.createNamespacedSecret({ namespace, body: body as V1Secret });
+      const backup = { enabled: true, endpoint: s3.endpoint, bucket: s3.bucket, secret: "keys" };
+      appendFileSync(FILE, `  kafka-platform:backup: ${JSON.stringify(backup)}\n`);
+      await run(`deploy up ${STACK} --local --yes`);
+      const { code, stdout, stderr } = await begin(`backup now --stack ${STACK} --local`).ended;
+      assert.equal(code, 0, stdout + stderr);
+      assert.match(stderr, new RegExp(`^Context \\S+, namespace ${namespace}\\.$`, "m"));
+      assert.match(await run(`backup show --stack ${STACK} --local --only topics`), /"orders"/);
+    } finally {
+      await s3.stop();
+    }
+  });
+});
