@@ -157,7 +157,7 @@ describe("the look at what is there", () => {
     asked = [];
     server = createServer(({ url = "" }, response) => {
       asked.push(url);
-      response.writeHead(404, { "content-type": "application/json" }).end("{}");
+      response.writeHead(404, { "content-type": "application/json" }).end(JSON.stringify({ kind: "Status" }));
     }).listen(0, "127.0.0.1");
     await once(server, "listening");
     const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
