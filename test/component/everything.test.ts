@@ -48,7 +48,7 @@ describe("a stack with all parts", function () {
     const whole = objects(ALL_PARTS).length;
     for (const key of SWITCHES) {
       const others = objects({ ...ALL_PARTS, [key]: { enabled: false } }).length;
-      assert.ok(others < whole, `${key} brings no object: test/support/allParts.ts says what it needs`);
+      assert.ok(others < whole, `${key} brings no object: its file in test/parts/ says what it needs`);
     }
   });
 

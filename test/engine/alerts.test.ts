@@ -3,19 +3,11 @@ import { readFileSync } from "node:fs";
 import { ruleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
 import { DASHBOARDS, type Dashboard } from "../../components/monitoring/dashboards/dashboards.ts";
 import { PANELS, type Panel } from "../../components/monitoring/dashboards/panels.ts";
-import {
-  ASKED,
-  INSTALL,
-  neverProven,
-  OTHER_LEADER,
-  ROLL,
-  type Series,
-  STUCK_ROLL,
-  WELL,
-  WRONG,
-} from "../support/alertCases.ts";
+import { neverProven } from "../parts/backup.ts";
+import { INSTALL, OTHER_LEADER, ROLL, STUCK_ROLL, WELL, WRONG } from "../support/alertCases.ts";
 import { alertStack, IDENTITY } from "../support/alertStack.ts";
 import { checkConfig, type RuleTest, testRules } from "../support/promtool.ts";
+import { ASKED, type Series } from "../support/series.ts";
 
 const ROWS: Readonly<Record<string, string>> = {
   KafkaAvailabilityLow: "R-BRK-32 ",

@@ -2,11 +2,11 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { goldenText } from "../support/golden.ts";
 import { initScripts } from "../support/initScripts.ts";
-import { GOLDEN_STACKS, recordedStack } from "../support/stacks.ts";
+import { ALL_PARTS_STACK, GOLDEN_STACKS, recordedStack } from "../support/stacks.ts";
 
 const folder = new URL("expected/", import.meta.url);
 mkdirSync(folder, { recursive: true });
-for (const stack of GOLDEN_STACKS) {
+for (const stack of [...GOLDEN_STACKS, ALL_PARTS_STACK]) {
   writeFileSync(new URL(stack.file, folder), goldenText(stack.title, await recordedStack(stack)));
   console.log(`test/golden/expected/${stack.file}`);
 }

@@ -1,18 +1,11 @@
 /** What Prometheus sees of a cluster, minute by minute: of one that is well, and for each alert what has to be different. */
-import type { AlertName } from "../../components/monitoring/alerts/catalogue.ts";
+import { PART_CASES } from "./partCases.ts";
 import { plannedRoll, set } from "./plannedRoll.ts";
+import { ASKED, at, DAYS, growing, type Series } from "./series.ts";
 
-/** Series without their label `namespace` → values in promtool's notation; null where there is no such series. */
-export type Series = Readonly<Record<string, string | null>>;
-
-/** Minute in which it is asked which alerts fire. */
-export const ASKED = 100;
-const at = (value: number): string => `${value}x${ASKED + 20}`;
-const growing = (byMinute: number): string => `0+${byMinute}x${ASKED + 20}`;
 const each = (pods: readonly string[], make: (pod: string) => Series): Series =>
   Object.assign({}, ...pods.map(make)) as Series;
 
-const DAYS = 86_400;
 const [BROKERS, CONTROLLERS, MEMBERS] = ["kafka", "kafka-controller", "zookeeper"].map((set) =>
   [0, 1, 2].map((id) => `${set}-${id}`),
 ) as [string[], string[], string[]];
@@ -41,17 +34,10 @@ const member = (metric: string, pod = "zookeeper-0") => `zookeeper_${metric}{job
 
 const HANDLERS = broker("kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent_total");
 const ACTIVE = (pod: string) => broker("kafka_controller_kafkacontroller_activecontrollercount", pod);
-const GOOD_BACKUP = 'kube_cronjob_status_last_successful_time{cronjob="kafka-backup"}';
-const GOOD_ARCHIVE = 'kube_cronjob_status_last_successful_time{cronjob="kafka-archive"}';
-const PROVEN = 'kafka_last_proven_restore_timestamp_seconds{topic="user.events"}';
-const GOOD_DRILL = 'kube_cronjob_status_last_successful_time{cronjob="kafka-drill"}';
-const MADE_DRILL = 'kube_cronjob_created{cronjob="kafka-drill"}';
 const worker = (metric: string, pod = "kafka-connect-0") =>
   `kafka_connect_connect_${metric}{job="${pod.slice(0, -2)}",pod="${pod}"}`;
 const FAILED =
   'kafka_connect_connect_worker_metrics_connector_failed_task_count{job="kafka-connect",pod="kafka-connect-0",connector="archive"}';
-const LATENCY =
-  'kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg{job="kafka-mirror-maker",target="dr",topic="orders"}';
 const CERTIFICATE = 'certmanager_certificate_expiration_timestamp_seconds{name="kafka-tls"}';
 
 export const WELL: Series = {
@@ -99,7 +85,6 @@ export const WELL: Series = {
     [worker("coordinator_metrics_assigned_tasks", pod)]: at(3),
     [worker("worker_metrics_task_count", pod)]: at(3),
   })),
-  [LATENCY]: at(900),
   // Written in transactions, and read to the end: of each partition the mark at its end is left.
   'kafka_topic_partitions{topic="ledger"}': at(12),
   ...reads("ledger", "billing", { lag: at(12), lag_seconds: at(0), current_offset: at(5000) }),
@@ -129,10 +114,7 @@ export const WELL: Series = {
   [member("updatelatency_sum")]: growing(50),
   [member("updatelatency_count")]: growing(10),
   [CERTIFICATE]: at(60 * DAYS),
-  [GOOD_BACKUP]: at(0),
-  [GOOD_ARCHIVE]: at(0),
-  [GOOD_DRILL]: at(0),
-  [PROVEN]: at(0),
+  ...Object.fromEntries(PART_CASES.flatMap(({ well = {} }) => Object.entries(well))),
 };
 
 /** Brokers restart one after another, with volumes so large that each takes six minutes. */
@@ -159,18 +141,11 @@ export const OTHER_LEADER: Series = {
   [ACTIVE("kafka-controller-1")]: `0x51 1x${ASKED - 32}`,
 };
 
-/** A topic whose archive no drill has restored yet, since so many days. */
-export const neverProven = (days: number): Series => ({
-  [PROVEN]: null,
-  [GOOD_DRILL]: null,
-  [MADE_DRILL]: at(-DAYS * days),
-});
-
 const disk = (used: number): Series => ({ [claim("available")]: at(100 - used) });
 const lag = (records: number): Series => ({ [group("lag")]: at(records) });
 const gone = (job: string, pod: string): Series => ({ [up(job, pod)]: null });
 
-export const WRONG: Readonly<Record<AlertName, Series>> = {
+export const WRONG: Readonly<Record<string, Series>> = {
   KafkaBrokerDown: { "kafka_brokers{}": at(2) },
   KafkaControllerDown: gone("kafka-controller", "kafka-controller-2"),
   KafkaNoActiveController: each(CONTROLLERS, (pod) => ({ [ACTIVE(pod)]: null })),
@@ -208,7 +183,6 @@ export const WRONG: Readonly<Record<AlertName, Series>> = {
   KafkaConnectDown: each(WORKERS.slice(0, 2), (pod) => ({ [up("kafka-connect", pod)]: "1x40 stale" })),
   KafkaConnectWorkerDown: gone("kafka-mirror-maker", "kafka-mirror-maker-1"),
   KafkaSinkLate: reads("user.events", "connect-archive", { lag_seconds: growing(60 * 2) }),
-  KafkaMirrorMakerLagHigh: { [LATENCY]: at(90_000) },
   KafkaHeapUsageHigh: { [heap("used")]: at(9e8) },
   KafkaGcTimeHigh: { [broker("jvm_gc_collection_seconds_sum")]: growing(12) },
   KafkaThreadDeadlock: { [broker("jvm_threads_deadlocked")]: at(2) },
@@ -221,9 +195,7 @@ export const WRONG: Readonly<Record<AlertName, Series>> = {
   ZookeeperLatencyHigh: { [member("updatelatency_sum")]: growing(2000) },
   ZookeeperConnectionsHigh: { [member("num_alive_connections")]: at(60) },
   KafkaCertificateExpiring: { [CERTIFICATE]: at(5 * DAYS) },
-  KafkaBackupJobFailed: { [GOOD_BACKUP]: at(-DAYS * 1.1) },
-  KafkaArchiveJobFailed: { [GOOD_ARCHIVE]: at(-3600 * 2) },
-  KafkaRestoreNotProven: { [PROVEN]: at(-DAYS * 1.1) },
   KafkaExporterDown: { [up("kafka-exporter", "kafka-exporter-abc")]: at(0) },
   KafkaMetricsMissing: { [up("kafka", "kafka-2")]: at(0) },
+  ...Object.fromEntries(PART_CASES.flatMap(({ alerts = {} }) => Object.entries(alerts))),
 };

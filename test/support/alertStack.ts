@@ -1,6 +1,8 @@
 /** A stack that has something of everything that alerts are about: halfway from ZooKeeper to KRaft, encrypted, with backups. */
+
 import type { AlertStack } from "../../components/monitoring/alerts/alert.ts";
 import type { SettingsInput } from "../../components/schema.ts";
+import { SWITCHES } from "./allParts.ts";
 import { load } from "./settings.ts";
 
 /** Closes a file after an hour. */
@@ -15,8 +17,12 @@ const DR = { brokers: "kafka.dr.example.com:9093", secret: "dr" };
 
 export function alertStack(monitoring: SettingsInput["monitoring"] = {}): AlertStack {
   const { settings } = load({ monitoring: { enabled: true, ...monitoring }, security: { mode: "scram-tls" } });
+  const switchedOn = Object.entries(settings).flatMap(([key, own]: [string, unknown]) =>
+    SWITCHES.includes(key) ? [[key, { ...(own as object), enabled: true }] as const] : [],
+  );
   return {
     ...settings,
+    ...Object.fromEntries(switchedOn),
     coordination: { ...settings.coordination, mode: "zookeeper", phase: "dual-write" },
     controllers: { ...settings.controllers, mode: "dedicated", replicas: 3 },
     connect: { ...settings.connect, enabled: true, connectors: { archive: ARCHIVE } },

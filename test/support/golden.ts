@@ -13,6 +13,9 @@ const SHOWN = /\.properties$/;
 /** Aliases that the Kubernetes SDK adds by itself: former API versions of the same kind. */
 const OF_THE_SDK = /^\{"name":"","type":"kubernetes:/;
 
+/** Digests that any new setting would change: in the record of an `up`, and in the names of the Jobs that run around each change. */
+const OF_ALL_SETTINGS = /(settings: |-(?:backup|verify)-)"?[\da-f]{8}"?$/gm;
+
 /** The resources of a recording by URN, then its outputs. */
 export function goldenText(title: string, recording: Recording<unknown>): string {
   const { resources } = recording;
@@ -25,7 +28,7 @@ export function goldenText(title: string, recording: Recording<unknown>): string
     outputs: ordered(exported({ ...recording.outputs, appliedShape: "[the settings]" })),
   };
   const text = stringify(document, { version: "1.1", lineWidth: 0, aliasDuplicateObjects: false });
-  return `# What ${title} registers. \`npm run golden:update\` rewrites this file.\n${text}`;
+  return `# What ${title} registers. \`npm run golden:update\` rewrites this file.\n${text.replaceAll(OF_ALL_SETTINGS, "$1[digest]")}`;
 }
 
 const exported = (outputs: Readonly<Record<string, unknown>>) =>

@@ -2,7 +2,7 @@
  * What Prometheus sees minute by minute while brokers restart one after another with a new template: each is away, starts, copies what it
  * missed, and the next one goes. Meanwhile the others lead its partitions, and lack its copies.
  */
-import type { Series } from "./alertCases.ts";
+import type { Series } from "./series.ts";
 
 export interface Roll {
   readonly brokers: number;

@@ -8,6 +8,7 @@ import { PRESETS, type PresetName } from "../../stacks/presets/index.ts";
 import { providers } from "../../stacks/provider.ts";
 import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
+import { ALL_PARTS } from "./allParts.ts";
 
 export interface NamedStack {
   readonly title: string;
@@ -50,6 +51,13 @@ const ofPreset = (preset: PresetName, environment: Settings["environment"]) => (
   file: `${preset}-${environment}.yaml`,
   settings: once(() => loadSettings({ preset, environment }, { today: TODAY }).settings),
 });
+
+/** A component that no preset uses is in this one. */
+export const ALL_PARTS_STACK: GoldenStack = {
+  title: "a stack with all parts",
+  file: "all-parts.yaml",
+  settings: once(() => loadSettings(ALL_PARTS, { today: TODAY }).settings),
+};
 
 export const GOLDEN_STACKS: readonly GoldenStack[] = [
   ...ofProject,

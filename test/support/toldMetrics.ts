@@ -1,4 +1,5 @@
 /** Which metrics a stack's Prometheus has: rules and panels on any other one would be silent for ever. */
+
 import { readFileSync } from "node:fs";
 import { MIRROR_METRICS, WORKER_METRICS } from "../../components/connect/config/workerMetrics.ts";
 import type { AlertStack } from "../../components/monitoring/alerts/alert.ts";
@@ -8,6 +9,7 @@ import { EndHistory } from "../../components/monitoring/exporter/history.ts";
 import { provenRestores } from "../../components/monitoring/exporter/provenRestores.ts";
 import { teamFamilies } from "../../components/monitoring/exporter/topicList.ts";
 import { ALLOW_LIST, metricsGroup } from "../../kafka/metrics.ts";
+import { PART_CASES } from "./partCases.ts";
 
 /** What brokers told a live scrape, of 3.9 and 4.3 alike, without those that there is one of for each partition. */
 const OF_NODES = scraped("nodeMetrics.txt");
@@ -28,8 +30,6 @@ const OF_OTHERS: Readonly<Record<string, string>> = {
   kubelet_volume_stats_available_bytes: "the kubelet, for every mounted claim",
   kubelet_volume_stats_capacity_bytes: "the kubelet, for every mounted claim",
   certmanager_certificate_expiration_timestamp_seconds: "cert-manager, which makes the certificates",
-  kube_cronjob_status_last_successful_time: "kube-state-metrics",
-  kube_cronjob_created: "kube-state-metrics",
   kube_statefulset_status_update_revision: "kube-state-metrics",
   kube_statefulset_status_current_revision: "kube-state-metrics",
   kube_statefulset_status_replicas_updated: "kube-state-metrics",
@@ -57,6 +57,7 @@ export function toldNames(stack: AlertStack, recorded: readonly Recorded[]): (na
   return (name) =>
     own.has(name) ||
     name in OF_OTHERS ||
+    PART_CASES.some(({ metrics = {} }) => name in metrics) ||
     (OF_NODES.has(name) && allowed.test(listed(name))) ||
     (OF_WORKERS.has(name) && allowedOfWorkers.test(listed(name)));
 }

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { ALERTS } from "../../components/monitoring/alerts/catalogue.ts";
 import { recorded } from "../../components/monitoring/alerts/recorded.ts";
 import { type AlertRule, query, ruleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
 import type { SettingsInput } from "../../components/schema.ts";
+import { WRONG } from "../support/alertCases.ts";
 import { alertStack, IDENTITY } from "../support/alertStack.ts";
 import { load, problemsOf } from "../support/settings.ts";
 import { toldNames } from "../support/toldMetrics.ts";
@@ -58,6 +59,18 @@ describe("alerts", () => {
     assert.deepEqual(rules.map(({ alert }) => alert).sort(), Object.keys(ALERTS).sort());
   });
 
+  it("have a case each, which test/engine/alerts.test.ts gives to Prometheus", () => {
+    assert.deepEqual(Object.keys(WRONG).sort(), Object.keys(ALERTS).sort());
+  });
+
+  it("of a component are there only with it", () => {
+    const has = (enabled: boolean) =>
+      ofPreset({ monitoring: { enabled: true }, backup: { enabled } }).some(
+        ({ alert }) => alert === "KafkaBackupJobFailed",
+      );
+    assert.deepEqual([has(true), has(false)], [true, false]);
+  });
+
   it("say which one was meant by a wrong name, or by that of another rule set", () => {
     const meant = {
       UnderReplicatedPartitions: "KafkaUnderReplicatedPartitions",
@@ -95,22 +108,21 @@ describe("alerts", () => {
   });
 
   it("R-ALR-06 name system, environment and what to do, under a heading that is there", () => {
-    const headings = new Set(
-      readdirSync(RUNBOOKS).flatMap((file) =>
-        [...readFileSync(new URL(file, RUNBOOKS), "utf8").matchAll(/^#+ (.+)$/gm)].map(([, title = ""]) => {
-          const anchor = title
-            .toLowerCase()
-            .replaceAll(/[^\w -]/g, "")
-            .replaceAll(" ", "-");
-          return `https://git.example.com/runbooks/${file}#${anchor}`;
-        }),
-      ),
-    );
+    const anchorOf = (title = "") =>
+      title
+        .toLowerCase()
+        .replaceAll(/[^\w -]/g, "")
+        .replaceAll(" ", "-");
+    const exists = (url = "") => {
+      const [page = "", anchor] = url.replace("https://git.example.com/runbooks/", "").split("#");
+      const headings = readFileSync(new URL(page, RUNBOOKS), "utf8").matchAll(/^#+ (.+)$/gm);
+      return [...headings].some(([, title]) => anchorOf(title) === anchor);
+    };
     const stack = alertStack({ runbooks: "https://git.example.com/runbooks/" });
     for (const { alert, labels, annotations } of alertsIn(ruleGroups(stack, IDENTITY))) {
       assert.deepEqual([labels["system"], labels["environment"]], ["kafka", "prod"], alert);
       assert.ok(annotations["summary"], alert);
-      assert.ok(headings.has(annotations["runbook_url"] ?? ""), `${alert}: ${String(annotations["runbook_url"])}`);
+      assert.ok(exists(annotations["runbook_url"]), `${alert}: ${String(annotations["runbook_url"])}`);
     }
   });
 

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { grouped } from "../../components/rule.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 const SOURCES = ["*.ts", "{agent,bench,components,deploy,kafka,local,stacks,tools}/**/*.ts"];
@@ -32,6 +33,25 @@ function circleIn(imports: ReadonlyMap<string, readonly string[]>): string[] | u
   return undefined;
 }
 
+const EDGES = FILES.flatMap((file) => imported(file).map((next) => [file, next] as const));
+
+/** Lowest first; the folders of one row don't import each other. */
+const LAYERS = [["kafka/"], ["components/shared/"], ["components/"], ["agent/", "stacks/"], ["deploy/"]];
+const folderOf = (file: string) => LAYERS.flat().find((folder) => file.startsWith(folder));
+const layerOf = (file: string) => LAYERS.findIndex((row) => row.includes(folderOf(file) ?? ""));
+const mayImport = (from: string, to: string): boolean =>
+  layerOf(from) === -1 || layerOf(to) === -1 || folderOf(from) === folderOf(to) || layerOf(to) < layerOf(from);
+
+const componentOf = (file: string): string => /^components\/(\w+)\//.exec(file)?.[1] ?? "";
+/** One Job reconciles topics, users and replicas; backups hold schemas; MirrorMaker runs on Connect. This list only shrinks. */
+const BOTH_WAYS = [
+  "backup ↔ schemaRegistry",
+  "connect ↔ mirrorMaker",
+  "rollout ↔ topics",
+  "teams ↔ users",
+  "topics ↔ users",
+];
+
 describe("imports", () => {
   it("lead from no file back to itself, types included", () => {
     const imports = new Map(FILES.map((file) => [file, imported(file)]));
@@ -39,11 +59,41 @@ describe("imports", () => {
     assert.equal(circleIn(imports)?.join(" → "), undefined);
   });
 
+  it("run one way: kafka ← components/shared ← components ← agent, stacks ← deploy", () => {
+    const upwards = EDGES.filter(([from, to]) => !mayImport(from, to));
+    assert.deepEqual(
+      upwards.map((edge) => edge.join(" → ")),
+      [],
+    );
+  });
+
+  it("go both ways between no two components but those whose Jobs work together", () => {
+    const pairs = new Set(EDGES.map((edge) => edge.map(componentOf).join(" ↔ ")));
+    const bothWays = [...pairs].filter((pair) => {
+      const [one = "", other = ""] = pair.split(" ↔ ");
+      return one !== "" && one < other && pairs.has(`${other} ↔ ${one}`);
+    });
+    assert.deepEqual(
+      bothWays.filter((pair) => !BOTH_WAYS.includes(pair)),
+      [],
+    );
+  });
+
   it("lead from what checks and describes a stack to no class of a component, which needs an engine", () => {
     const found = new Set(["stacks/settings/load.ts", "stacks/contents.ts"]);
     for (const file of found) for (const next of imported(file)) found.add(next);
     assert.ok(found.has("components/ui/objects.ts"));
     assert.equal(found.has("components/shared/component.ts"), false);
+  });
+});
+
+describe("a folder of source", () => {
+  it("has at most 25 files at its top", () => {
+    const counts = grouped(FILES.map((file) => [dirname(file), file]));
+    const full = [...counts]
+      .filter(([, files]) => files.length > 25)
+      .map(([folder, files]) => `${folder}: ${files.length}`);
+    assert.deepEqual(full, []);
   });
 });
 

@@ -6,9 +6,8 @@ import { partPods } from "../../components/parts.ts";
 import type { Settings } from "../../components/settings.ts";
 import { kubernetesObjects, type PlatformObject } from "../../components/shared/objects.ts";
 import { objectsOf } from "../../stacks/contents.ts";
-import { ALL_PARTS_STACK } from "../support/allParts.ts";
 import { allows, type Labels, matches, type Pod, type Policy } from "../support/networkPolicy.ts";
-import { ALL_STACKS } from "../support/stacks.ts";
+import { ALL_PARTS_STACK, ALL_STACKS } from "../support/stacks.ts";
 
 interface Template {
   readonly metadata: { readonly labels: Labels };

@@ -1,34 +1,30 @@
 /** Each rule: a bad input is refused by exactly that rule, and the nearest good one passes. */
+
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { LIMIT_RULES } from "../../components/teams/request/limits.ts";
 import { REQUEST_RULES } from "../../components/teams/request/rules.ts";
 import { READING_PROBLEMS, RULES } from "../../stacks/settings/rules/index.ts";
+import { PART_CASES } from "../support/partCases.ts";
 import { problemsOf, rulesBehind, rulesOf } from "../support/settings.ts";
-import { BACKUP } from "./settingsRules/backup.ts";
 import { BENCHMARK } from "./settingsRules/benchmark.ts";
 import { CAPACITY } from "./settingsRules/capacity.ts";
 import { type Cases, production } from "./settingsRules/case.ts";
 import { CERTIFICATES } from "./settingsRules/certificates.ts";
 import { CLUSTER } from "./settingsRules/cluster.ts";
-import { CONNECT } from "./settingsRules/connect.ts";
 import { EXTERNAL_ACCESS } from "./settingsRules/externalAccess.ts";
 import { IMAGE_CONTENT } from "./settingsRules/imageContent.ts";
 import { KAFKA_KEYS } from "./settingsRules/kafkaKeys.ts";
 import { KUBERNETES } from "./settingsRules/kubernetes.ts";
 import { MAGNITUDES } from "./settingsRules/magnitudes.ts";
-import { MIRROR_MAKER } from "./settingsRules/mirrorMaker.ts";
-import { MONITORING } from "./settingsRules/monitoring.ts";
 import { NAME_LISTS } from "./settingsRules/nameLists.ts";
 import { PRODUCTION } from "./settingsRules/production.ts";
 import { READING } from "./settingsRules/reading.ts";
 import { REPLICATION } from "./settingsRules/replication.ts";
-import { SCHEMA_REGISTRY } from "./settingsRules/schemaRegistry.ts";
 import { TEAMS } from "./settingsRules/teams.ts";
 import { TIERED_STORAGE } from "./settingsRules/tieredStorage.ts";
 import { TOKENS } from "./settingsRules/tokens.ts";
 import { TOPICS } from "./settingsRules/topics.ts";
-import { UI } from "./settingsRules/ui.ts";
 import { UNUSED } from "./settingsRules/unused.ts";
 import { USERS } from "./settingsRules/users.ts";
 
@@ -49,15 +45,10 @@ const CASES: Cases = {
   ...PRODUCTION,
   ...EXTERNAL_ACCESS,
   ...CERTIFICATES,
-  ...CONNECT,
-  ...MIRROR_MAKER,
-  ...SCHEMA_REGISTRY,
-  ...UI,
-  ...BACKUP,
   ...BENCHMARK,
-  ...MONITORING,
   ...READING,
   ...IMAGE_CONTENT,
+  ...Object.fromEntries(PART_CASES.flatMap(({ rules = {} }) => Object.entries(rules))),
 };
 
 /** Found before there are settings; test/unit/settingsSource.test.ts and test/unit/teams/ have them. */

@@ -1243,7 +1243,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-97e90a44
+        name: kafka-verify-[digest]
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2198,7 +2198,7 @@ resources:
           - "zookeeper × 3: 5757f889"
           - "kafka × 3: 6f73c8fa"
         resumed: 0
-        settings: d40fe603
+        settings: [digest]
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

@@ -3270,7 +3270,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-9c520797
+        name: kafka-verify-[digest]
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3696,7 +3696,7 @@ resources:
         pods:
           - "kafka × 1: d6501571"
         resumed: 0
-        settings: 0ac63078
+        settings: [digest]
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

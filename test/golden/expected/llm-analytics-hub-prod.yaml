@@ -3706,7 +3706,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-a5b2771a
+        name: kafka-verify-[digest]
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4735,7 +4735,7 @@ resources:
           - "zookeeper × 3: 741ca018"
           - "kafka × 3: 1a7188d3"
         resumed: 0
-        settings: 0b98005c
+        settings: [digest]
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

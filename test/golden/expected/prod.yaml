@@ -6128,7 +6128,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-7be989db
+        name: kafka-verify-[digest]
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -6577,7 +6577,7 @@ resources:
           - "kafka-controller × 3: bda53ff5"
           - "kafka × 5: f95ea956"
         resumed: 0
-        settings: f1ea3935
+        settings: [digest]
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

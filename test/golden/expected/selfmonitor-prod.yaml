@@ -5027,7 +5027,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-ac5b815f
+        name: kafka-verify-[digest]
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5994,7 +5994,7 @@ resources:
           - "zookeeper × 3: efbb90f8"
           - "kafka × 5: c00a8dc8"
         resumed: 0
-        settings: e7fe4f94
+        settings: [digest]
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

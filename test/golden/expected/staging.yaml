@@ -4369,7 +4369,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-8fc3a339
+        name: kafka-verify-[digest]
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4806,7 +4806,7 @@ resources:
           - "kafka-controller × 3: cb464bd7"
           - "kafka × 3: 11da4973"
         resumed: 0
-        settings: 9b53d8eb
+        settings: [digest]
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

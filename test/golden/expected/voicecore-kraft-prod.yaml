@@ -2879,7 +2879,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-f76d8ff5
+        name: kafka-verify-[digest]
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3328,7 +3328,7 @@ resources:
         pods:
           - "kafka-kraft × 3: b24b7702"
         resumed: 0
-        settings: a7e1183e
+        settings: [digest]
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

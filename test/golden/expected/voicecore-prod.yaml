@@ -2895,7 +2895,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-verify-33370f94
+        name: kafka-verify-[digest]
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3864,7 +3864,7 @@ resources:
           - "zookeeper × 3: 891c37bf"
           - "kafka × 3: e2df6e71"
         resumed: 0
-        settings: 426dea97
+        settings: [digest]
   pulumi:providers:kubernetes::kubernetes:
     inputs:
       clusterIdentifier: kafka-platform

@@ -3,21 +3,7 @@
 import type { SettingsInput } from "../../../components/schema.ts";
 import type { Tree } from "../../../components/shared/settings/path.ts";
 
-export interface Case {
-  /** What is wrong, as the end of "refuses …". */
-  readonly what: string;
-  readonly bad: SettingsInput | Tree;
-  readonly good: SettingsInput | Tree;
-  /** Path that the problem names. */
-  readonly at: string;
-  /** A word that its text must hold. */
-  readonly says: string;
-  /** Rows of the requirements that the case proves. */
-  readonly rows?: string;
-}
-
-/** Rule → its cases. */
-export type Cases = Readonly<Record<string, readonly Case[]>>;
+export type { Cases } from "../../support/cases.ts";
 
 /** Three brokers and three controllers that no rule of production has anything against but the missing encryption. */
 export const production = (input: SettingsInput = {}): SettingsInput => ({

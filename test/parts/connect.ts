@@ -1,6 +1,6 @@
 /** Connectors, and the workers that run them. */
-import type { SettingsInput } from "../../../components/schema.ts";
-import type { Cases } from "./case.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import type { Cases, PartCases } from "../support/cases.ts";
 
 type Connect = NonNullable<SettingsInput["connect"]>;
 type Connector = NonNullable<NonNullable<Connect["connectors"]>[string]>;
@@ -52,7 +52,7 @@ const history = (topic: object): SettingsInput => source(HISTORY, { topics: { it
 
 const IMAGE = { image: "registry.example.com/s3:10.5.23" };
 
-export const CONNECT: Cases = {
+const RULES: Cases = {
   "connect-plugin-waits": [
     {
       what: "to pass in silence that a connector waits for its plugin",
@@ -286,4 +286,14 @@ export const CONNECT: Cases = {
       says: "schemaRegistry.applicationsRegister=true",
     },
   ],
+};
+
+export const cases: PartCases = {
+  needs: {
+    connect: {
+      plugins: { files: { image: "registry.test/plugins:1" } },
+      connectors: { files: { class: "com.example.FileSink", topics: ["orders"] } },
+    },
+  },
+  rules: RULES,
 };

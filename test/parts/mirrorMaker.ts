@@ -1,6 +1,8 @@
 /** Copies to and from other clusters. */
-import type { SettingsInput } from "../../../components/schema.ts";
-import type { Cases } from "./case.ts";
+
+import type { SettingsInput } from "../../components/schema.ts";
+import type { Cases, PartCases } from "../support/cases.ts";
+import { at } from "../support/series.ts";
 
 type Cluster = NonNullable<NonNullable<NonNullable<SettingsInput["mirrorMaker"]>["clusters"]>[string]>;
 
@@ -25,7 +27,7 @@ const both = (): SettingsInput => {
   return { mirrorMaker: { enabled: true, clusters: { ...clusters, eu: from } } };
 };
 
-export const MIRROR_MAKER: Cases = {
+const RULES: Cases = {
   "mirror-maker-without-cluster": [
     {
       what: "to pass in silence that nothing is copied",
@@ -249,4 +251,18 @@ export const MIRROR_MAKER: Cases = {
       says: "take it out",
     },
   ],
+};
+
+const LATENCY =
+  'kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg{job="kafka-mirror-maker",target="dr",topic="orders"}';
+
+export const cases: PartCases = {
+  needs: { mirrorMaker: { clusters: { there: { brokers: "kafka.example.com:9092", secret: "there" } } } },
+  rules: RULES,
+  well: {
+    [LATENCY]: at(900),
+  },
+  alerts: {
+    KafkaMirrorMakerLagHigh: { [LATENCY]: at(90_000) },
+  },
 };

@@ -1,6 +1,6 @@
 /** Schemas that a stack declares. */
-import type { SettingsInput } from "../../../components/schema.ts";
-import type { Cases } from "./case.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import type { Cases, PartCases } from "../support/cases.ts";
 
 const schemas = (declared: Record<string, string>): SettingsInput => ({
   topics: { items: { "user.events": {} } },
@@ -8,7 +8,7 @@ const schemas = (declared: Record<string, string>): SettingsInput => ({
 });
 const SUBJECT = "user.events-value";
 
-export const SCHEMA_REGISTRY: Cases = {
+const RULES: Cases = {
   "schema-unreadable": [
     {
       what: "a file that is not there",
@@ -46,4 +46,9 @@ export const SCHEMA_REGISTRY: Cases = {
       says: "did you mean user.events?",
     },
   ],
+};
+
+export const cases: PartCases = {
+  needs: { schemaRegistry: { schemas: { "orders-value": { type: "string" } } } },
+  rules: RULES,
 };

@@ -1,5 +1,5 @@
-/** The web UI, and ksqlDB. */
-import type { Cases } from "./case.ts";
+/** ksqlDB. */
+import type { Cases, PartCases } from "../support/cases.ts";
 
 const ksqldb = (topics: object) => ({
   topics: { items: { orders: {}, alerts: {} } },
@@ -11,15 +11,7 @@ const copiesFrom = {
   clusters: { eu: { brokers: "kafka.eu:9092", direction: "from", secret: "eu" } },
 } as const;
 
-const OIDC = {
-  issuer: "https://id.test",
-  clientId: "ui",
-  secret: "ui",
-  url: "https://ui.test",
-  groups: { platform: { topics: ["*"] } },
-};
-
-export const UI: Cases = {
+const RULES: Cases = {
   "ksqldb-topic-unknown": [
     {
       what: "a topic for statements that is misspelt",
@@ -45,30 +37,6 @@ export const UI: Cases = {
       says: "declare the topic",
     },
   ],
-  "ui-open-without-login": [
-    {
-      what: "a web UI that anybody reads records in",
-      rows: "R-UI-01",
-      bad: { ui: { enabled: true, namespaces: ["ingress-nginx"] } },
-      good: { ui: { enabled: true, namespaces: ["ingress-nginx"], login: "kafka-ui-people" } },
-      at: "ui.login",
-      says: "ui.namespaces=[]",
-    },
-  ],
-  "ui-oidc-elsewhere": [
-    {
-      what: "OpenID Connect with AKHQ",
-      bad: { ui: { enabled: true, product: "akhq", oidc: OIDC } },
-      good: { ui: { enabled: true, oidc: OIDC } },
-      at: "ui.oidc",
-      says: "ui.product=kafbat",
-    },
-    {
-      what: "two ways to log in",
-      bad: { ui: { enabled: true, login: "people", oidc: OIDC } },
-      good: { ui: { enabled: true, namespaces: ["ingress-nginx"], oidc: OIDC } },
-      at: "ui.oidc",
-      says: "ui.login=null",
-    },
-  ],
 };
+
+export const cases: PartCases = { rules: RULES };

@@ -1,12 +1,12 @@
 /** Monitoring: what tells metrics, and which. */
-import type { Cases } from "./case.ts";
+import type { Cases, PartCases } from "../support/cases.ts";
 
 const on = { enabled: true };
 const MAIL = { to: "kafka@example.com", from: "alerts@example.com", smarthost: "mail.example.com:587" };
 
 const alert = (name: string, change: object) => ({ monitoring: { ...on, alerts: { [name]: change } } });
 
-export const MONITORING: Cases = {
+const RULES: Cases = {
   "receivers-without-operator": [
     {
       what: "receivers of alerts for an Alertmanager without the operator",
@@ -102,3 +102,5 @@ export const MONITORING: Cases = {
     },
   ],
 };
+
+export const cases: PartCases = { rules: RULES };

@@ -1,10 +1,12 @@
 /** Backups: what only a person can name. */
-import type { Cases } from "./case.ts";
+
+import type { Cases, PartCases } from "../support/cases.ts";
+import { at, DAYS, type Series } from "../support/series.ts";
 
 const SERVER = { enabled: true, endpoint: "http://s3.storage:7070" };
 const READY = { ...SERVER, bucket: "ours", secret: "backup-keys" };
 
-export const BACKUP: Cases = {
+const RULES: Cases = {
   "backup-waits": [
     {
       what: "backups that have no place to go",
@@ -66,4 +68,37 @@ export const BACKUP: Cases = {
       says: "delete.retention.ms",
     },
   ],
+};
+
+const GOOD_BACKUP = 'kube_cronjob_status_last_successful_time{cronjob="kafka-backup"}';
+const GOOD_ARCHIVE = 'kube_cronjob_status_last_successful_time{cronjob="kafka-archive"}';
+const PROVEN = 'kafka_last_proven_restore_timestamp_seconds{topic="user.events"}';
+const GOOD_DRILL = 'kube_cronjob_status_last_successful_time{cronjob="kafka-drill"}';
+const MADE_DRILL = 'kube_cronjob_created{cronjob="kafka-drill"}';
+
+/** A topic whose archive no drill has restored yet, since so many days. */
+export const neverProven = (days: number): Series => ({
+  [PROVEN]: null,
+  [GOOD_DRILL]: null,
+  [MADE_DRILL]: at(-DAYS * days),
+});
+
+export const cases: PartCases = {
+  needs: { backup: { region: "eu-central-1", bucket: "backups", secret: "backup", topics: ["orders"] } },
+  rules: RULES,
+  well: {
+    [GOOD_BACKUP]: at(0),
+    [GOOD_ARCHIVE]: at(0),
+    [GOOD_DRILL]: at(0),
+    [PROVEN]: at(0),
+  },
+  alerts: {
+    KafkaBackupJobFailed: { [GOOD_BACKUP]: at(-DAYS * 1.1) },
+    KafkaArchiveJobFailed: { [GOOD_ARCHIVE]: at(-3600 * 2) },
+    KafkaRestoreNotProven: { [PROVEN]: at(-DAYS * 1.1) },
+  },
+  metrics: {
+    kube_cronjob_status_last_successful_time: "kube-state-metrics",
+    kube_cronjob_created: "kube-state-metrics",
+  },
 };
