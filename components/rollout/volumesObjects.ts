@@ -4,13 +4,12 @@
  * of nodes that are still to come it waits for.
  */
 
-import { volumes } from "../brokers/nodeSet.ts";
-import type { NodeStorage } from "../brokers/nodeSetArgs.ts";
 import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
 import { apiAccountObjects, apiRuntime } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { PodNamespace } from "../shared/podAccount.ts";
+import { type NodeStorage, volumes } from "../shared/statefulSets.ts";
 import { growRole } from "./job.ts";
 
 export interface KafkaVolumesArgs extends PodNamespace {

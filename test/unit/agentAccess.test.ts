@@ -31,7 +31,7 @@ async function applied(...errors: number[]) {
   };
   const { failures } = await applyAccess(
     { call, close: () => Promise.resolve() } as unknown as Cluster,
-    { actions: ACTIONS, unchanged: 0, unmanaged: [] },
+    { actions: ACTIONS },
     { passwords: new Map([["shop", "secret"]]) },
     { deadline: Date.now() + 5_000, say: () => undefined },
   );

@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Bundle, bundleAgent, bundleSidecar } from "../../agent/bundle.ts";
+import { allRoles } from "../../agent/cli.ts";
 import { pack } from "../../agent/pack.ts";
 
 describe("agent bundle", () => {
@@ -28,7 +29,9 @@ describe("agent bundle", () => {
     assert.ok(!bundle.code.includes("node_modules/"));
   });
 
-  it("runs from an empty folder, without packages", () => {
+  it("runs from an empty folder, without packages, and has the roles of all components", async () => {
+    const roles = await allRoles();
+    assert.ok(roles.some(({ name }) => name === "reconcile"));
     const folder = mkdtempSync(join(tmpdir(), "bundle-"));
     try {
       writeFileSync(join(folder, "agent.mjs"), pack(bundle.code));
@@ -38,7 +41,8 @@ describe("agent bundle", () => {
           env: { TMPDIR: folder },
           encoding: "utf8",
         });
-      assert.match(node("--help"), /reconcile .*verify/s);
+      const help = node("--help");
+      for (const { name } of roles) assert.match(help, new RegExp(`^ {2}${name} `, "m"));
       // A role that loads the client library and ends with the code of its failure.
       writeFileSync(join(folder, "client.properties"), "");
       assert.throws(() => node("reconcile", '{"topics":"."}', "--brokers", "127.0.0.1:1"), { status: 64 });

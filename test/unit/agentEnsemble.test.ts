@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer, type Server } from "node:net";
-import { ensembleProblems, growthObstacle } from "../../components/rollout/preflight/ensemble.ts";
+import { ensembleProblems, growthBlocker } from "../../components/rollout/preflight/ensemble.ts";
 
 /** What a member answers to `mntr`: one that has no majority beside it, one that serves, with its list of so many. */
 const ALONE = "This ZooKeeper instance is not currently serving requests\n";
@@ -53,16 +53,16 @@ describe("a ZooKeeper ensemble before a roll", () => {
 
   it("R-CRD-19 grows while the first member leads, and tells which one to delete else", async () => {
     const leading = (listed: number) => serving(listed).replace("follower", "leader");
-    const obstacle = async (...answers: (string | null)[]) => growthObstacle(await Promise.all(answers.map(member)));
-    assert.equal(await obstacle(leading(3), serving(3), serving(3), null, null), undefined);
-    assert.match((await obstacle(serving(3), leading(3), serving(3), null, null)) ?? "", /delete that pod/);
-    assert.equal(await obstacle(serving(5), leading(5), serving(5), serving(5), serving(5)), undefined);
-    assert.equal(await obstacle(serving(3), serving(3), serving(3), null, null), undefined, "an election");
-    assert.equal(await growthObstacle([]), undefined);
-    assert.match((await obstacle(leading(3), serving(3), null, null, null)) ?? "", / is away: /);
-    assert.match((await obstacle(serving(3), null, serving(3), null, null)) ?? "", / is away: /, "an election");
-    assert.equal(await obstacle(leading(5), serving(5), serving(5), serving(5), null, null, null), undefined);
-    assert.equal(await obstacle(leading(1), null, null), undefined);
+    const blocker = async (...answers: (string | null)[]) => growthBlocker(await Promise.all(answers.map(member)));
+    assert.equal(await blocker(leading(3), serving(3), serving(3), null, null), undefined);
+    assert.match((await blocker(serving(3), leading(3), serving(3), null, null)) ?? "", /delete that pod/);
+    assert.equal(await blocker(serving(5), leading(5), serving(5), serving(5), serving(5)), undefined);
+    assert.equal(await blocker(serving(3), serving(3), serving(3), null, null), undefined, "an election");
+    assert.equal(await growthBlocker([]), undefined);
+    assert.match((await blocker(leading(3), serving(3), null, null, null)) ?? "", / is away: /);
+    assert.match((await blocker(serving(3), null, serving(3), null, null)) ?? "", / is away: /, "an election");
+    assert.equal(await blocker(leading(5), serving(5), serving(5), serving(5), null, null, null), undefined);
+    assert.equal(await blocker(leading(1), null, null), undefined);
   });
 
   it("has nothing to say where there is none", async () => {

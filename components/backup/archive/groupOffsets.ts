@@ -4,7 +4,7 @@ import { listBackups, readBackup, type Store, topicIds } from "../metadata/store
 import type { Span } from "./day.ts";
 import { countIn, type Generation, type Piece } from "./select.ts";
 
-/** Positions of the newest backup that knows this very topic; none where there is no such backup. */
+/** Offsets of the newest backup that knows this very topic; none where there is no such backup. */
 export async function positionsIn(
   store: Store,
   topic: string,

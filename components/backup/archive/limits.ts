@@ -2,7 +2,7 @@
 import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
-import { describeTopics } from "../../topics/job/observe.ts";
+import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { check } from "../metadata/groups.ts";
 
 export const LARGEST_BATCH = "max.message.bytes";

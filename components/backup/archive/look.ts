@@ -1,9 +1,9 @@
 /** Which records are in a bucket, as people ask for it. */
 
 import { humanBytes } from "../../../kafka/values/units.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { count } from "../../topics/job/format.ts";
 import type { Store } from "../metadata/store.ts";
 import { archived, folderOf } from "./objects.ts";
 

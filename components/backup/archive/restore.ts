@@ -3,13 +3,13 @@
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { inParallel } from "../../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
+import { count } from "../../../kafka/values/words.ts";
 import type { RegistryContents } from "../../schemaRegistry/job/contents.ts";
 import { unreadable } from "../../schemaRegistry/job/records.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { count } from "../../topics/job/format.ts";
-import { describeTopics } from "../../topics/job/observe.ts";
 import type { GroupEntry } from "../metadata/format.ts";
 import { commitOffsets, readGroups } from "../metadata/groups.ts";
 import type { Store } from "../metadata/store.ts";
@@ -44,7 +44,7 @@ export interface RestoreRecordsReport {
   readonly records: number;
   /** Bytes in the bucket. */
   readonly bytes: number;
-  /** Positions of consumer groups, where the topic comes back under its own name. */
+  /** Offsets of consumer groups, where the topic comes back under its own name. */
   readonly groups: readonly GroupEntry[];
 }
 
@@ -99,7 +99,7 @@ export async function restoreRecords(
   const filling: Filling = { cluster, store, topic: to, generation, span, retry };
   const partitions = Math.max(original?.partitions.length ?? 0, generation.width);
   const reason =
-    (await obstacle(filling, existing, groups)) ??
+    (await blocker(filling, existing, groups)) ??
     (registry &&
       (await unreadable(registry, { store, topic, generation, span }, retry()).catch((error: unknown) => {
         // Records are worth more than the registry's word on them.
@@ -133,7 +133,7 @@ export async function restoreRecords(
 }
 
 /** Why nothing may be written, and what to do about it. */
-async function obstacle(
+async function blocker(
   filling: Filling,
   existing: Topic | undefined,
   groups: readonly GroupEntry[],
@@ -162,7 +162,7 @@ const spanText = ({ from, to }: Span): string =>
 /** How many records were ever written to a topic that nobody has written to but restores. */
 const lengthOf = ({ partitions }: Topic): number => partitions.reduce((sum, one) => sum + one.end, 0);
 
-/** @returns what coordinators did not take, such as positions of a group in which somebody consumes */
+/** @returns what coordinators did not take, such as offsets of a group in which somebody consumes */
 async function commit(cluster: Cluster, groups: readonly GroupEntry[], retry: () => RetryOptions): Promise<string[]> {
   const refused: string[] = [];
   for (const group of groups) {

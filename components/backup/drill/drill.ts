@@ -6,9 +6,9 @@
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explain, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { count } from "../../topics/job/format.ts";
 import { topicOf } from "../archive/bounds.ts";
 import { type Gap, padded, partitionFolder } from "../archive/objects.ts";
 import type { Store } from "../metadata/store.ts";

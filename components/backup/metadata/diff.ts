@@ -1,7 +1,7 @@
 /** What differs between a backup and the cluster, as people read it: a line a topic, principal, user, limit or group. */
 
 import { shownText } from "../../../kafka/values/plainSecrets.ts";
-import { count } from "../../topics/job/format.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { sameValue } from "../../topics/job/plan.ts";
 import type { Kind, QuotaEntry, Snapshot } from "./format.ts";
 

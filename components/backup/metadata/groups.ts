@@ -1,4 +1,4 @@
-/** Where consumer groups are: their positions in a few requests a broker, however many groups there are, and setting them. */
+/** Where consumer groups are: their offsets in a few requests a broker, however many groups there are, and setting them. */
 import { FindCoordinatorKeyTypes, protocolErrors, protocolErrorsCodesById } from "@platformatic/kafka";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
@@ -6,13 +6,13 @@ import { explainCode, TransientError } from "../../../kafka/client/retry.ts";
 import type { CommittedOffset, GroupEntry } from "./format.ts";
 
 const GROUPS_PER_REQUEST = 200;
-/** Groups that share the records of a partition; they commit no positions. */
+/** Groups that share the records of a partition; they commit no offsets. */
 const SHARE = "share";
 const LATEST = -1n;
 const [ANY_REPLICA, UNCOMMITTED, ANY_EPOCH, NO_GENERATION] = [-1, 0, -1, -1];
 
 export interface Groups {
-  /** Those that have committed positions, by name. */
+  /** Those that have committed offsets, by name. */
   readonly entries: readonly GroupEntry[];
   /** Those in which somebody consumes. */
   readonly busy: ReadonlySet<string>;
@@ -100,7 +100,7 @@ export async function readEnds(
 }
 
 /**
- * Sets positions of a group in which nobody consumes.
+ * Sets offsets of a group in which nobody consumes.
  * @returns what the coordinator did not take, a line each
  */
 export async function commitOffsets(cluster: Cluster, { name, offsets }: GroupEntry): Promise<string[]> {

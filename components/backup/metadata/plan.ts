@@ -22,7 +22,7 @@ export interface RestorePlan {
   readonly topics: Plan<TopicAction>;
   readonly rights: readonly RightsAction[];
   readonly limits: readonly QuotaEntry[];
-  /** Positions to set. */
+  /** Offsets to set. */
   readonly groups: readonly GroupEntry[];
   /** Into a registry that has none. */
   readonly schemas: readonly SchemaEntry[];
@@ -102,7 +102,7 @@ function ofTopics(
     const now = actual.get(name);
     return {
       name,
-      // Neither partitions nor copies are taken away, nor are copies made here.
+      // Neither partitions nor replicas are taken away, nor are replicas added here.
       partitions: Math.max(partitions, now?.partitions ?? 0),
       replicationFactor: now?.replicationFactor ?? replicationFactor,
       config,

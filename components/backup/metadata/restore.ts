@@ -1,13 +1,14 @@
 /** The role `restore`: shows what it would bring back, and does it once that is confirmed. */
 import type { ClientQuotaEntityTypeValue, ClientQuotaKeyValue } from "@platformatic/kafka";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import type { Failure } from "../../../kafka/client/outcome.ts";
 import { explain, explainCode, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { BEGIN_ANEW, bringBack, standing } from "../../schemaRegistry/job/bringBack.ts";
 import type { RegistryContents } from "../../schemaRegistry/job/contents.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { apply, type Failure, rehearse } from "../../topics/job/apply.ts";
-import { count } from "../../topics/job/format.ts";
+import { apply, rehearse } from "../../topics/job/apply.ts";
 import { awaitLeaders } from "../../topics/job/leaders.ts";
 import { observe } from "../../topics/job/observe.ts";
 import { applyAccess } from "../../users/job/apply.ts";
@@ -77,12 +78,12 @@ export async function restore(
   if (failures.length > 0) return end("failed", "failed: not all topics are there; run it again", failures);
   await awaitLeaders(cluster, plan.topics, brokers, retry);
   const actions = plan.rights.map(({ login, add }) => ({ kind: "rights", login, add, remove: [] }) as const);
-  const rights = await applyAccess(cluster, { actions, unchanged: 0, unmanaged: [] }, { passwords: new Map() }, retry);
+  const rights = await applyAccess(cluster, { actions }, { passwords: new Map() }, retry);
   const others = [
     ...(await setSchemas(registry, plan, retry)),
     ...rights.failures,
     ...(await setLimits(cluster, plan.limits, retry)),
-    ...(await setPositions(cluster, plan, retry)),
+    ...(await restoreOffsets(cluster, plan, retry)),
   ];
   if (others.length > 0)
     return end("failed", `failed: ${others.length} of ${changes}; the others are restored`, others);
@@ -125,7 +126,7 @@ async function setLimits(cluster: Cluster, limits: readonly QuotaEntry[], retry:
 }
 
 /** One group that fails keeps no other from being set. */
-async function setPositions(cluster: Cluster, { groups }: RestorePlan, retry: RetryOptions): Promise<Failure[]> {
+async function restoreOffsets(cluster: Cluster, { groups }: RestorePlan, retry: RetryOptions): Promise<Failure[]> {
   const failures: Failure[] = [];
   for (const group of groups) {
     const topic = `group ${group.name}`;

@@ -14,7 +14,7 @@ import { type BenchmarkTopic, prepare } from "./testTopic.ts";
 import type { Done, Task } from "./thread.ts";
 
 export interface Asked {
-  /** Topic whose partitions, copies and settings the benchmark's gets. */
+  /** Topic whose partitions, replicas and settings the benchmark's gets. */
   readonly like: string;
   /** Records a second. */
   readonly rate: number;
@@ -67,13 +67,13 @@ export async function benchmark(
   const retry = { deadline: asked.deadline, say: out.progress };
   for (const compression of asked.compression) {
     const testTopic = await prepare(cluster, options, asked.like, retry);
-    const { partitions, copies, brokers } = testTopic;
+    const { partitions, replicationFactor, brokers } = testTopic;
     out.progress(
-      `${asked.records} records at ${asked.rate}/s, ${asked.size} B each, ${compression}, on ${partitions.length} partitions with replication factor ${copies}, as ${asked.like} has them`,
+      `${asked.records} records at ${asked.rate}/s, ${asked.size} B each, ${compression}, on ${partitions.length} partitions with replication factor ${replicationFactor}, as ${asked.like} has them`,
     );
     try {
       const figures = await measure(testTopic, asked, compression, stopped);
-      const volumes = { brokers, copies, recordBytes: asked.size, throughput: asked.throughput };
+      const volumes = { brokers, copies: replicationFactor, recordBytes: asked.size, throughput: asked.throughput };
       const verdict = judge(asked.target, figures, volumes);
       reports.push({ ...figures, ...verdict, compression });
       tell(reports.at(-1) as Report, out);

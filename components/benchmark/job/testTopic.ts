@@ -21,7 +21,7 @@ const SCRAM_SHA_512 = 2;
 export interface BenchmarkTopic {
   readonly topic: string;
   readonly partitions: Leaders;
-  readonly copies: number;
+  readonly replicationFactor: number;
   readonly brokers: number;
   /** How the benchmark's threads connect. */
   readonly options: ClusterOptions;
@@ -37,7 +37,7 @@ function expectDone(what: string, answers: readonly Coded[]): void {
   if (refused) throw new Error(`${what}: ${explainCode(refused.errorCode, refused.errorMessage)}`);
 }
 
-/** @param like topic whose partitions, copies and settings the benchmark's gets */
+/** @param like topic whose partitions, replicas and settings the benchmark's gets */
 export async function prepare(
   cluster: Cluster,
   options: ClusterOptions,
@@ -67,8 +67,8 @@ export async function prepare(
       configSource === OWN_CONFIG ? [{ name: key, value }] : [],
     ),
   );
-  const copies = model.partitions[0]?.replicaNodes.length ?? 1;
-  const made = { name, numPartitions: model.partitions.length, replicationFactor: copies, assignments: [], configs };
+  const replicationFactor = model.partitions[0]?.replicaNodes.length ?? 1;
+  const made = { name, numPartitions: model.partitions.length, replicationFactor, assignments: [], configs };
   const clear = () => remove(cluster, name, logsIn);
   try {
     const created = await cluster.call("controller", "CreateTopics", [made], CHANGE_TIMEOUT, false);
@@ -77,7 +77,7 @@ export async function prepare(
     const partitions = await retryUntil(`leaders of ${name}`, retry, () => leadersOf(cluster, name));
     // Brokers learn of leaders a moment after the controller.
     await sleep(500);
-    return { topic: name, partitions, copies, brokers: brokers.length, options: own, clear };
+    return { topic: name, partitions, replicationFactor, brokers: brokers.length, options: own, clear };
   } catch (error) {
     await clear();
     throw error;

@@ -1,7 +1,5 @@
 /** Who issues tokens: the keys that they are signed with, and what the API server is called in its own. */
-import { readFileSync } from "node:fs";
-import type { RequestOptions } from "node:https";
-import { join } from "node:path";
+import { accessFile, apiRequest, type HttpsRequest, send } from "../../shared/runtime/https.ts";
 
 export interface Issuer {
   /** `iss` of its tokens. */
@@ -24,39 +22,19 @@ const LONGEST = 2 ** 20;
  * @throws NoIssuer where the token names none by which a broker could know it
  */
 export function openIssuer(access: string, env: NodeJS.ProcessEnv): Issuer {
-  const read = (file: string) => readFileSync(join(access, file), "utf8").trim();
-  const { KUBERNETES_SERVICE_HOST: host = "kubernetes.default.svc", KUBERNETES_SERVICE_PORT: port = "443" } = env;
-  const url = `https://${host.includes(":") ? `[${host}]` : host}:${port}${PATH}`;
-  const keys = () =>
-    getKeys(url, {
-      ca: read("ca.crt"),
-      // The token anew each time, as the kubelet renews it. Asked for plain JSON the API server refuses.
-      headers: { authorization: `Bearer ${read("token")}`, accept: "application/jwk-set+json" },
-    });
-  return { name: issuerOf(read("token")), keys };
+  const keys = () => {
+    // Asked for plain JSON the API server refuses.
+    const { url, ...options } = apiRequest(env, access, PATH, { accept: "application/jwk-set+json" });
+    return getKeys(url, options);
+  };
+  return { name: issuerOf(accessFile(access, "token")), keys };
 }
 
 /** @throws Error that names the server, where it gives no answer or refuses */
-export async function getKeys(url: string, options: Pick<RequestOptions, "ca" | "headers">): Promise<string> {
-  // Loaded where tokens are in use alone: it takes some 10 MB beside every broker.
-  const { get } = await import("node:https");
-  return new Promise((resolve, reject) => {
-    const call = get(url, { timeout: TIMEOUT, ...options }, (answer) => {
-      let text = "";
-      answer.setEncoding("utf8");
-      answer.on("data", (part: string) => {
-        text += part;
-        if (text.length > LONGEST) answer.destroy(new Error(`${url} answered more than ${LONGEST} bytes`));
-      });
-      answer.on("error", reject);
-      answer.on("end", () => {
-        if (answer.statusCode === 200) resolve(text);
-        else reject(new Error(`${url} answered ${answer.statusCode ?? 0}`));
-      });
-    });
-    call.on("timeout", () => call.destroy(new Error(`${url} gave no answer within ${TIMEOUT / 1000} s`)));
-    call.on("error", reject);
-  });
+export async function getKeys(url: string, options: Pick<HttpsRequest, "ca" | "headers">): Promise<string> {
+  const { code, text } = await send(url, { ...options, timeout: TIMEOUT, longest: LONGEST });
+  if (code !== 200) throw new Error(`${url} answered ${code}`);
+  return text;
 }
 
 /** A URL as it stands in a properties file, and in the command that puts it there. */

@@ -41,7 +41,7 @@ export async function ensembleProblems(members: readonly string[]): Promise<stri
  * after a roll another one does. With a member that was away, and comes back with what it had then, they could be a majority.
  * @param members all that there are to be, by their ordinals
  */
-export async function growthObstacle(members: readonly string[]): Promise<string | undefined> {
+export async function growthBlocker(members: readonly string[]): Promise<string | undefined> {
   const answers = await Promise.all(members.map(ask));
   const size = Math.max(0, ...answers.map(({ listed }) => listed));
   if (size === 0 || size >= members.length) return undefined;

@@ -7,11 +7,11 @@ import { UnsupportedApiError } from "@platformatic/kafka";
 import { type Cluster } from "../../../kafka/client/connection.ts";
 import { describeQuorum, lateVoters } from "../../../kafka/client/quorum.ts";
 import { explainCode } from "../../../kafka/client/retry.ts";
+import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { majority } from "../../../kafka/quorum.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import { QUORUM_LAG } from "../../brokers/sidecar/rules.ts";
-import { count } from "../../topics/job/format.ts";
-import { describeTopics } from "../../topics/job/observe.ts";
-import { type ClusterState, observeCluster, type PartitionState, partitionName, some } from "../reassign/state.ts";
+import { type ClusterState, observeCluster, type PartitionState, partitionName } from "../reassign/state.ts";
 
 export interface HealthOptions {
   /** Brokers with this id or a higher one are about to go: what they lack is no problem. */

@@ -7,18 +7,18 @@ import type { Cluster } from "../../../kafka/client/connection.ts";
 import { backOff, explain, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { removeVoters } from "../../../kafka/client/voters.ts";
 import type { Phase } from "../../../kafka/coordination.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { count } from "../../topics/job/format.ts";
 import { cordon, uncordon } from "../reassign/cordon.ts";
 import { drain, ImpossibleError } from "../reassign/reassign.ts";
-import { observeCluster, some } from "../reassign/state.ts";
+import { observeCluster } from "../reassign/state.ts";
 import { throttleRunning, unthrottle } from "../reassign/throttle.ts";
 import { absentBrokers } from "./absent.ts";
 import { type ClusterIdentity, clusterMismatch } from "./clusterIdentity.ts";
 import { needsAnswer, wrongStart } from "./coordination.ts";
 import { exists, foreignName, resolverConfig } from "./domain.ts";
-import { ensembleProblems, growthObstacle, isServed } from "./ensemble.ts";
+import { ensembleProblems, growthBlocker, isServed } from "./ensemble.ts";
 import { type HealthOptions, healthOf, underWay } from "./health.ts";
 import { reachable } from "./reach.ts";
 import { unreadable } from "./release.ts";
@@ -121,7 +121,7 @@ export async function preflight(cluster: Cluster, options: PreflightOptions, out
   const mends = !options.checks || options.phase === "rollback";
   const unled = await withoutController(cluster, mends ? options.grace : options.wait, retry);
 
-  const obstacle = () =>
+  const blocker = () =>
     retryUntil(
       "an answer of the brokers",
       briefly(options, retry),
@@ -129,9 +129,9 @@ export async function preflight(cluster: Cluster, options: PreflightOptions, out
         (await clusterMismatch(cluster, unled === undefined ? options : { ...options, voters: [] })) ??
         (await wrongStart(cluster, options.phase)) ??
         (await unreadable(cluster, options.reads)) ??
-        (await growthObstacle(options.members)),
+        (await growthBlocker(options.members)),
     );
-  const first = await obstacle();
+  const first = await blocker();
   if (first !== undefined) return end("refused", `refused: ${first}`);
   if (unled !== undefined) return leaderless(`no controller leads the brokers: ${unled}`, mends);
   const voters = { stay: options.voters, sameSet: true };
@@ -143,7 +143,7 @@ export async function preflight(cluster: Cluster, options: PreflightOptions, out
     return end("refused", `refused: a rolling restart is not safe now; ${OVERRIDE}`, problems);
   }
   // What it waited for may have been a roll that an interrupted `up` left behind, and that has led further meanwhile.
-  const second = await obstacle();
+  const second = await blocker();
   if (second !== undefined) return end("refused", `refused: ${second}`);
   try {
     await closeForNewReplicas(cluster, options.replicas, out);

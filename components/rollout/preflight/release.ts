@@ -4,10 +4,10 @@
  */
 import { ConfigSources } from "@platformatic/kafka";
 import { askVersions, type Cluster } from "../../../kafka/client/connection.ts";
+import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { featureLevelText, finalisedFeatures, METADATA_VERSION, metadataLevel } from "../../../kafka/features.ts";
-import { count } from "../../topics/job/format.ts";
-import { describeTopics } from "../../topics/job/observe.ts";
-import { observeCluster, some } from "../reassign/state.ts";
+import { count, some } from "../../../kafka/values/words.ts";
+import { observeCluster } from "../reassign/state.ts";
 
 /** KIP-1030: the first release whose brokers end at their start over a topic that states less. */
 const SEGMENTS = { key: "segment.bytes", least: 1_048_576, since: metadataLevel("4.1-IV0") ?? 0 };

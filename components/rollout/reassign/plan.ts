@@ -1,6 +1,6 @@
 /**
  * Where replicas should be: pure functions of where they are. Each plan moves as few replicas as it can, never puts two
- * replicas of a partition on one broker, and never leaves a partition in fewer racks than it must. Only `planCopies` changes
+ * replicas of a partition on one broker, and never leaves a partition in fewer racks than it must. Only `planReplicationFactors` changes
  * a replication factor.
  */
 import { type BrokerPlace, compare, Layout, type Move, type Placement } from "./layout.ts";
@@ -75,24 +75,24 @@ export function planSpread(placements: readonly Placement[], brokers: readonly B
 }
 
 /**
- * Gives partitions as many copies as their topics are to have. One more goes to a rack that the partition does not have yet where
+ * Gives partitions as many replicas as their topics are to have. One more goes to a rack that the partition does not have yet where
  * there is one, else to the broker with the fewest replicas; nothing that is there moves for it. Of too many the preferred
  * leader stays, and one that is in sync.
  * @param placements as for {@link planDrain}
  * @param brokers those that are up
- * @param copies by topic; others keep what they have
+ * @param factors by topic; others keep what they have
  */
 export function planReplicationFactors(
   placements: readonly Held[],
   brokers: readonly BrokerPlace[],
-  copies: ReadonlyMap<string, number>,
+  factors: ReadonlyMap<string, number>,
 ): BoundedPlan {
-  const wanted = ({ topic, replicas }: Placement) => copies.get(topic) ?? replicas.length;
+  const wanted = ({ topic, replicas }: Placement) => factors.get(topic) ?? replicas.length;
   const fits = (one: Placement) =>
     wanted(one) - one.replicas.length <= brokers.filter(({ id }) => !one.replicas.includes(id)).length;
   const possible = placements.filter(fits);
   const layout = new Layout(possible, brokers);
-  // First, so that new copies see where there is room.
+  // First, so that new replicas see where there is room.
   for (const [index, one] of possible.entries()) {
     for (let left = one.replicas.length - wanted(one); left > 0; left -= 1) {
       const from = dispensable(layout, index, one.isr, wanted(one));

@@ -7,11 +7,11 @@ import { weighed } from "../../../kafka/client/chunks.ts";
 import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
-import { count } from "../../topics/job/format.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import type { Move, Placement } from "./layout.ts";
 import { planDrain, planSpread } from "./plan.ts";
 import { withoutRoom } from "./room.ts";
-import { type ClusterState, observeCluster, partitionName, some, targets } from "./state.ts";
+import { type ClusterState, observeCluster, partitionName, targets } from "./state.ts";
 import { throttle, throttleRunning, unthrottle } from "./throttle.ts";
 
 export interface ReassignOptions {
@@ -73,7 +73,7 @@ export async function drain(cluster: Cluster, replicas: number, options: Reassig
       throw new ImpossibleError(`too little room on brokers that stay: ${some(full)}; ${remedy}`);
     }
     moved += moves.length;
-    await begin(cluster, state, moves, options);
+    await beginMoves(cluster, state, moves, options);
     for (const { topic, partition } of moves) still.delete(partitionName(topic, partition));
     return open;
   });
@@ -124,7 +124,7 @@ export async function executeMoves(
   await untilDone(cluster, options, async (state) => {
     if (moves === undefined) {
       const planned = plan(state);
-      await begin(cluster, state, planned, options);
+      await beginMoves(cluster, state, planned, options);
       moves = planned;
       const begun = new Set(planned.map(({ topic, partition }) => partitionName(topic, partition)));
       return state.partitions.filter((one) => one.moving || begun.has(partitionName(one.topic, one.partition)));
@@ -188,7 +188,7 @@ async function finish(cluster: Cluster, state: ClusterState, retry: RetryOptions
   if (lifted > 0) retry.say(`throttles taken away from ${count(lifted, "topic or broker")}`);
 }
 
-async function begin(
+export async function beginMoves(
   cluster: Cluster,
   state: ClusterState,
   moves: readonly Move[],

@@ -1,29 +1,33 @@
-/** Another number of copies of a topic: whether the brokers can hold them, and bringing them there. */
+/** Changes the replication factor of topics, after checking that the brokers can hold the replicas. */
 
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { TransientError } from "../../../kafka/client/retry.ts";
-import { count } from "../../topics/job/format.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import { type BoundedPlan, planReplicationFactors } from "./plan.ts";
 import { executeMoves, type ReassignOptions } from "./reassign.ts";
 import { withoutRoom } from "./room.ts";
-import { type ClusterState, observeCluster, partitionName, some } from "./state.ts";
+import { type ClusterState, observeCluster, partitionName } from "./state.ts";
 
 const MAKE_ROOM =
   "grow kafka.storage.data in an `up` before, or shorten retention; where that disk holds other things as well, allow the rule preflight";
 
-/** How many copies topics are to have, by name. */
-export type Copies = ReadonlyMap<string, number>;
+/** By name of the topic. */
+export type ReplicationFactors = ReadonlyMap<string, number>;
 
-const plan = ({ partitions, brokers }: ClusterState, copies: Copies): BoundedPlan =>
+const plan = ({ partitions, brokers }: ClusterState, factors: ReplicationFactors): BoundedPlan =>
   planReplicationFactors(
     partitions.map(({ topic, partition, target, isr }) => ({ topic, partition, replicas: target, isr })),
     brokers,
-    copies,
+    factors,
   );
 
-const tooFew = ({ brokers }: ClusterState, { impossible }: BoundedPlan, copies: Copies): string | undefined => {
+const tooFew = (
+  { brokers }: ClusterState,
+  { impossible }: BoundedPlan,
+  factors: ReplicationFactors,
+): string | undefined => {
   const names = impossible.map(
-    ({ topic, partition }) => `${partitionName(topic, partition)} × ${copies.get(topic) ?? 0}`,
+    ({ topic, partition }) => `${partitionName(topic, partition)} × ${factors.get(topic) ?? 0}`,
   );
   return names.length === 0
     ? undefined
@@ -31,14 +35,18 @@ const tooFew = ({ brokers }: ClusterState, { impossible }: BoundedPlan, copies: 
 };
 
 /**
- * What stands in the way of these copies, with the remedy; found before anything is changed.
+ * What blocks these replication factors, with the remedy; found before anything is changed.
  * @param room whether to ask brokers for it
  */
-export async function obstacle(cluster: Cluster, copies: Copies, room: boolean): Promise<string | undefined> {
-  if (copies.size === 0) return undefined;
+export async function blocker(
+  cluster: Cluster,
+  factors: ReplicationFactors,
+  room: boolean,
+): Promise<string | undefined> {
+  if (factors.size === 0) return undefined;
   const state = await observeCluster(cluster);
-  const planned = plan(state, copies);
-  const few = tooFew(state, planned, copies);
+  const planned = plan(state, factors);
+  const few = tooFew(state, planned, factors);
   if (few !== undefined) return `${few}; bring more brokers up, or set a lower replicationFactor`;
   const full = room ? await withoutRoom(cluster, state.brokers, planned.moves) : [];
   if (full.length === 0) return undefined;
@@ -46,13 +54,17 @@ export async function obstacle(cluster: Cluster, copies: Copies, room: boolean):
 }
 
 /**
- * Brings topics to their copies, and waits until those are in sync and nothing moves any more. What an earlier run has begun goes on.
+ * Gives topics their replication factors, and waits until all replicas are in sync and nothing moves any more. What an earlier run has begun goes on.
  * @returns partitions that were moved
  */
-export function bring(cluster: Cluster, copies: Copies, options: ReassignOptions): Promise<number> {
+export function applyReplicationFactors(
+  cluster: Cluster,
+  factors: ReplicationFactors,
+  options: ReassignOptions,
+): Promise<number> {
   const moves = (state: ClusterState) => {
-    const planned = plan(state, copies);
-    const few = tooFew(state, planned, copies);
+    const planned = plan(state, factors);
+    const few = tooFew(state, planned, factors);
     // One was up a moment ago.
     if (few !== undefined) throw new TransientError(few);
     return planned.moves;

@@ -70,9 +70,3 @@ export const partitionName = (topic: string, partition: number): string => `${to
 /** Where replicas will be once nothing moves any more: what plans are made from. */
 export const targets = (state: ClusterState): Placement[] =>
   state.partitions.map(({ topic, partition, target }) => ({ topic, partition, replicas: target }));
-
-/** A few names for a line, and how many more there are. */
-export function some(names: readonly string[], shown = 3): string {
-  const rest = names.length - shown;
-  return `${names.slice(0, shown).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
-}

@@ -4,7 +4,7 @@
  */
 import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
 import type { Cluster } from "../../../kafka/client/connection.ts";
-import { describeTopics } from "../../topics/job/observe.ts";
+import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { alter, type Change, onBrokers } from "./configs.ts";
 import type { Move } from "./layout.ts";
 import type { ClusterState } from "./state.ts";

@@ -5,9 +5,9 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { retryUntil } from "../../../kafka/client/retry.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { count } from "../../topics/job/format.ts";
 import type { Nodes } from "./kubernetes.ts";
 import { type Findings, findings, type Holder, nextStep, type Timing, type Wanted } from "./nodes.ts";
 

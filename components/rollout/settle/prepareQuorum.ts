@@ -1,9 +1,9 @@
 /** Has the metadata log know its voters, which lets their set change (KIP-853). Nothing leads back. */
 
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import { updateFeatures } from "../../../kafka/client/features.ts";
 import { describeQuorum } from "../../../kafka/client/quorum.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import { updateFeatures } from "../../topics/job/features.ts";
 
 const FEATURE = { "kraft.version": 1 };
 const UNKNOWN = /^[0-]+$/;

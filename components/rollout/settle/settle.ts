@@ -6,12 +6,12 @@
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { addVoters, removeVoters, type WantedVoters } from "../../../kafka/client/voters.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { count } from "../../topics/job/format.ts";
 import { uncordon } from "../reassign/cordon.ts";
 import { awaitRunning, drain, spread } from "../reassign/reassign.ts";
-import { type ClusterState, observeCluster, partitionName, some, targets } from "../reassign/state.ts";
+import { type ClusterState, observeCluster, partitionName, targets } from "../reassign/state.ts";
 import { electPreferred } from "./leaders.ts";
 import { prepareQuorum } from "./prepareQuorum.ts";
 import { unregister } from "./unregister.ts";

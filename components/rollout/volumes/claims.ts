@@ -27,7 +27,7 @@ export type Step =
 /** What the next step for a claim is; undefined stands for one that does not exist yet. A claim never shrinks. */
 export function nextStep({ size }: Wanted, claim: Claim | undefined): Step {
   if (!claim) return { kind: "wait", why: "it does not exist yet" };
-  const wanted = bytes(size);
+  const wanted = claimBytes(size);
   const asked = claim.spec?.resources?.requests?.storage ?? "0";
   if (claim.status?.phase !== "Bound") {
     return {
@@ -35,8 +35,8 @@ export function nextStep({ size }: Wanted, claim: Claim | undefined): Step {
       why: `it is ${claim.status?.phase ?? "not bound"}, and only a bound PersistentVolumeClaim can be expanded`,
     };
   }
-  if (bytes(asked) < wanted) return { kind: "grow", from: asked };
-  const has = bytes(claim.status.capacity?.storage ?? "0");
+  if (claimBytes(asked) < wanted) return { kind: "grow", from: asked };
+  const has = claimBytes(claim.status.capacity?.storage ?? "0");
   if (has >= wanted) return { kind: "done" };
   const said = (claim.status.conditions ?? [])
     .filter(({ status }) => status === "True")
@@ -46,5 +46,5 @@ export function nextStep({ size }: Wanted, claim: Claim | undefined): Step {
 }
 
 /** Kubernetes writes a size that is no whole number of bytes, such as 1.2Ti, in thousandths of them. */
-const bytes = (quantity: string): number =>
+export const claimBytes = (quantity: string): number =>
   /^\d+m$/.test(quantity) ? Math.ceil(Number(quantity.slice(0, -1)) / 1000) : (quantityBytes(quantity) ?? 0);

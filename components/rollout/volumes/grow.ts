@@ -4,9 +4,9 @@
  */
 
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { count } from "../../topics/job/format.ts";
 import { nextStep, type Wanted } from "./claims.ts";
 import type { Claims } from "./kubernetes.ts";
 

@@ -4,9 +4,9 @@
  */
 
 import { explain, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { newestSchemas, type Store } from "../../backup/metadata/store.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { count } from "../../topics/job/format.ts";
 import { BEGIN_ANEW, bringBack, standing } from "./bringBack.ts";
 import type { RegistryContents } from "./contents.ts";
 

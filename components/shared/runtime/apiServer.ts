@@ -1,9 +1,8 @@
 /** The API server, asked with the pod's own token about objects of a namespace, by default the pod's own. */
-import { readFileSync } from "node:fs";
-import { request } from "node:https";
-import { join } from "node:path";
+
 import { TransientError } from "../../../kafka/client/retry.ts";
 import { API_ACCESS } from "../../../kafka/paths.ts";
+import { accessFile, apiRequest, send } from "./https.ts";
 
 /** An object, or all of a kind. */
 export interface ObjectRef {
@@ -45,55 +44,38 @@ const CONTENT = { GET: undefined, PATCH: "application/merge-patch+json", POST: "
  * @throws Error where the pod has no token
  */
 export function ownApi(env: NodeJS.ProcessEnv, access = API_ACCESS): ApiServer {
-  const read = (file: string) => readFileSync(join(access, file), "utf8").trim();
-  const [namespace, ca] = [read("namespace"), read("ca.crt")];
-  const send = <T>(method: keyof typeof CONTENT, place: ObjectRef, body?: unknown): Promise<Answer<T>> =>
-    new Promise((resolve, reject) => {
-      const { api, plural, name, subresource, query } = place;
-      const path = [
-        ...[api, "namespaces", place.namespace ?? namespace, plural],
-        ...(name === undefined ? [] : [encodeURIComponent(name)]),
-        ...(subresource ? [subresource] : []),
-      ].join("/");
-      const content = CONTENT[method];
-      const call = request(
-        {
-          host: env["KUBERNETES_SERVICE_HOST"] ?? "kubernetes.default.svc",
-          port: env["KUBERNETES_SERVICE_PORT"] ?? "443",
-          path: `/${path}${query ? `?${new URLSearchParams(query).toString()}` : ""}`,
-          method,
-          ca,
-          timeout: TIMEOUT,
-          // Read anew each time: the kubelet renews it.
-          headers: {
-            authorization: `Bearer ${read("token")}`,
-            accept: place.metadataOnly === true ? METADATA : "application/json",
-            ...(content === undefined ? {} : { "content-type": content }),
-          },
-        },
-        (answer) => {
-          const parts: Buffer[] = [];
-          answer.on("data", (part: Buffer) => parts.push(part));
-          answer.on("error", (error) => {
-            reject(new TransientError(`the API server: ${error.message}`));
-          });
-          answer.on("end", () => {
-            try {
-              const found = JSON.parse(Buffer.concat(parts).toString("utf8")) as Answer<T>["body"];
-              resolve({ code: answer.statusCode ?? 0, body: found });
-            } catch {
-              reject(new TransientError(`the API server answered ${answer.statusCode ?? 0} without JSON`));
-            }
-          });
-        },
-      );
-      call.on("timeout", () => call.destroy(new Error(`no answer within ${TIMEOUT / 1000} s`)));
-      call.on("error", (error) => {
-        reject(new TransientError(`the API server: ${error.message}`));
-      });
-      call.end(body === undefined ? undefined : JSON.stringify(body));
+  const namespace = accessFile(access, "namespace");
+  const ask = async <T>(method: keyof typeof CONTENT, place: ObjectRef, body?: unknown): Promise<Answer<T>> => {
+    const content = CONTENT[method];
+    const { url, ...options } = apiRequest(env, access, pathOf(place, namespace), {
+      accept: place.metadataOnly === true ? METADATA : "application/json",
+      ...(content === undefined ? {} : { "content-type": content }),
     });
-  return { namespace, send };
+    const sent = body === undefined ? undefined : JSON.stringify(body);
+    const { code, text } = await send(url, { ...options, method, body: sent, timeout: TIMEOUT }).catch(
+      (error: unknown) => {
+        throw new TransientError(`the API server: ${(error as Error).message}`);
+      },
+    );
+    try {
+      return { code, body: JSON.parse(text) as Answer<T>["body"] };
+    } catch {
+      throw new TransientError(`the API server answered ${code} without JSON`);
+    }
+  };
+  return { namespace, send: ask };
+}
+
+function pathOf({ api, namespace, plural, name, subresource, query }: ObjectRef, own: string): string {
+  const parts = [
+    api,
+    "namespaces",
+    namespace ?? own,
+    plural,
+    name === undefined ? name : encodeURIComponent(name),
+    subresource,
+  ];
+  return `/${parts.filter((part) => part !== undefined).join("/")}${query ? `?${new URLSearchParams(query).toString()}` : ""}`;
 }
 
 /**

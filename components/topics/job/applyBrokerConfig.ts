@@ -7,9 +7,9 @@ import {
   protocolErrorsCodesById,
 } from "@platformatic/kafka";
 import type { Cluster, Target } from "../../../kafka/client/connection.ts";
+import type { Outcome } from "../../../kafka/client/outcome.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { shownText } from "../../../kafka/values/plainSecrets.ts";
-import type { Outcome } from "./apply.ts";
 import { type BrokerValue, isThreadCount, nextStep, planBrokerConfig, settleResets } from "./brokerConfig.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { Observation } from "./observe.ts";

@@ -1,9 +1,9 @@
 /** Finalised features of the cluster: raised to what is declared, never lowered. */
-import { FeatureUpgradeTypes, protocolErrors, protocolErrorsCodesById } from "@platformatic/kafka";
-import { askVersions, CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { askVersions, type Cluster } from "../../../kafka/client/connection.ts";
+import { updateFeatures } from "../../../kafka/client/features.ts";
+import type { Outcome } from "../../../kafka/client/outcome.ts";
+import type { RetryOptions } from "../../../kafka/client/retry.ts";
 import { finalisedFeatures, METADATA_VERSION } from "../../../kafka/features.ts";
-import type { Outcome } from "./apply.ts";
 import type { FeatureChange } from "./plan.ts";
 
 /** Levels of the cluster: what is finalised, and what the broker that was asked could do. */
@@ -30,46 +30,6 @@ export async function changesOfFeatures(cluster: Cluster, metadataVersion: strin
     finalised: new Map(answer.finalizedFeatures?.map(({ name, maxVersionLevel }) => [name, maxVersionLevel])),
     supported: new Map(answer.supportedFeatures?.map(({ name, maxVersion }) => [name, maxVersion])),
   });
-}
-
-/**
- * Milliseconds for which the controller may refuse a level that some node does not read: voters tell a new leader late what they read, and
- * sidecars see to controllers that are gone.
- */
-const TIMEOUT = 60_000;
-
-/** Sets features in one request, and again for as long as a refusal may pass. @returns refusals that stay; none where all are set */
-export async function updateFeatures(
-  cluster: Cluster,
-  levels: Readonly<Record<string, number>>,
-  retry: RetryOptions,
-): Promise<readonly string[]> {
-  const updates = Object.entries(levels).map(([feature, maxVersionLevel]) => ({
-    feature,
-    maxVersionLevel,
-    upgradeType: FeatureUpgradeTypes.UPGRADE,
-  }));
-  const end = Date.now() + TIMEOUT;
-  let refusals: readonly string[] = [];
-  const attempt = async () => {
-    refusals = [];
-    const answer = await cluster.call("controller", "UpdateFeatures", CHANGE_TIMEOUT, updates, false);
-    const errors = [answer, ...answer.results].filter(({ errorCode }) => errorCode !== 0);
-    refusals = [...new Set(errors.map(({ errorCode, errorMessage }) => explainCode(errorCode, errorMessage)))];
-    const passes = errors.some(({ errorCode }) => {
-      const id = protocolErrorsCodesById[errorCode];
-      if (id === "INVALID_UPDATE_VERSION") return Date.now() < end;
-      return id !== undefined && protocolErrors[id]?.canRetry === true;
-    });
-    if (passes) throw new TransientError(refusals.join("; "));
-  };
-  try {
-    await retryUntil("the controller to raise features", retry, attempt);
-  } catch (error) {
-    // Without an answer nobody knows what it has done.
-    if (refusals.length === 0) throw error;
-  }
-  return refusals;
 }
 
 /** Raises the features, after all else: what keeps them down keeps no topic and no user waiting. */

@@ -4,9 +4,12 @@ import { aclText } from "../../../kafka/access/acl.ts";
 import { ANY_CLIENT } from "../../../kafka/access/userFile.ts";
 import { featureLevelText } from "../../../kafka/features.ts";
 import { shownText } from "../../../kafka/values/plainSecrets.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import type { AccessAction } from "../../users/job/plan.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { Action, FeatureChange, Plan } from "./plan.ts";
+
+export { count };
 
 /** Names of unmanaged topics that the text shows; `--json` lists all. */
 const SHOWN = 20;
@@ -14,17 +17,12 @@ const SHOWN = 20;
 /** What follows the actions: who is left alone, and the numbers. */
 export function formatSummary(plan: Plan): string[] {
   const lines: string[] = [];
-  if (plan.unmanaged.length > 0) lines.push(`  unmanaged, left alone: ${some(plan.unmanaged)}`);
+  if (plan.unmanaged.length > 0) lines.push(`  unmanaged, left alone: ${some(plan.unmanaged, SHOWN)}`);
   const users = plan.unmanagedUsers ?? [];
-  if (users.length > 0) lines.push(`  undeclared users, left alone: ${some(users)}`);
+  if (users.length > 0) lines.push(`  undeclared users, left alone: ${some(users, SHOWN)}`);
   const denied = plan.deniedUsers ?? [];
-  if (denied.length > 0) lines.push(`  DENY ACLs added by hand, left alone: ${some(denied)}`);
+  if (denied.length > 0) lines.push(`  DENY ACLs added by hand, left alone: ${some(denied, SHOWN)}`);
   return [...lines, summary(plan)];
-}
-
-function some(names: readonly string[]): string {
-  const rest = names.length - SHOWN;
-  return `${names.slice(0, SHOWN).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
 }
 
 export function formatAction(action: Action): string {
@@ -39,7 +37,7 @@ export function formatAction(action: Action): string {
       return `~ grow ${action.topic}  ${action.from} → ${action.to} partitions`;
     case "alter":
       return `~ alter ${action.topic}  ${action.changes.map(formatChange).join(", ")}`;
-    case "copies":
+    case "replicationFactor":
       return `~ replication factor of ${action.topic}  ${action.from === action.to ? `${action.to}, under way` : `${action.from} → ${action.to}`}`;
     case "delete":
       return `- delete ${action.topic}  ${count(action.partitions, "partition")} and the data in them`;
@@ -71,11 +69,6 @@ function formatAccess(action: AccessAction): string {
   }
 }
 
-/** `1 topic`, `2 topics`. */
-export function count(n: number, noun: string): string {
-  return `${n} ${noun}${n === 1 ? "" : "s"}`;
-}
-
 function shape(spec: Extract<Action, { kind: "create" }>["spec"]): string {
   const config = Object.entries(spec.config)
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -101,7 +94,7 @@ function summary(plan: Plan): string {
     ["create", "to create"],
     ["grow", "to grow"],
     ["alter", "to alter"],
-    ["copies", "with another replication factor"],
+    ["replicationFactor", "with another replication factor"],
     ["recreate", "to recreate"],
     ["delete", "to delete"],
     ["refuse", "refused"],

@@ -1,7 +1,7 @@
 /** A new topic is of use once every broker knows it and every partition has a leader. */
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import { count } from "./format.ts";
+import { count } from "../../../kafka/values/words.ts";
 import type { Observation } from "./observe.ts";
 import type { Plan } from "./plan.ts";
 

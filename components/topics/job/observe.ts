@@ -1,10 +1,11 @@
 /** What the cluster holds: all topics in one request, and the configs set on those that are declared. */
-import { ConfigResourceTypes, ConfigSources } from "@platformatic/kafka";
-import { chunks } from "../../../kafka/client/chunks.ts";
-import type { Answer, Cluster } from "../../../kafka/client/connection.ts";
-import { explainCode } from "../../../kafka/client/retry.ts";
+import { ConfigSources } from "@platformatic/kafka";
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { type ClusterState, observeCluster } from "../../rollout/reassign/state.ts";
 import type { ActualTopic } from "./plan.ts";
+
+export { describeTopics };
 
 export interface Observation {
   readonly brokers: ClusterState["brokers"];
@@ -12,9 +13,6 @@ export interface Observation {
   readonly topics: ReadonlyMap<string, ActualTopic>;
 }
 
-/** Topics of one DescribeConfigs request: large enough to save round trips, small enough to overlap broker and agent. */
-const DESCRIBE_BATCH = 500;
-const UNKNOWN_TOPIC = 3;
 /** Configs by which a topic keeps records or loses them, also where it has them from the brokers. */
 const KEEPING = ["cleanup.policy", "retention.bytes"];
 const NO_ID = "00000000-0000-0000-0000-000000000000";
@@ -24,13 +22,18 @@ export async function observe(cluster: Cluster, declared: ReadonlySet<string>): 
   const state = await observeCluster(cluster);
   const topics = new Map<string, ActualTopic>();
   for (const { topic: name, topicId, target, moving, isr } of state.partitions) {
-    const { partitions = 0, replicationFactor = Infinity, mostCopies = 0, inSync = Infinity } = topics.get(name) ?? {};
+    const {
+      partitions = 0,
+      replicationFactor = Infinity,
+      mostReplicas = 0,
+      inSync = Infinity,
+    } = topics.get(name) ?? {};
     topics.set(name, {
       name,
       topicId: topicId === NO_ID ? undefined : topicId,
       partitions: partitions + 1,
       replicationFactor: Math.min(replicationFactor, target.length),
-      mostCopies: Math.max(mostCopies, target.length),
+      mostReplicas: Math.max(mostReplicas, target.length),
       ...(moving || inSync < Infinity ? { inSync: Math.min(inSync, moving ? isr.length : Infinity) } : {}),
       config: {},
     });
@@ -48,32 +51,4 @@ export async function observe(cluster: Cluster, declared: ReadonlySet<string>): 
     if (topic) topics.set(resourceName, { ...topic, config, defaults });
   }
   return { brokers: state.brokers, topics };
-}
-
-/**
- * Configs of topics with where each comes from; a topic that is gone meanwhile is left out.
- * @param keys the configs to ask for; `null` for all
- */
-export async function describeTopics(
-  cluster: Cluster,
-  names: readonly string[],
-  keys: string[] | null,
-): Promise<Answer<"DescribeConfigs">["results"]> {
-  const answers = await Promise.all(
-    chunks(names, DESCRIBE_BATCH).map((batch) => {
-      const resources = batch.map((resourceName) => ({
-        resourceType: ConfigResourceTypes.TOPIC,
-        resourceName,
-        configurationKeys: keys,
-      }));
-      return cluster.call("any", "DescribeConfigs", resources, false, false);
-    }),
-  );
-  const results = answers.flatMap((answer) => answer.results);
-  const refused = results.find(({ errorCode }) => errorCode !== 0 && errorCode !== UNKNOWN_TOPIC);
-  if (refused) {
-    const { resourceName, errorCode, errorMessage } = refused;
-    throw new Error(`configs of topic ${resourceName}: ${explainCode(errorCode, errorMessage)}`);
-  }
-  return results.filter(({ errorCode }) => errorCode === 0);
 }

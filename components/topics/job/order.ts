@@ -1,6 +1,6 @@
 /**
  * What comes before replicas move and what after, so that writes with acks=all go on all along. Pure. A partition takes none while
- * fewer copies are in sync than min.insync.replicas asks for: that is raised once more copies are there, and lowered before
+ * fewer replicas are in sync than min.insync.replicas asks for: that is raised once more replicas are there, and lowered before
  * some go.
  */
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
@@ -18,7 +18,7 @@ export const INTERNAL = ["__consumer_offsets", "__transaction_state", "__share_g
  */
 export function internalTopics(
   actual: ReadonlyMap<string, ActualTopic>,
-  copies: number,
+  replicationFactor: number,
   minInSync: string | undefined,
 ): TopicSpec[] {
   return INTERNAL.flatMap((name): TopicSpec[] => {
@@ -30,7 +30,7 @@ export function internalTopics(
       {
         name,
         partitions,
-        replicationFactor: copies,
+        replicationFactor,
         config: { ...config, ...stated },
         state: "present",
         recreate: false,
@@ -47,7 +47,7 @@ export interface Stages {
 
 /** Parts the actions of a plan by what has to wait for replicas that move, by this run or by another one. */
 export function inStages(actions: readonly Action[], topics: ReadonlyMap<string, ActualTopic>): Stages {
-  const moves = actions.some(({ kind }) => kind === "copies");
+  const moves = actions.some(({ kind }) => kind === "replicationFactor");
   const fewest = Math.min(...[...topics.values()].map(({ inSync = Infinity }) => inSync));
   // Where one of both is the brokers' default, it may be a raise.
   const raises = ({ key, from, to }: ConfigChange) => key === MIN_ISR && Number(to ?? Infinity) > Number(from ?? 0);

@@ -18,11 +18,11 @@ export interface ActualTopic {
   /** Another one for a topic that is made anew; absent where brokers give none, with an inter.broker.protocol.version before 2.8. */
   readonly topicId?: string | undefined;
   readonly partitions: number;
-  /** Copies that each partition has or is about to have; of those that differ the fewest. */
+  /** Replicas that each partition has or is about to have; of those that differ the fewest. */
   readonly replicationFactor: number;
-  /** The most copies; default as many as the others have. */
-  readonly mostCopies?: number;
-  /** Fewest copies in sync of a partition that is being reassigned; absent where none is. */
+  /** The most replicas; default as many as the others have. */
+  readonly mostReplicas?: number;
+  /** Fewest replicas in sync of a partition that is being reassigned; absent where none is. */
   readonly inSync?: number;
   /** Configs that are set on the topic itself; defaults are not in here. */
   readonly config: Readonly<Record<string, string>>;
@@ -36,8 +36,8 @@ export type TopicAction =
   | { readonly kind: "create"; readonly topic: string; readonly spec: TopicSpec }
   | { readonly kind: "grow"; readonly topic: string; readonly from: number; readonly to: number }
   | { readonly kind: "alter"; readonly topic: string; readonly changes: readonly ConfigChange[] }
-  /** Another number of copies; the same one where an earlier run has begun it. */
-  | { readonly kind: "copies"; readonly topic: string; readonly from: number; readonly to: number }
+  /** Another replication factor; the same one where an earlier run has begun it. */
+  | { readonly kind: "replicationFactor"; readonly topic: string; readonly from: number; readonly to: number }
   | {
       readonly kind: "delete";
       readonly topic: string;
@@ -97,7 +97,7 @@ export interface Plan<A extends Action = Action> {
 /** What is refused else. */
 export interface Allowed {
   /** Replicas may be added and taken away. */
-  readonly copies?: boolean;
+  readonly movesReplicas?: boolean;
   /** Compacted topics may become ones that brokers delete from by age alone, the last record of a key as well. */
   readonly endOfCompaction?: boolean;
   /** Topics that somebody else made may keep less than they do. */
@@ -130,7 +130,7 @@ export function planTopics(
 function planTopic(
   spec: TopicSpec,
   actual: ActualTopic | undefined,
-  { copies = false, endOfCompaction = false, lessRetention = false, sizeLimit = "-1" }: Allowed,
+  { movesReplicas = false, endOfCompaction = false, lessRetention = false, sizeLimit = "-1" }: Allowed,
 ): TopicAction[] {
   const topic = spec.name;
   if (spec.state === "absent")
@@ -151,7 +151,7 @@ function planTopic(
       reason: `Kafka cannot take partitions away; set partitions to ${actual.partitions} or more, or set recreate on this topic, which deletes its data`,
     });
   }
-  if (spec.replicationFactor !== actual.replicationFactor && !copies) {
+  if (spec.replicationFactor !== actual.replicationFactor && !movesReplicas) {
     refusals.push({
       kind: "refuse",
       topic,
@@ -198,10 +198,10 @@ function planTopic(
     actions.push({ kind: "grow", topic, from: actual.partitions, to: spec.partitions });
   }
   if (changes.length > 0) actions.push({ kind: "alter", topic, changes });
-  const { replicationFactor: fewest, mostCopies: most = fewest, inSync } = actual;
+  const { replicationFactor: fewest, mostReplicas: most = fewest, inSync } = actual;
   const to = spec.replicationFactor;
-  if (copies && (fewest !== to || most !== to || inSync !== undefined)) {
-    actions.push({ kind: "copies", topic, from: fewest === to ? most : fewest, to });
+  if (movesReplicas && (fewest !== to || most !== to || inSync !== undefined)) {
+    actions.push({ kind: "replicationFactor", topic, from: fewest === to ? most : fewest, to });
   }
   return actions;
 }

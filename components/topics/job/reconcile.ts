@@ -2,21 +2,23 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { namesOf } from "../../../kafka/access/logins.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import type { Failure } from "../../../kafka/client/outcome.ts";
 import { backOff, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { clusterMismatch } from "../../rollout/preflight/clusterIdentity.ts";
-import { bring, obstacle } from "../../rollout/reassign/replicationFactor.ts";
+import { applyReplicationFactors, blocker } from "../../rollout/reassign/replicationFactor.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { applyAccess } from "../../users/job/apply.ts";
 import { changesOfAccess, type DesiredAccess } from "../../users/job/changes.ts";
 import { awaitCredentials } from "../../users/job/credentialPropagation.ts";
 import type { AccessPlan } from "../../users/job/plan.ts";
-import { apply, type Failure, rehearse, total } from "./apply.ts";
+import { apply, rehearse, total } from "./apply.ts";
 import { alterBrokerConfig, changesOfBrokerConfig } from "./applyBrokerConfig.ts";
 import type { ConfigChange } from "./configChange.ts";
 import { changesOfFeatures, raiseFeatures } from "./features.ts";
-import { count, formatAction, formatSummary } from "./format.ts";
+import { formatAction, formatSummary } from "./format.ts";
 import { awaitLeaders } from "./leaders.ts";
 import { type Observation, observe } from "./observe.ts";
 import { INTERNAL, inStages, internalTopics, MIN_ISR } from "./order.ts";
@@ -36,7 +38,7 @@ export interface Desired {
 
 /** That replicas may be added and taken away. */
 export interface ReplicationOptions {
-  /** Copies of Kafka's internal topics; those of declared topics are declared. */
+  /** Replication factor of Kafka's internal topics; those of declared topics are declared. */
   readonly internal: number;
   /** Bytes a second and broker; null for no limit. */
   readonly throttle: number | null;
@@ -54,7 +56,7 @@ export interface ReconcileOptions {
   readonly unattended: boolean;
   /** Wait until every broker shows the new partitions with leaders, and lets new logins in. */
   readonly wait: boolean;
-  /** Default: another number of copies is refused. */
+  /** Default: another replication factor is refused. */
   readonly replication?: ReplicationOptions | undefined;
   /** Default: a topic that is compacted stays so. */
   readonly endOfCompaction?: boolean;
@@ -100,15 +102,15 @@ export async function reconcile(
   const start = Date.now();
   const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
   const { topics, brokerConfig, metadataVersion, access } = desired;
-  const { replication: copies } = options;
+  const { replication } = options;
   // A run that nobody looks at leaves to an `up` what that one refuses.
   const allowed = {
-    copies: copies !== undefined,
+    movesReplicas: replication !== undefined,
     endOfCompaction: options.unattended || (options.endOfCompaction ?? false),
     lessRetention: options.unattended,
     sizeLimit: brokerConfig?.["log.retention.bytes"],
   };
-  const described = new Set([...topics.map((spec) => spec.name), ...(copies ? INTERNAL : [])]);
+  const described = new Set([...topics.map((spec) => spec.name), ...(replication ? INTERNAL : [])]);
   const look = () => retryUntil(`brokers at ${options.brokers.join(",")}`, retry, () => observe(cluster, described));
   const asked = !options.check && !options.unattended;
   const ofCluster = (brokers: Observation["brokers"]) =>
@@ -141,7 +143,7 @@ export async function reconcile(
       return end("failed", NO_PLAN, `${line}; the next run sees to it`);
     }
     const { features, configs, users } = await ofCluster(seen.brokers);
-    const internal = copies ? internalTopics(seen.topics, copies.internal, brokerConfig?.[MIN_ISR]) : [];
+    const internal = replication ? internalTopics(seen.topics, replication.internal, brokerConfig?.[MIN_ISR]) : [];
     const planned = planTopics([...topics, ...internal], seen.topics, allowed);
     const whole = withAccess(withCluster(planned, features, configs), users);
     const { scheduled, left } = options.unattended ? share(whole.actions) : { scheduled: whole.actions, left: [] };
@@ -160,7 +162,7 @@ export async function reconcile(
     const endWithLocks = async (outcome: "refused" | "failed", why: string, failures: readonly Failure[] = []) => {
       const actions = options.check || !access ? [] : plan.actions.filter(ofThoseWhoGo(access));
       if (!access || actions.length === 0) return end(outcome, plan, `${why}; nothing was changed`, failures);
-      const locked = await applyAccess(cluster, { ...plan, actions }, access, retry);
+      const locked = await applyAccess(cluster, { actions }, access, retry);
       const line = `${why}; users that are to go were shut out, and nothing else was changed`;
       return end(outcome, plan, line, [...failures, ...locked.failures]);
     };
@@ -175,10 +177,10 @@ export async function reconcile(
 
     seen = await enoughBrokers(seen, plan, look, retry);
     const wanted = new Map(
-      plan.actions.flatMap((one) => (one.kind === "copies" ? [[one.topic, one.to] as const] : [])),
+      plan.actions.flatMap((one) => (one.kind === "replicationFactor" ? [[one.topic, one.to] as const] : [])),
     );
     const unfit = await retryUntil("an answer about replicas", retry, () =>
-      obstacle(cluster, wanted, copies?.room ?? true),
+      blocker(cluster, wanted, replication?.room ?? true),
     );
     if (unfit !== undefined) return endWithLocks("refused", `refused: ${unfit}`);
     const configure = (actions: readonly Action[], validateOnly: boolean) =>
@@ -192,14 +194,14 @@ export async function reconcile(
       total([
         await configure(actions, false),
         await apply(cluster, { ...plan, actions }, retry),
-        ...(access ? [await applyAccess(cluster, { ...plan, actions }, access, retry)] : []),
+        ...(access ? [await applyAccess(cluster, { actions }, access, retry)] : []),
       ]);
     const { before, after } = inStages(plan.actions, seen.topics);
     let applied = rehearsal.raced ? rehearsal : await execute(before);
     const isDone = () => applied.failures.length === 0 && !applied.raced;
     if (isDone() && options.wait) await awaitLeaders(cluster, plan, seen.brokers, retry);
     if (isDone() && wanted.size + after.length > 0) {
-      await bring(cluster, wanted, { retry, throttle: copies?.throttle });
+      await applyReplicationFactors(cluster, wanted, { retry, throttle: replication?.throttle });
       applied = await execute(after);
     }
     if (applied.failures.length > 0) {
@@ -261,7 +263,7 @@ async function enoughBrokers(
   const needed = Math.max(
     0,
     ...plan.actions.map((action) => {
-      if (action.kind === "copies") return action.to;
+      if (action.kind === "replicationFactor") return action.to;
       return action.kind === "create" || action.kind === "recreate" ? action.spec.replicationFactor : 0;
     }),
   );

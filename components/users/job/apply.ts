@@ -6,14 +6,13 @@ import type { Acl } from "../../../kafka/access/acl.ts";
 import { ANY_CLIENT, OTHER_CLIENTS } from "../../../kafka/access/userFile.ts";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import type { Failure, Outcome } from "../../../kafka/client/outcome.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import type { Failure, Outcome } from "../../topics/job/apply.ts";
-import type { Plan } from "../../topics/job/plan.ts";
 import type { DesiredAccess } from "./changes.ts";
 import { encode } from "./codes.ts";
 import { DISABLED_ITERATIONS, ITERATIONS } from "./disabledCredential.ts";
 import { USER } from "./observe.ts";
-import type { AccessAction } from "./plan.ts";
+import type { AccessAction, Actions } from "./plan.ts";
 
 const KEY_BYTES = 64;
 const ENTRIES_PER_REQUEST = 1_000;
@@ -26,7 +25,7 @@ interface Answer {
 
 export async function applyAccess(
   cluster: Cluster,
-  { actions }: Plan,
+  { actions }: Actions,
   { passwords }: Pick<DesiredAccess, "passwords">,
   retry: RetryOptions,
 ): Promise<Outcome> {

@@ -2,10 +2,13 @@
 
 import type { ClusterOptions } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import type { Plan } from "../../topics/job/plan.ts";
 import { canAuthenticate, type DesiredAccess } from "./changes.ts";
+import type { AccessAction, Actions } from "./plan.ts";
 
 const PACE = { first: 50, longest: 1_000 };
+
+const isCredential = (action: { kind: string }): action is Extract<AccessAction, { kind: "credential" }> =>
+  action.kind === "credential";
 
 /**
  * Waits until each broker lets in who was let in last: brokers read one log, so that they then know all that came before.
@@ -13,13 +16,13 @@ const PACE = { first: 50, longest: 1_000 };
  * @throws TransientError that names the broker, when the deadline passes first
  */
 export async function awaitCredentials(
-  { actions }: Pick<Plan, "actions">,
+  { actions }: Actions,
   { passwords, brokerEndpoint }: Pick<DesiredAccess, "passwords" | "brokerEndpoint">,
   retry: RetryOptions,
   letsIn = canAuthenticate,
 ): Promise<void> {
-  const last = actions.findLast((action) => action.kind === "credential" && action.change !== "lock");
-  if (last?.kind !== "credential") return;
+  const last = actions.filter(isCredential).findLast(({ change }) => change !== "lock");
+  if (last === undefined) return;
   const { login } = last;
   const isKnown = async (broker: ClusterOptions) => {
     try {

@@ -36,6 +36,11 @@ export type AccessAction =
       readonly changes: readonly QuotaChange[];
     };
 
+/** Of any plan: actions of other kinds than those of users are passed over. */
+export interface Actions {
+  readonly actions: readonly { readonly kind: string }[];
+}
+
 export interface AccessPlan {
   /** In the order in which they are carried out: nobody can log in before his rights and limits are there. */
   readonly actions: readonly AccessAction[];
