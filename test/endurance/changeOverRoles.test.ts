@@ -9,7 +9,7 @@ import { Producer, stringSerializers } from "@platformatic/kafka";
 import { kafkaHome } from "../../bench/tools.ts";
 import { OWN_LOGIN } from "../../components/connect/config/workers.ts";
 import { targetRights } from "../../components/mirrorMaker/connectors.ts";
-import { readEntries } from "../../components/mirrorMaker/dr/deny.ts";
+import { readAcls } from "../../components/mirrorMaker/dr/deny.ts";
 import { may } from "../../kafka/access/acl.ts";
 import { withAdmin } from "../support/kafkaFacts.ts";
 import { until } from "../support/kube.ts";
@@ -41,7 +41,7 @@ describe("clients that change over between two clusters", function () {
     return lines.join("\n");
   };
 
-  const untilWhole = async () => {
+  const untilCopied = async () => {
     let said = "";
     const ask = async () => {
       const { code, lines } = await worker.dr("dr-status");
@@ -100,12 +100,12 @@ describe("clients that change over between two clusters", function () {
           },
         },
       });
-      await untilWhole();
+      await untilCopied();
       assert.match(await dr(0, "dr-rehearse"), /equal: \d+ records of 2 partitions/);
 
       assert.match(await dr(0, "dr-switch"), /nothing was changed/);
       const denied = async (kafka: PlainKafka) =>
-        (await readEntries(kafka.cluster, retry()))?.filter(({ acl }) => acl.permission === "deny").length;
+        (await readAcls(kafka.cluster, retry()))?.filter(({ acl }) => acl.permission === "deny").length;
       assert.equal(await denied(old), 0);
       assert.match(await dr(0, "dr-switch", ["--yes"], move(here)), /0 records lost/);
       await writer.more(50);
@@ -115,7 +115,7 @@ describe("clients that change over between two clusters", function () {
       await dr(0, "dr-switch", ["--back", "--yes"], move(old));
       assert.equal(await denied(here), 0);
       await writer.more(50);
-      await untilWhole();
+      await untilCopied();
     } finally {
       await writer.stop();
       for (const group of Object.values(groups)) Object.assign(group, { restMs: 0, commitEvery: 100 });
@@ -128,7 +128,7 @@ describe("clients that change over between two clusters", function () {
       ).catch(console.log);
       for (const group of Object.values(groups)) await group.stop();
     }
-    await untilWhole();
+    await untilCopied();
     console.log(`        pause ${writer.pauseMs()} ms, unsure ${writer.unsure()}`);
     for (const kafka of [old, here]) {
       const records = await readTopic(kafka.login("root"), TOPIC);
@@ -160,7 +160,7 @@ describe("clients that change over between two clusters", function () {
       await producer.close();
     };
     await write(1_000_000, 20);
-    await untilWhole();
+    await untilCopied();
     await worker.pause("old-to-here.Source");
     await write(2_000_000, 12);
     assert.match(await dr(2, "dr-status"), /orders {2}2 partitions {2}12 offsets and \d+ s behind/);

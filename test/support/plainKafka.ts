@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Brokers, startBrokers } from "../../bench/brokers.ts";
-import { addEntries, type Entry } from "../../components/mirrorMaker/dr/deny.ts";
+import { type AclBinding, createAcls } from "../../components/mirrorMaker/dr/deny.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
 import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
 import type { Client } from "./topicReader.ts";
@@ -53,8 +53,8 @@ export async function startPlainKafka(libs: string, host?: string): Promise<Plai
     jaas,
     login: (user) => ({ brokers: brokers.addresses, sasl: sasl(user) }),
     allow: async (user, acls) => {
-      const entries = acls.map((acl): Entry => ({ principal: `User:${user}`, acl }));
-      await addEntries(cluster, entries, { deadline: Date.now() + 30_000, say: () => undefined });
+      const entries = acls.map((acl): AclBinding => ({ principal: `User:${user}`, acl }));
+      await createAcls(cluster, entries, { deadline: Date.now() + 30_000, say: () => undefined });
     },
     stop: async () => {
       await cluster.close();

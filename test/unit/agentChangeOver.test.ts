@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { connectorsOf } from "../../components/mirrorMaker/copies.ts";
-import { closing, type Entry, isFenced, opening } from "../../components/mirrorMaker/dr/deny.ts";
+import { type AclBinding, aclsToRemove, denyAcls, isDenied } from "../../components/mirrorMaker/dr/deny.ts";
 import {
   changingFlow,
   chosenTopics,
@@ -11,7 +11,7 @@ import {
   endOf,
   flowsOf,
 } from "../../components/mirrorMaker/dr/flow.ts";
-import { ahead, positionIn, within } from "../../components/mirrorMaker/dr/groups.ts";
+import { offsetIn, within, withoutPassed } from "../../components/mirrorMaker/dr/groups.ts";
 import { endsIn, noteOf } from "../../components/mirrorMaker/dr/knownEnds.ts";
 import { lossOf, tellLoss } from "../../components/mirrorMaker/dr/lost.ts";
 import { compared } from "../../components/mirrorMaker/dr/rehearse.ts";
@@ -110,29 +110,29 @@ const acl = (change: Partial<Acl>): Acl => ({
 });
 
 describe("clients that are kept out", () => {
-  const shop: Entry = { principal: "User:shop", acl: acl({ operation: "Write" }) };
+  const shop: AclBinding = { principal: "User:shop", acl: acl({ operation: "Write" }) };
 
   it("are let in again by what has kept them out, and by nothing else", () => {
-    const closed = [shop, ...closing([shop], TOPIC, "User:mirror")];
+    const closed = [shop, ...denyAcls([shop], TOPIC, "User:mirror")];
     assert.equal(closed.length, 3);
-    assert.ok(isFenced(closed, TOPIC));
-    assert.deepEqual(closing(closed, TOPIC, "User:mirror"), []);
-    assert.deepEqual(new Set(opening(closed, TOPIC, "User:mirror")), new Set(closed.slice(1)));
+    assert.ok(isDenied(closed, TOPIC));
+    assert.deepEqual(denyAcls(closed, TOPIC, "User:mirror"), []);
+    assert.deepEqual(new Set(aclsToRemove(closed, TOPIC, "User:mirror")), new Set(closed.slice(1)));
   });
 
   it("stay out where somebody else has denied them before", () => {
-    const denied: Entry = { principal: "User:*", acl: acl({ permission: "deny", operation: "Write" }) };
-    assert.deepEqual(closing([denied], TOPIC, "User:mirror"), []);
-    assert.deepEqual(opening([denied], TOPIC, "User:mirror"), []);
+    const denied: AclBinding = { principal: "User:*", acl: acl({ permission: "deny", operation: "Write" }) };
+    assert.deepEqual(denyAcls([denied], TOPIC, "User:mirror"), []);
+    assert.deepEqual(aclsToRemove([denied], TOPIC, "User:mirror"), []);
   });
 
   it("leave the copy reading where brokers let everybody in who meets no entry", () => {
-    const closed = closing([], TOPIC, "User:mirror");
+    const closed = denyAcls([], TOPIC, "User:mirror");
     const kept = closed.filter(({ principal }) => principal === "User:mirror").map((entry) => entry.acl.operation);
     assert.deepEqual(kept, ["Read", "DescribeConfigs"]);
-    assert.equal(opening(closed, TOPIC, "User:mirror").length, closed.length);
-    const prefixed: Entry = { principal: "User:shop", acl: acl({ pattern: "prefixed", name: "ord" }) };
-    assert.equal(closing([prefixed], TOPIC, "User:mirror").length, 2);
+    assert.equal(aclsToRemove(closed, TOPIC, "User:mirror").length, closed.length);
+    const prefixed: AclBinding = { principal: "User:shop", acl: acl({ pattern: "prefixed", name: "ord" }) };
+    assert.equal(denyAcls([prefixed], TOPIC, "User:mirror").length, 2);
   });
 });
 
@@ -209,8 +209,8 @@ describe("groups and losses", () => {
       offsets: { orders: { 0: { offset: 5 }, 1: { offset: 7 } }, stock: { 0: { offset: 1 } } },
     };
     const there = { name: "shop", offsets: { orders: { 0: { offset: 9 } }, stock: { 0: { offset: 1 } } } };
-    assert.deepEqual(ahead(wanted, there).offsets, { orders: { 1: { offset: 7 } } });
-    assert.deepEqual(ahead(wanted, undefined), wanted);
+    assert.deepEqual(withoutPassed(wanted, there).offsets, { orders: { 1: { offset: 7 } } });
+    assert.deepEqual(withoutPassed(wanted, undefined), wanted);
     assert.deepEqual(Object.keys(within(wanted, new Set(["stock"])).offsets), ["stock"]);
   });
 
@@ -219,7 +219,7 @@ describe("groups and losses", () => {
     const source = memoryLog([at(1_000, "a"), at(1_010, "b"), at(1_005, "c"), at(1_020, "d")], 10);
     const copy = memoryLog([at(1_000, "a"), at(1_005, "c"), at(1_020, "d")]);
     // Its next one is b, and c has an earlier time by the clock of another producer.
-    const place = await positionIn(copy, source, 11, { copied: 14, next: 3 });
+    const place = await offsetIn(copy, source, 11, { copied: 14, next: 3 });
     assert.ok(place <= 1, `goes on at ${place}, after c`);
   });
 

@@ -215,7 +215,7 @@ describe("clients that change over to the stack", () => {
     here.write("native", "n");
     said.length = 0;
     assert.equal(await switchBack(scene, { ...ALL, yes: false, connector: BACK }), EXIT.ok);
-    assert.match(said.join("\n"), /^plan: from eu back to old, with 1 offset that it lacks: orders$/m);
+    assert.match(said.join("\n"), /^plan: failback from eu to old, with 1 offset that it lacks: orders$/m);
     assert.match(said.join("\n"), /^ {2}native {2}stays at eu: old never had it; --topics names it$/m);
     const all = { ...ALL, yes: false, connector: BACK, topics: "native" };
     assert.equal(await switchBack(scene, all), EXIT.ok);

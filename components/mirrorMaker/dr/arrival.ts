@@ -30,7 +30,7 @@ export interface Ends {
 
 export interface Arrived {
   /** `orders/0` → where its copy ends. */
-  readonly whole: ReadonlyMap<string, Shared>;
+  readonly copyEnds: ReadonlyMap<string, Shared>;
   /** Partitions whose last record is not there yet. */
   readonly left: readonly string[];
 }
@@ -56,7 +56,7 @@ export async function notedOf(sources: Logs, ends: Ends): Promise<ReadonlyMap<st
  * @param isWritten whether writers go on: then others follow that record in the copy, and it is looked for, which proves less
  */
 export async function arrival(sources: Logs, ends: Ends, until: number, isWritten: boolean): Promise<Arrived> {
-  const whole = new Map<string, Shared>();
+  const copyEnds = new Map<string, Shared>();
   const lasts = new Map<string, Seen | undefined>();
   const seen = new Map<string, string>();
   let [noted, asked] = [await notedOf(sources, ends), Date.now()];
@@ -73,18 +73,18 @@ export async function arrival(sources: Logs, ends: Ends, until: number, isWritte
       const state = `${copy?.end} ${known}`;
       if (copy === undefined || seen.get(log.what) === state) return;
       seen.set(log.what, state);
-      const isWhole =
+      const isCopied =
         last === undefined ||
         // A copy that never had a record was made again since.
         (last.offset < known && copy.end > 0) ||
         (await endsAlike(last, await lastOf(copy), log, known)) ||
         (isWritten && (await placeOf(last, log, copy)) !== undefined);
-      if (!isWhole) return;
+      if (!isCopied) return;
       const before = ends.ended?.get(log.what);
-      whole.set(log.what, before?.copied === log.end ? before : { copied: log.end, next: copy.end });
+      copyEnds.set(log.what, before?.copied === log.end ? before : { copied: log.end, next: copy.end });
     });
-    left = left.filter(({ log }) => !whole.has(log.what));
-    if (left.length === 0 || Date.now() > until) return { whole, left: left.map(({ log }) => log.what) };
+    left = left.filter(({ log }) => !copyEnds.has(log.what));
+    if (left.length === 0 || Date.now() > until) return { copyEnds, left: left.map(({ log }) => log.what) };
     await sleep(LOOK_EVERY_MS);
     if (Date.now() >= asked + ASK_EVERY_MS) [noted, asked] = [await notedOf(sources, ends), Date.now()];
   }
@@ -96,14 +96,14 @@ export async function arrival(sources: Logs, ends: Ends, until: number, isWritte
  * @param until milliseconds since the epoch
  * @throws Error that says what was still missing
  */
-export async function untilWhole(ends: Ends, quietMs: number, until: number): Promise<ReadonlyMap<string, Shared>> {
+export async function untilCopied(ends: Ends, quietMs: number, until: number): Promise<ReadonlyMap<string, Shared>> {
   for (;;) {
     const taken = Date.now();
     const sources = await openLogs(ends.from, ends.topics, ends.retry());
-    const { whole, left } = await arrival(sources, ends, until, false);
+    const { copyEnds, left } = await arrival(sources, ends, until, false);
     await sleep(Math.max(0, taken + quietMs - Date.now()));
     const moved = movedSince(sources, await openLogs(ends.from, ends.topics, ends.retry()));
-    if (left.length === 0 && moved.length === 0) return whole;
+    if (left.length === 0 && moved.length === 0) return copyEnds;
     if (Date.now() > until)
       throw new Error(left.length > 0 ? `not copied yet: ${some(left)}` : `still written to: ${some(moved)}`);
   }

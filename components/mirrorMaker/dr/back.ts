@@ -1,5 +1,5 @@
 /**
- * `dr-switch --back`: clients return to the cluster that they had changed over from. What was written since goes there first, by a
+ * The failback: clients return to the cluster that they left by a switchover or failover. What was written since goes there first, by a
  * connector of its own that begins behind the last record which both clusters have. The copy of before stands still meanwhile: with names
  * that stay, each of the two would copy what the other one has brought.
  */
@@ -12,17 +12,17 @@ import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import { count } from "../../topics/job/format.ts";
 import { exactly, joined } from "../filters.ts";
 import { AT_A_TIME, arrival, some } from "./arrival.ts";
-import { changeOver, fences, letIn, obstacles } from "./changeOver.ts";
+import { changeOver, obstacles, removeDenyAcls, resources } from "./changeOver.ts";
 import {
-  begin,
   connectorsNow,
   copiedTo,
   copyProblem,
-  goOn,
+  createConnector,
+  deleteConnector,
+  excludeGroups,
   hasSwitched,
-  leaveGroups,
-  positionOf,
-  takeAway,
+  resumeCopy,
+  sourceOffset,
 } from "./copying.ts";
 import { forgetEnded, readEnded } from "./ended.ts";
 import { chosenTopics } from "./flow.ts";
@@ -67,7 +67,7 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
   const found = await connectorsNow(workers);
   if (!hasSwitched(flow, found)) {
     out.bad(
-      `refused: not all topics have changed over from ${flow.from}: \`dr switch\` moves the others, too; \`dr switch --undo\` opens those again that nobody has written to at ${flow.to}`,
+      `refused: the switchover from ${flow.from} is not complete: \`dr switch\` moves the other topics; \`dr switch --undo\` opens those again that nobody has written to at ${flow.to}`,
     );
     return EXIT.refused;
   }
@@ -89,12 +89,13 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
   }
   // One that runs is of a run before, and knows where it is.
   if (copyProblem({ ...flow, source: connector }, found) !== undefined) {
-    if (!(await mayWrite(old, topics, retry()))) await admitCopy(old, scene.copiers.from, topics, scene, flow.from);
-    await takeAway(connector.name, workers);
-    await begin(
+    if (!(await mayWrite(old, topics, retry())))
+      await allowMirrorMaker(old, scene.copiers.from, topics, scene, flow.from);
+    await deleteConnector(connector.name, workers);
+    await createConnector(
       connector,
       workers,
-      forks.flatMap(({ topic, index, next }) => positionOf(flow.to, topic, index, next)),
+      forks.flatMap(({ topic, index, next }) => sourceOffset(flow.to, topic, index, next)),
     );
     out.line(`what is new at ${flow.to} is on its way to ${flow.from}`);
   }
@@ -103,27 +104,27 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
   if (!changed) return EXIT.failed;
 
   // Neither of them may run while the other one does.
-  await takeAway(connector.name, workers);
-  const positions = [...changed.whole].flatMap(([what, { copied, next }]): SourceOffset[] => {
+  await deleteConnector(connector.name, workers);
+  const positions = [...changed.copyEnds].flatMap(([what, { copied, next }]): SourceOffset[] => {
     const at = what.lastIndexOf("/");
     // Nothing was ever here: what the other cluster has is copied from its beginning.
     if (copied === 0) return [];
-    return positionOf(flow.from, what.slice(0, at), Number(what.slice(at + 1)), next);
+    return sourceOffset(flow.from, what.slice(0, at), Number(what.slice(at + 1)), next);
   });
-  await admitCopy(here, scene.copiers.to, topics, scene, flow.to);
+  await allowMirrorMaker(here, scene.copiers.to, topics, scene, flow.to);
   const { all } = await groupsOf({ ...change, from: here }, change.isCopiedGroup);
-  await letIn(
+  await removeDenyAcls(
     here,
-    fences(
+    resources(
       "group",
       all.map(({ name }) => name),
     ),
     scene.copiers.to,
     scene,
   );
-  await leaveGroups(flow, workers, () => []);
+  await excludeGroups(flow, workers, () => []);
   await forgetEnded(here, flow.from, topics, retry());
-  await goOn(flow, workers, positions);
+  await resumeCopy(flow, workers, positions);
   out.line(`${flow.from} is copied to ${flow.to} again`);
   out.document({ outcome: "back", topics, pauseMs: changed.ms });
   return EXIT.ok;
@@ -178,7 +179,7 @@ async function forksOf(
 function tellForks({ flow, out }: Scene, forks: readonly Fork[], topics: readonly string[]): void {
   const fresh = forks.reduce((sum, fork) => sum + fork.fresh, 0);
   out.line(
-    `plan: from ${flow.to} back to ${flow.from}, with ${count(fresh, "offset")} that it lacks: ${topics.join(", ") || "no topic"}`,
+    `plan: failback from ${flow.to} to ${flow.from}, with ${count(fresh, "offset")} that it lacks: ${topics.join(", ") || "no topic"}`,
   );
   for (const { topic, index, alone } of forks) {
     const [first, next] = alone;
@@ -189,7 +190,7 @@ function tellForks({ flow, out }: Scene, forks: readonly Fork[], topics: readonl
   }
 }
 
-/** Whether a login may write to topics, also where others are kept out, as that of a super user. */
+/** Whether a login may write to topics, also where others are denied, as that of a super user. */
 async function mayWrite(cluster: Scene["from"], topics: readonly string[], retry: RetryOptions): Promise<boolean> {
   const answer = await retryUntil("rights to topics", retry, () =>
     cluster.call("any", "Metadata", [...topics], false, true),
@@ -199,15 +200,15 @@ async function mayWrite(cluster: Scene["from"], topics: readonly string[], retry
   );
 }
 
-/** Lets a copy write where clients are kept out. */
-async function admitCopy(
+/** Lets MirrorMaker write where clients are denied. */
+async function allowMirrorMaker(
   cluster: Scene["from"],
   copier: string,
   topics: readonly string[],
   { retry, out }: Scene,
   name: string,
 ): Promise<void> {
-  const opened = await letIn(cluster, fences("topic", topics), copier, { retry });
+  const opened = await removeDenyAcls(cluster, resources("topic", topics), copier, { retry });
   if (opened > 0)
     out.line(`${name} takes records of ${count(opened, "topic")} again, so that the copy can write there`);
 }

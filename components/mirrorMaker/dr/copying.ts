@@ -52,11 +52,11 @@ export async function endCopy(flow: Flow, workers: Workers, isLost = false): Pro
 }
 
 /** Has a copy go on that {@link endCopy} has ended. @param from where; default where it was */
-export async function goOn(flow: Flow, workers: Workers, from: readonly SourceOffset[] = []): Promise<void> {
+export async function resumeCopy(flow: Flow, workers: Workers, from: readonly SourceOffset[] = []): Promise<void> {
   const found = await connectorsNow(workers);
   if (from.length > 0) {
     await untilStopped(flow.source.name, workers);
-    await change(workers, "positions of the copy", (api) => api.setOffsets(flow.source.name, from));
+    await change(workers, "offsets of the copy", (api) => api.setOffsets(flow.source.name, from));
   }
   for (const { name } of flow.connectors) {
     const marked = found.get(name)?.config;
@@ -72,7 +72,7 @@ export async function goOn(flow: Flow, workers: Workers, from: readonly SourceOf
  * last looked for a new one: where all of them have stopped since, it would set the group back to where it was at the source.
  * @param patterns gives those of all such groups for those of before
  */
-export async function leaveGroups(
+export async function excludeGroups(
   flow: Flow,
   workers: Workers,
   patterns: (before: readonly string[]) => readonly string[],
@@ -92,31 +92,31 @@ export async function leaveGroups(
   await change(workers, `start of ${declared.name}`, (api) => api.change(declared.name, "resume"));
 }
 
-/** Makes a connector that the stack doesn't declare, and has it begin at these positions. */
-export async function begin(
+/** Makes a connector that the stack doesn't declare, and has it begin at these offsets. */
+export async function createConnector(
   { name, config }: Connector,
   workers: Workers,
   from: readonly SourceOffset[],
 ): Promise<void> {
   await change(workers, `creation of ${name}`, (api) => api.create(name, { ...config, name }, "stopped"));
   await untilStopped(name, workers);
-  await change(workers, `positions of ${name}`, (api) => api.setOffsets(name, from));
+  await change(workers, `offsets of ${name}`, (api) => api.setOffsets(name, from));
   await change(workers, `start of ${name}`, (api) => api.change(name, "resume"));
 }
 
-/** Takes such a connector away, with its positions: another time it begins elsewhere. */
-export async function takeAway(name: string, workers: Workers): Promise<void> {
+/** Takes such a connector away, with its offsets: another time it begins elsewhere. */
+export async function deleteConnector(name: string, workers: Workers): Promise<void> {
   if (!(await connectorsNow(workers)).has(name)) return;
   await change(workers, `stop of ${name}`, (api) => api.change(name, "stop"));
   await untilStopped(name, workers);
-  await change(workers, `positions of ${name}`, (api) => api.forgetOffsets(name));
+  await change(workers, `offsets of ${name}`, (api) => api.forgetOffsets(name));
   await change(workers, `end of ${name}`, (api) => api.delete(name));
 }
 
 const change = ({ api, retry }: Workers, goal: string, request: (api: ConnectApi) => Promise<void>): Promise<void> =>
   retryUntil(goal, retry(), () => request(api));
 
-/** Its last positions are written when its tasks are gone. */
+/** Its last offsets are written when its tasks are gone. */
 async function untilStopped(name: string, workers: Workers, isLost = false): Promise<void> {
   await retryUntil(`the end of ${name}`, workers.retry(), async () => {
     for (let look = 0; look < 20; look += 1) {
@@ -130,8 +130,8 @@ async function untilStopped(name: string, workers: Workers, isLost = false): Pro
 
 const KEYS = { topic: "topic", partition: "partition", cluster: "cluster" } as const;
 
-/** A position as MirrorMaker keeps it: that of the last record which was copied. @param next the first one that is to be */
-export const positionOf = (cluster: string, topic: string, partition: number, next: number): SourceOffset[] =>
+/** An offset as MirrorMaker keeps it: that of the last record which was copied. @param next the first one that is to be */
+export const sourceOffset = (cluster: string, topic: string, partition: number, next: number): SourceOffset[] =>
   next === 0
     ? []
     : [
@@ -145,7 +145,7 @@ export const positionOf = (cluster: string, topic: string, partition: number, ne
 export async function copiedTo(flow: Flow, workers: Workers): Promise<Map<string, number>> {
   const { name } = flow.source;
   if (!(await connectorsNow(workers)).has(name)) return new Map();
-  const found = await retryUntil("positions of the copy", workers.retry(), () => workers.api.offsets(name));
+  const found = await retryUntil("offsets of the copy", workers.retry(), () => workers.api.offsets(name));
   return new Map(
     found.flatMap(({ partition, offset }) =>
       offset === null ? [] : [[`${partition[KEYS.topic]}/${partition[KEYS.partition]}`, (offset["offset"] ?? -1) + 1]],

@@ -12,7 +12,7 @@ type Offsets = GroupEntry["offsets"];
 /** `orders/0` → where its copy ends. */
 type Copies = ReadonlyMap<string, Shared>;
 
-/** Positions of a group in these topics alone. */
+/** Offsets of a group in these topics alone. */
 export function within(entry: GroupEntry, topics: ReadonlySet<string>): GroupEntry {
   const offsets = Object.entries(entry.offsets).filter(([topic]) => topics.has(topic));
   return { ...entry, offsets: Object.fromEntries(offsets) };
@@ -49,7 +49,7 @@ export async function drained(ends: Ends, isCopied: (group: string) => boolean, 
     const reading = own.filter(({ name }) => busy.has(name) && !far.has(name));
     const behind = reading.flatMap((entry) => {
       const found: { readonly name: string; readonly source: PartitionLog; readonly offset: number }[] = [];
-      eachPosition([entry], (topic, index, { offset }) => {
+      eachOffset([entry], (topic, index, { offset }) => {
         const source = sources.get(topic)?.[Number(index)];
         if (source && offset < source.end) found.push({ name: entry.name, source, offset });
       });
@@ -65,25 +65,25 @@ export async function drained(ends: Ends, isCopied: (group: string) => boolean, 
   }
 }
 
-/** The same positions at the other cluster. */
-export async function translated(entries: readonly GroupEntry[], ends: Ends, whole: Copies): Promise<GroupEntry[]> {
+/** The same offsets at the other cluster. */
+export async function translated(entries: readonly GroupEntry[], ends: Ends, copyEnds: Copies): Promise<GroupEntry[]> {
   const sources = await openLogs(ends.from, ends.topics, ends.retry());
   const copies = await openLogs(ends.to, ends.topics.map(ends.copyOf), ends.retry());
   const places = new Map<string, number>();
   const wanted = new Map<string, { source: PartitionLog; copy: PartitionLog; offset: number }>();
   // Most groups are at the same few offsets.
-  eachPosition(entries, (topic, index, { offset }) => {
+  eachOffset(entries, (topic, index, { offset }) => {
     const [source, copy] = [sources.get(topic)?.[Number(index)], copies.get(ends.copyOf(topic))?.[Number(index)]];
     if (source && copy) wanted.set(`${source.what}@${offset}`, { source, copy, offset });
   });
   await inParallel(wanted, AT_A_TIME, async ([key, { source, copy, offset }]) => {
-    const ended = whole.get(source.what) ?? { copied: source.end, next: copy.end };
-    places.set(key, await positionIn(copy, source, offset, ended));
+    const ended = copyEnds.get(source.what) ?? { copied: source.end, next: copy.end };
+    places.set(key, await offsetIn(copy, source, offset, ended));
   });
   return entries.map(({ name, offsets }) => ({ name, offsets: moved(offsets, ends, places) }));
 }
 
-function eachPosition(
+function eachOffset(
   entries: readonly GroupEntry[],
   visit: (topic: string, index: string, committed: CommittedOffset) => void,
 ): void {
@@ -93,10 +93,10 @@ function eachPosition(
 }
 
 /**
- * The position in a copy for one at the source.
+ * The offset in a copy for one at the source.
  * @param ended where the copy ends
  */
-export async function positionIn(
+export async function offsetIn(
   copy: PartitionLog,
   source: PartitionLog,
   offset: number,
@@ -122,15 +122,17 @@ function moved(offsets: Offsets, ends: Ends, places: ReadonlyMap<string, number>
 }
 
 /**
- * Positions without those that a group has passed already: it has gone on there since an earlier run.
- * @param whole where copies end, for a group that changes over in this run: only beyond that is a position there its own, as in a topic
+ * Offsets without those that a group has passed already: it has gone on there since an earlier run.
+ * @param copyEnds where copies end, for a group that changes over in this run: only beyond that is an offset there its own, as in a topic
  * that came before the others which it reads
  */
-export function ahead(wanted: GroupEntry, there: GroupEntry | undefined, whole?: Copies): GroupEntry {
+export function withoutPassed(wanted: GroupEntry, there: GroupEntry | undefined, copyEnds?: Copies): GroupEntry {
   const offsets = Object.entries(wanted.offsets).map(([topic, partitions]) => {
     const isWanted = (index: string, offset: number): boolean => {
       const passed = there?.offsets[topic]?.[index]?.offset ?? -1;
-      return offset > passed || (whole !== undefined && passed <= (whole.get(`${topic}/${index}`)?.next ?? Infinity));
+      return (
+        offset > passed || (copyEnds !== undefined && passed <= (copyEnds.get(`${topic}/${index}`)?.next ?? Infinity))
+      );
     };
     const own = Object.entries(partitions).filter(([index, { offset }]) => isWanted(index, offset));
     return [topic, Object.fromEntries(own)] as const;
@@ -139,11 +141,11 @@ export function ahead(wanted: GroupEntry, there: GroupEntry | undefined, whole?:
 }
 
 /**
- * Sets positions at the other cluster.
+ * Sets offsets at the other cluster.
  * @param newIn where copies end, for a group that changes over in this run; undefined for any other
  * @returns what was not taken, a line each
  */
-export async function place(
+export async function commitTranslated(
   entries: readonly GroupEntry[],
   { to, retry }: Ends,
   newIn: (group: string) => Copies | undefined,
@@ -152,9 +154,9 @@ export async function place(
   const problems: string[] = [];
   await inParallel(entries, AT_A_TIME, async (entry) => {
     const before = there.find(({ name }) => name === entry.name);
-    const own = ahead(entry, before, newIn(entry.name));
+    const own = withoutPassed(entry, before, newIn(entry.name));
     if (isEmpty(own)) return;
-    const refused = await retryUntil(`positions of ${entry.name}`, retry(), () => commitOffsets(to, own));
+    const refused = await retryUntil(`offsets of ${entry.name}`, retry(), () => commitOffsets(to, own));
     problems.push(...refused.map((line) => `group ${entry.name}: ${line}`));
   });
   return problems;

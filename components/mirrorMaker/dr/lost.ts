@@ -1,4 +1,4 @@
-/** Changing over when the source is gone: with what is there, and with what is known to be missing. */
+/** A failover, when the source is gone: with what is there, and with what is known to be missing. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { askVersions, type Cluster } from "../../../kafka/client/connection.ts";
 import type { Output } from "../../shared/runtime/output.ts";

@@ -9,7 +9,7 @@ import type { Output } from "../../shared/runtime/output.ts";
 import type { Ends } from "./arrival.ts";
 import type { ChangeOver } from "./changeOver.ts";
 import { copiedTo, type Workers } from "./copying.ts";
-import { isFenced, readEntries } from "./deny.ts";
+import { isDenied, readAcls } from "./deny.ts";
 import { chosenTopics, copiedGroups, copiedNames, endOf, type Flow, type Stay, staysOf } from "./flow.ts";
 import { groupOfEnds } from "./knownEnds.ts";
 import { openLogs, type Seen } from "./partition.ts";
@@ -104,9 +104,9 @@ function isHeartbeat({ content }: Seen): boolean {
 }
 
 /** Topics that are closed to writers at the source, as they have changed over or are about to. */
-export async function closedAt({ from, retry }: Scene, topics: readonly string[]): Promise<string[]> {
-  const entries = (await readEntries(from, retry())) ?? [];
-  return topics.filter((name) => isFenced(entries, { resource: "topic", name }));
+export async function deniedTopics({ from, retry }: Scene, topics: readonly string[]): Promise<string[]> {
+  const entries = (await readAcls(from, retry())) ?? [];
+  return topics.filter((name) => isDenied(entries, { resource: "topic", name }));
 }
 
 export const endsOf = ({ flow, from, to, workers, retry }: Scene, topics: readonly string[]): Ends => ({

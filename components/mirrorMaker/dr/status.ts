@@ -55,14 +55,14 @@ export async function statusOf(ends: Ends): Promise<TopicStatus[]> {
   return rows;
 }
 
-export const isWhole = ({ behind, isMissing }: TopicStatus): boolean => behind === 0 && !isMissing;
+export const isInSync = ({ behind, isMissing }: TopicStatus): boolean => behind === 0 && !isMissing;
 
 export function statusLine(status: TopicStatus): string {
   const { topic, partitions, behind, behindMs, foreign, isMissing } = status;
   const size = `${topic}  ${count(partitions, "partition")}`;
   if (isMissing) return `x ${size}  is not there`;
   const written = foreign > 0 ? `; ${count(foreign, "partition")} of the copy written to by others` : "";
-  if (isWhole(status)) return `  ${size}  whole${written}`;
+  if (isInSync(status)) return `  ${size}  in sync${written}`;
   return `x ${size}  ${count(behind, "offset")} and ${Math.ceil(behindMs / 1000)} s behind${written}`;
 }
 

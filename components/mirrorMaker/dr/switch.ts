@@ -1,33 +1,33 @@
-/** The role `dr-switch`: clients change over to the stack's own cluster, planned or after the loss of the other one; or stay after all. */
+/** The role `dr-switch`: the switchover (planned) or failover (the other cluster is lost) to the stack's own cluster, and its undo. */
 
 import { inParallel } from "../../../kafka/client/parallel.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import { count } from "../../topics/job/format.ts";
 import { exactly } from "../filters.ts";
 import { AT_A_TIME, some } from "./arrival.ts";
-import { changeOver, fences, letIn, obstacles } from "./changeOver.ts";
+import { changeOver, obstacles, removeDenyAcls, resources } from "./changeOver.ts";
 import {
   connectorsNow,
   copiedTo,
   copyProblem,
+  deleteConnector,
   endCopy,
-  goOn,
+  excludeGroups,
   hasSwitched,
   isStopped,
-  leaveGroups,
-  positionOf,
-  takeAway,
+  resumeCopy,
+  sourceOffset,
 } from "./copying.ts";
-import { isFenced, readEntries } from "./deny.ts";
+import { isDenied, readAcls } from "./deny.ts";
 import { forgetEnded, keepEnded, readEnded } from "./ended.ts";
 import { sourceOf } from "./flow.ts";
 import { groupsOf } from "./groups.ts";
 import { lessKept } from "./keeping.ts";
 import { answers, newestOf, tellLoss } from "./lost.ts";
 import { openLogs } from "./partition.ts";
-import { changeAlong, closedAt, copiedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
+import { changeAlong, copiedTopics, deniedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
 import { endedAt, firstOf, hasNewest, lastOf, type Shared } from "./search.ts";
-import { isWhole, leftBehind, statusLine, statusOf, stayLine } from "./status.ts";
+import { isInSync, leftBehind, statusLine, statusOf, stayLine } from "./status.ts";
 
 export interface SwitchOptions {
   /** Patterns of topics; default all that are copied. */
@@ -44,22 +44,22 @@ export async function switchOver(scene: Scene, { topics: chosen, yes, within }: 
   const { flow, from, workers, retry, out } = scene;
   const found = await connectorsNow(workers);
   if (hasSwitched(flow, found)) {
-    out.line(`clients have changed over from ${flow.from} to ${flow.to} already; \`dr back\` leads back`);
+    out.line(`the switchover from ${flow.from} to ${flow.to} is done already; \`dr back\` is the failback`);
     return EXIT.ok;
   }
   if (!(await answers(from))) {
     out.bad(
-      `refused: ${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` goes on with what was copied`,
+      `refused: ${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` fails over with what was copied`,
     );
     return EXIT.refused;
   }
   const topics = await copiedTopics(from, flow, retry(), chosen);
-  const closed = await closedAt(scene, topics);
+  const closed = await deniedTopics(scene, topics);
   const change = {
     ...changeAlong(scene, topics, within),
     ended: await endedBefore(scene, closed),
     keep: (ended: ReadonlyMap<string, Shared>) => keepEnded(scene.to, flow.from, ended, retry()),
-    leave: (names: readonly string[]) => leaveGroups(flow, workers, (before) => [...before, ...names.map(exactly)]),
+    leave: (names: readonly string[]) => excludeGroups(flow, workers, (before) => [...before, ...names.map(exactly)]),
   };
   const status = await statusOf(change);
   // A run that was cut off as it ended the copy has left it stopped.
@@ -69,16 +69,16 @@ export async function switchOver(scene: Scene, { topics: chosen, yes, within }: 
   const { own: groups } = await groupsOf(change, change.isCopiedGroup);
   const others = (await copiedTopics(from, flow, retry())).filter((topic) => !topics.includes(topic));
   // Then the copy ends.
-  const isLast = (await closedAt(scene, others)).length === others.length;
+  const isLast = (await deniedTopics(scene, others)).length === others.length;
   const staying = isLast ? await stayingTopics(scene) : [];
   const unmeant = staying.filter(({ isUnmeant }) => isUnmeant).map(({ topic }) => topic);
   if (unmeant.length > 0 && !isEnding) refused.push(leftBehind(flow, unmeant));
   const missing = status.filter(({ isMissing }) => isMissing).map(({ topic }) => topic);
   if (missing.length > 0) refused.push(`${some(missing)}: no such topic at ${flow.to} yet`);
 
-  for (const row of status.filter((one) => !isWhole(one))) out.line(statusLine(row));
+  for (const row of status.filter((one) => !isInSync(one))) out.line(statusLine(row));
   for (const line of await lessKept(change, flow)) out.line(line);
-  out.line(`plan: from ${flow.from} to ${flow.to}`);
+  out.line(`plan: switchover from ${flow.from} to ${flow.to}`);
   out.line(`  1. ${flow.from} takes no more records of ${count(topics.length, "topic")}: ${some(topics)}`);
   out.line(
     `  2. once all are at ${flow.to}, writers go on there; where that takes over ${within / 1000} s, at ${flow.from}`,
@@ -95,7 +95,7 @@ export async function switchOver(scene: Scene, { topics: chosen, yes, within }: 
   }
   const changed = await changeOver(change, out);
   if (!changed) return EXIT.failed;
-  await endWhole(scene, topics);
+  await endIfAllSwitched(scene, topics);
   out.document({ outcome: "switched", topics, pauseMs: changed.ms });
   return EXIT.ok;
 }
@@ -121,17 +121,17 @@ async function endedBefore(scene: Scene, closed: readonly string[]): Promise<Rea
 }
 
 /** Ends the copy once no topic is left that writers have at the source. */
-async function endWhole(scene: Scene, switched: readonly string[]): Promise<void> {
+async function endIfAllSwitched(scene: Scene, switched: readonly string[]): Promise<void> {
   const { flow, from, workers, retry, out } = scene;
   const all = await copiedTopics(from, flow, retry());
-  const closed = await closedAt(scene, all);
+  const closed = await deniedTopics(scene, all);
   const left = all.filter((name) => !switched.includes(name) && !closed.includes(name));
   if (left.length > 0) {
     out.line(`still written to at ${flow.from}, and copied on: ${some(left)}`);
     return;
   }
   await endCopy(flow, workers);
-  out.line(`the copy from ${flow.from} has ended; \`dr back\` leads back`);
+  out.line(`the copy from ${flow.from} has ended; \`dr back\` is the failback`);
 }
 
 /** Topics that have changed over, while others are still copied; else all of them. */
@@ -139,11 +139,11 @@ async function changedOver(scene: Scene, chosen: string | undefined): Promise<st
   const { flow, from, workers, retry } = scene;
   const topics = await copiedTopics(from, flow, retry(), chosen);
   if (chosen !== undefined || hasSwitched(flow, await connectorsNow(workers))) return topics;
-  const closed = await closedAt(scene, topics);
+  const closed = await deniedTopics(scene, topics);
   return closed.length > 0 ? closed : topics;
 }
 
-/** Lets clients go on at the source, as long as nobody has written at the other cluster. */
+/** Undoes a switchover: clients go on at the source, as long as nobody has written at the other cluster. */
 export async function takeBack(scene: Scene, { topics: chosen, yes }: SwitchOptions): Promise<ExitCode> {
   const { flow, from, workers, copiers, retry, out } = scene;
   const topics = await changedOver(scene, chosen);
@@ -169,7 +169,7 @@ export async function takeBack(scene: Scene, { topics: chosen, yes }: SwitchOpti
     }
   if (written.length > 0) {
     out.bad(
-      `refused: ${flow.to} has records that ${flow.from} lacks, in ${some(written)}; once all topics have changed over, \`dr back\` takes them along`,
+      `refused: ${flow.to} has records that ${flow.from} lacks, in ${some(written)}; after the switchover of all topics, a failback (\`dr back\`) takes them along`,
     );
     return EXIT.refused;
   }
@@ -181,29 +181,29 @@ export async function takeBack(scene: Scene, { topics: chosen, yes }: SwitchOpti
   const { all } = await groupsOf(ends, changeAlong(scene, topics, 0).isCopiedGroup);
   const groups = all.filter(({ offsets }) => topics.some((topic) => topic in offsets)).map(({ name }) => name);
   // Neither may run while the other one does, nor copy what that has brought.
-  await takeAway(back, workers);
+  await deleteConnector(back, workers);
   const now = await connectorsNow(workers);
   const positions = isReturning
     ? [...(await openLogs(from, topics, retry()))].flatMap(([topic, logs]) =>
         logs.flatMap(({ index, end }) =>
-          copies.get(ends.copyOf(topic))?.[index]?.end === 0 ? [] : positionOf(flow.from, topic, index, end),
+          copies.get(ends.copyOf(topic))?.[index]?.end === 0 ? [] : sourceOffset(flow.from, topic, index, end),
         ),
       )
     : [];
   await forgetEnded(ends.to, flow.from, topics, retry());
-  await letIn(from, [...fences("group", groups), ...fences("topic", topics)], copiers.from, scene);
-  const entries = (await readEntries(from, retry())) ?? [];
-  const isMoved = (topic: string) => isFenced(entries, { resource: "topic", name: topic });
+  await removeDenyAcls(from, [...resources("group", groups), ...resources("topic", topics)], copiers.from, scene);
+  const entries = (await readAcls(from, retry())) ?? [];
+  const isMoved = (topic: string) => isDenied(entries, { resource: "topic", name: topic });
   // One that also reads topics which have changed over by themselves keeps its offsets there.
   const returned = all.filter(({ name, offsets }) => groups.includes(name) && !Object.keys(offsets).some(isMoved));
   const patterns = returned.map(({ name }) => exactly(name));
-  await leaveGroups(flow, workers, (before) => before.filter((one) => !patterns.includes(one)));
-  if (hasSwitched(flow, now) || isStopped(flow, now)) await goOn(flow, workers, positions);
+  await excludeGroups(flow, workers, (before) => before.filter((one) => !patterns.includes(one)));
+  if (hasSwitched(flow, now) || isStopped(flow, now)) await resumeCopy(flow, workers, positions);
   out.line(`clients may go on at ${flow.from}`);
   return EXIT.ok;
 }
 
-/** Goes on with what is there. */
+/** The failover: clients go on with what was copied. */
 export async function switchFromLost(scene: Scene, { yes }: SwitchOptions): Promise<ExitCode> {
   const { flow, from, to, workers, copiers, retry, out } = scene;
   if (await answers(from)) {
@@ -213,7 +213,7 @@ export async function switchFromLost(scene: Scene, { yes }: SwitchOptions): Prom
   const topics = await copiedTopics(to, flow, retry());
   if (!yes) {
     for (const { topic, newest } of await newestOf(scene, topics)) out.line(`  ${topic}  copied up to ${newest}`);
-    out.line(`plan: the copy from ${flow.from} ends, and clients go on at ${flow.to} with what is there`);
+    out.line(`plan: failover: the copy from ${flow.from} ends, and clients go on at ${flow.to} with what is there`);
     out.line(`the end of the copy tells which offsets are missing; ${AGAIN}`);
     return EXIT.ok;
   }
@@ -223,7 +223,7 @@ export async function switchFromLost(scene: Scene, { yes }: SwitchOptions): Prom
   await tellLoss(scene, { name: flow.from, topics }, copied, out);
   const { all } = await groupsOf({ ...endsOf(scene, topics), from: to }, changeAlong(scene, topics, 0).isCopiedGroup);
   const groups = all.map(({ name }) => name);
-  await letIn(to, [...fences("topic", topics), ...fences("group", groups)], copiers.to, scene);
+  await removeDenyAcls(to, [...resources("topic", topics), ...resources("group", groups)], copiers.to, scene);
   out.line(
     `writers and ${count(groups.length, "consumer group")} may go on at ${flow.to}: groups at their last copied offsets, ${some(groups) || "none"}`,
   );

@@ -8,8 +8,8 @@ import { keepEnds, noteOf } from "./knownEnds.ts";
 import { answers } from "./lost.ts";
 import { openLogs } from "./partition.ts";
 import { comparedLine, rehearsed } from "./rehearse.ts";
-import { closedAt, copiedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
-import { isWhole, statusLine, statusOf, stayLine } from "./status.ts";
+import { copiedTopics, deniedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
+import { isInSync, statusLine, statusOf, stayLine } from "./status.ts";
 
 export async function tellStatus(
   scene: Scene,
@@ -19,7 +19,7 @@ export async function tellStatus(
   const found = await connectorsNow(workers);
   if (flow.to === here && flow.prefix === "") await renewEnded(to, flow.from, retry());
   if (hasSwitched(flow, found)) {
-    out.line(`clients have changed over from ${flow.from} to ${flow.to}: nothing is copied; \`dr back\` leads back`);
+    out.line(`clients have moved from ${flow.from} to ${flow.to}: nothing is copied; \`dr back\` is the failback`);
     return EXIT.ok;
   }
   if (!(await answers(from))) {
@@ -36,19 +36,19 @@ export async function tellStatus(
   const problem = copyProblem(flow, found);
   if (problem !== undefined) out.bad(`x ${problem}`);
   const rows = await statusOf(endsOf(scene, topics));
-  for (const row of rows) (isWhole(row) ? out.line : out.bad)(statusLine(row));
+  for (const row of rows) (isInSync(row) ? out.line : out.bad)(statusLine(row));
   const staying = chosen === undefined && flow.to === here && flow.prefix === "" ? await stayingTopics(scene) : [];
   for (const stay of staying) (stay.isUnmeant ? out.bad : out.line)(stayLine(flow, stay));
   for (const line of await lessKept(endsOf(scene, topics), flow)) out.line(line);
   // A login that only copies may lack the right to see it.
-  const moved = flow.to === here && flow.prefix === "" ? await closedAt(scene, topics).catch(() => []) : [];
+  const moved = flow.to === here && flow.prefix === "" ? await deniedTopics(scene, topics).catch(() => []) : [];
   if (moved.length > 0) out.line(`no longer written to at ${flow.from}: ${moved.join(", ")}`);
-  const late = rows.filter((row) => !isWhole(row));
+  const late = rows.filter((row) => !isInSync(row));
   const unmeant = staying.some(({ isUnmeant }) => isUnmeant);
   out.line(
     late.length === 0
-      ? `whole: all of ${count(rows.length, "topic")} at ${flow.from} is at ${flow.to}`
-      : `${late.length} of ${count(rows.length, "topic")} not whole`,
+      ? `in sync: all of ${count(rows.length, "topic")} at ${flow.from} is at ${flow.to}`
+      : `${late.length} of ${count(rows.length, "topic")} not in sync`,
   );
   out.document({ from: flow.from, to: flow.to, topics: rows, staying, problem });
   return late.length === 0 && problem === undefined && !unmeant ? EXIT.ok : EXIT.drift;
