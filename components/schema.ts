@@ -25,8 +25,8 @@ import { namespaceSettings } from "./namespace/settings.ts";
 import { type Section, type SettingsOf, section } from "./shared/settings/section.ts";
 import { sharedByNodes } from "./shared/settings/sharedByNodes.ts";
 import { className, labels } from "./shared/settings/values.ts";
-import { teams } from "./teams/settings.ts";
-import { topics } from "./topics/settings.ts";
+import { teamsSettings } from "./teams/settings.ts";
+import { topicsSettings } from "./topics/settings.ts";
 import { usersSettings } from "./users/settings.ts";
 import { tokens } from "./users/tokenSettings.ts";
 import { verifySettings } from "./verify/settings.ts";
@@ -207,26 +207,12 @@ const ALL = [
   listenersSettings,
   controllersSettings,
   zookeeperSettings,
-  section({
-    key: "topics",
-    description: "Topics",
-    schema: topics,
-    defaults: {
-      items: {},
-      deadLetter: null,
-      drift: { schedule: "23 * * * *", action: "repair" }, // ours: hourly, off the full hour
-    },
-  }),
+  topicsSettings,
   names,
   security,
   certificatesSettings,
   usersSettings,
-  section({
-    key: "teams",
-    description: "Teams that declare their own topics and users",
-    schema: teams,
-    defaults: { folder: "teams", grace: "1d", defaults: { contact: null, limits: {}, configs: [] }, items: {} },
-  }),
+  teamsSettings,
   externalAccessSettings,
   rackAwarenessSettings,
   monitoringSettings,

@@ -1,5 +1,6 @@
 /** The part of the schema that describes teams, which declare topics and users by themselves. */
 import * as z from "zod";
+import { section } from "../shared/settings/section.ts";
 import { count, duration, namespaces, rate, retention, retentionBytes } from "../shared/settings/values.ts";
 
 const contact = z
@@ -53,7 +54,7 @@ const team = z.strictObject({
   }),
 });
 
-export const teams = z.strictObject({
+const teams = z.strictObject({
   folder: z.string().min(1).meta({ description: "Folder with the teams' files, from that of Pulumi.yaml" }),
   grace: duration.meta({
     description:
@@ -69,4 +70,11 @@ export const teams = z.strictObject({
   items: z.record(z.string(), team).meta({
     description: "Team → what it has; {} is a whole team, whose topics and users are in <team>.yaml",
   }),
+});
+
+export const teamsSettings = section({
+  key: "teams",
+  description: "Teams that declare their own topics and users",
+  schema: teams,
+  defaults: { folder: "teams", grace: "1d", defaults: { contact: null, limits: {}, configs: [] }, items: {} },
 });

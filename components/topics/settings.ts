@@ -1,7 +1,8 @@
-/** The part of the schema that describes what the cluster is used for: topics and the applications that connect. */
+/** Settings of topics. */
 import * as z from "zod";
 import { kafka } from "../brokers/settings.ts";
-import { labels, propertyMap, retention, retentionBytes } from "../shared/settings/values.ts";
+import { section } from "../shared/settings/section.ts";
+import { propertyMap, retention, retentionBytes } from "../shared/settings/values.ts";
 
 const line = z.string().min(1).max(200);
 
@@ -34,7 +35,7 @@ const topic = z.strictObject({
     .meta({ description: "Allows fewer partitions by deleting and recreating the topic; all records are lost" }),
 });
 
-export const topics = z.strictObject({
+const topics = z.strictObject({
   items: z.record(z.string(), topic).meta({ description: "Topic name → its settings; null removes a preset's topic" }),
   deadLetter: z.string().nullable().meta({
     description: "Name of the dead-letter topic; null for none. Made with inherited values unless items declares it",
@@ -47,25 +48,13 @@ export const topics = z.strictObject({
   }),
 });
 
-export const clients = z.strictObject({
-  namespaces: z
-    .record(
-      z.string(),
-      z.strictObject({
-        create: z
-          .boolean()
-          .optional()
-          .meta({ description: "Creates the namespace, which is then deleted with the stack; default false" }),
-        labels: labels.optional().meta({ description: "Labels of the namespace, where it is created" }),
-        env: z.record(z.string(), z.string()).optional().meta({ description: "Additional keys of the ConfigMap" }),
-        serviceAccount: z.string().optional().meta({
-          description: "ServiceAccount to create there, which may read the platform's Services; default none",
-        }),
-      }),
-    )
-    .meta({
-      description: "Namespaces whose applications connect; each gets a ConfigMap and a Secret; null removes a preset's",
-    }),
-  producer: propertyMap.meta({ description: "Recommended producer properties" }),
-  consumer: propertyMap.meta({ description: "Recommended consumer properties" }),
+export const topicsSettings = section({
+  key: "topics",
+  description: "Topics",
+  schema: topics,
+  defaults: {
+    items: {},
+    deadLetter: null,
+    drift: { schedule: "23 * * * *", action: "repair" }, // ours: hourly, off the full hour
+  },
 });

@@ -1,6 +1,7 @@
 /** Another Kafka as its brokers tell of it, of any distribution from 2.8 on. Nothing is written to it. */
 import { readFileSync } from "node:fs";
 import { ClientQuotaEntityTypes } from "@platformatic/kafka";
+import { type QuotaEntry, withoutGuardQuotas } from "../../components/balance/guard/quotas.ts";
 import { observe } from "../../components/topics/job/observe.ts";
 import { observeAccess, USER } from "../../components/users/job/observe.ts";
 import { USER_NAME } from "../../kafka/access/userFile.ts";
@@ -153,7 +154,7 @@ async function quotasOfOthers(cluster: Cluster): Promise<number> {
   const { entries } = await cluster.call("any", "DescribeClientQuotas", [], false);
   const isUsers = (type: string, name: string | null | undefined) =>
     type === ClientQuotaEntityTypes.USER && name != null;
-  return (entries ?? []).filter(
+  return withoutGuardQuotas((entries ?? []) as QuotaEntry[]).filter(
     ({ entity }) => !entity.some(({ entityType, entityName }) => isUsers(entityType, entityName)),
   ).length;
 }

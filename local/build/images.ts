@@ -47,8 +47,8 @@ export const kafkaReleases = (wanted: readonly string[] | undefined): readonly s
 function notBuilt(version: string, error: unknown): unknown {
   if (versions.kafka.includes(version)) return error;
   return new LocalError(
-    `${messageOf(error)}\nkafka.version: found ${version}, whose image could not be built from Maven Central. Check that this ` +
-      `release exists, or set one that this machine's cluster is tested with: ${versions.kafka.join(" or ")}.`,
+    `${messageOf(error)}\nkafka.version: found ${version}, whose image could not be built, as above. Expected a release whose ` +
+      `jars Maven can fetch; this machine's cluster is tested with ${versions.kafka.join(" and ")}.`,
   );
 }
 

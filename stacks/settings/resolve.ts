@@ -1,13 +1,11 @@
 /** Fills in what follows from other settings. Never throws: what makes no sense is left for the rules to name. */
 
 import { resolveClients } from "../../components/clients/resolve.ts";
-import type { ParsedSettings } from "../../components/schema.ts";
+import { type ParsedSettings, resolveSections } from "../../components/schema.ts";
 import type { Settings, TopicSettings } from "../../components/settings.ts";
 import { ownersOf } from "../../components/teams/request/owner.ts";
 import { type Declared, NOTHING_DECLARED, resolveTeams } from "../../components/teams/resolve.ts";
-import { uiImage } from "../../components/ui/config.ts";
 import { resolveUsers } from "../../components/users/resolve.ts";
-import { zookeeperImage } from "../../components/zookeeper/zookeeper.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { defaultHeap } from "../../kafka/sizing.ts";
 import { defaultMinInSync, resolveTopic } from "../../kafka/topicSettings.ts";
@@ -15,19 +13,15 @@ import { quantityBytes } from "../../kafka/values/units.ts";
 import { defaultImage, defaultVersion, versionFacts } from "../../kafka/versions.ts";
 import { schemaText } from "./files/schemaFiles.ts";
 
-/** On KRaft there is nothing left of the way from ZooKeeper. */
-const FIRST_PHASE = { zookeeper: "zookeeper", kraft: "kraft" } as const;
-
 /** The settings as the program uses them. @param declared what of them teams have declared */
 export function resolve(parsed: ParsedSettings, declared: Declared = NOTHING_DECLARED): Settings {
   const kafka = resolveKafka(parsed);
-  const { teams: stated, ...others } = parsed;
-  const { clients, coordination, controllers, zookeeper, schemaRegistry, security, topics, ui } = others;
-  const teams = resolveTeams(stated, declared);
+  const { teams: _stated, ...others } = resolveSections(parsed);
+  const { clients, security, topics } = parsed;
+  const teams = resolveTeams(parsed.teams, declared);
   const owners = ownersOf(Object.values(teams?.items ?? {}));
   const ownerOf = (topic: string) => teams?.items[owners(topic)?.name ?? ""];
   const theirs = Object.values(teams?.items ?? {}).flatMap(({ namespaces }) => namespaces);
-  const replicas = controllers.mode === "combined" ? kafka.replicas : kafka.replicas === 1 ? 1 : 3;
   return {
     ...others,
     ...(teams ? { teams } : {}),
@@ -35,23 +29,11 @@ export function resolve(parsed: ParsedSettings, declared: Declared = NOTHING_DEC
       ...resolveClients(clients),
       namespaces: { ...Object.fromEntries(theirs.map((name) => [name, {}])), ...clients.namespaces },
     },
-    coordination: { ...coordination, phase: coordination.phase ?? FIRST_PHASE[coordination.mode] },
     kafka,
-    controllers: { ...controllers, replicas: controllers.replicas ?? replicas },
-    zookeeper: {
-      ...zookeeper,
-      image: zookeeper.image ?? zookeeperImage(zookeeper.version),
-      heap: zookeeper.heap ?? heapFor(zookeeper.resources.requests.memory),
-    },
-    schemaRegistry: {
-      ...schemaRegistry,
-      replicas: schemaRegistry.replicas ?? (kafka.replicas === 1 ? 1 : 2),
-      schemas: resolveSchemas(schemaRegistry.schemas),
-    },
+    schemaRegistry: { ...others.schemaRegistry, schemas: resolveSchemas(parsed.schemaRegistry.schemas) },
     security: resolveSecurity(parsed, security),
     topics: { ...topics, items: resolveTopics(topics, kafka) },
     users: { items: resolveUsers(parsed, declared.users, (topic) => ownerOf(topic)?.requests === true) },
-    ui: resolveUi(ui),
   };
 }
 
@@ -67,13 +49,6 @@ function resolveSecurity(
     ...others,
     tokens: { ...(client ? { client: { ...client, audience } } : {}), ...(external ? { external } : {}) },
   };
-}
-
-function resolveUi({ oidc, ...ui }: ParsedSettings["ui"]): Settings["ui"] {
-  const image = ui.image ?? uiImage(ui.product);
-  if (!oidc) return { ...ui, image };
-  const { scopes = ["openid", "profile", "email"], claim = "groups" } = oidc;
-  return { ...ui, image, oidc: { ...oidc, scopes, claim } };
 }
 
 const resolveSchemas = (schemas: Readonly<Record<string, string>>): Record<string, string> =>
@@ -99,15 +74,11 @@ function resolveKafka(parsed: ParsedSettings): Settings["kafka"] {
     config: withCopies(kafka.config, parsed),
     metadataVersion: kafka.metadataVersion ?? defaultMetadataVersion(known),
     image: kafka.image ?? defaultImage(kafka.distribution, known),
-    heap: kafka.heap ?? heapFor(kafka.resources.requests.memory),
+    // Follows the request, the memory that the pod is sure of.
+    heap: kafka.heap ?? defaultHeap(quantityBytes(kafka.resources.requests.memory) ?? 0),
     replicationFactor,
     minInSyncReplicas: kafka.minInSyncReplicas ?? defaultMinInSync(replicationFactor),
   };
-}
-
-/** Follows the request, the memory that the pod is sure of. */
-function heapFor(memory: string): string {
-  return defaultHeap(quantityBytes(memory) ?? 0);
 }
 
 function resolveTopics(topics: ParsedSettings["topics"], kafka: Settings["kafka"]): TopicSettings[] {
