@@ -1,17 +1,24 @@
 /** `kafka-platform request`: what a team asks for, checked where there is neither a cluster nor a secret. */
 import { readFileSync } from "node:fs";
+import { basename } from "node:path";
 import { Command } from "commander";
 import { parse } from "yaml";
+import type { Settings } from "../../components/settings.ts";
 import { formatPath } from "../../components/shared/settings/path.ts";
-import { formatProblem, type Problem } from "../../components/shared/settings/problem.ts";
+import { formatProblem, type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
 import { type RequestProblem, refusal } from "../../components/teams/request/problem.ts";
 import { parseRequest } from "../../components/teams/request/request.ts";
 import { judgeByRules, type TeamRules } from "../../components/teams/request/rulesFile.ts";
 import { valueProblems } from "../../components/teams/request/valueRules.ts";
 import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { teamRules } from "../../stacks/settings/teams/rules.ts";
+import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
+import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
+import { teamRules, withoutMistakesOfTeams } from "../../stacks/settings/teams/rules.ts";
 import { type RequestText, requestTexts } from "./requestTexts.ts";
 import { settingsFromOptions } from "./settingsFlags.ts";
+
+/** Path of a problem such as `teams/shop.yaml:2 topics["shop.orders"]`. */
+const IN_TEAM_FILE = /^\S+\/(?!Pulumi\.)[^/\s]+\.ya?ml\b/;
 
 /** Without the usage that commander shows beside its own errors: nothing is wrong with the command. */
 function fail(error: unknown): never {
@@ -52,13 +59,27 @@ program
   .requiredOption("--stack <name>", "a stack of this project")
   .action((team: string, { stack }: { readonly stack: string }) => {
     try {
-      console.log(JSON.stringify(teamRules(settingsFromOptions({ stack }).settings, team), undefined, 2));
+      console.log(JSON.stringify(teamRules(settingsOf(stack), team), undefined, 2));
     } catch (error) {
       fail(error);
     }
   });
 
 program.parse();
+
+/** A mistake in one team's file must not stop the checks of all teams. */
+function settingsOf(stack: string): Settings {
+  try {
+    return settingsFromOptions({ stack }).settings;
+  } catch (error) {
+    if (!(error instanceof SettingsError)) throw error;
+    const errors = error.problems.filter(({ severity }) => severity === "error");
+    if (!errors.every(({ path }) => IN_TEAM_FILE.test(path))) throw error;
+    for (const problem of errors) console.error(`warning  the rules may lack this: ${formatProblem(problem)}`);
+    const dir = process.cwd();
+    return withoutMistakesOfTeams(stackFileInput(dir, basename(stack)), teamFilesOf(dir, stack));
+  }
+}
 
 function problemsOf(file: string, { text, before }: RequestText, rules: TeamRules | undefined): Problem[] {
   const { request, problems, lineOf } = parseRequest(text);

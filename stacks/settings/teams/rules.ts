@@ -1,9 +1,22 @@
 /** What a team's own CI judges its text by, from the settings of a stack. */
 
+import type { SettingsInput } from "../../../components/schema.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { declared } from "../../../components/teams/request/owner.ts";
 import type { SharedTopic } from "../../../components/teams/request/rule.ts";
 import { rulesFor, type TeamRules } from "../../../components/teams/request/rulesFile.ts";
+import { layersOf } from "../layers.ts";
+import { parseLayers } from "../parse.ts";
+import { resolve } from "../resolve.ts";
+import type { TeamFiles } from "./files.ts";
+import { teamLayers } from "./layers.ts";
+
+/** The settings without what teams' files have wrong. No rule of the stack is checked: nothing may be deployed of them. */
+export function withoutMistakesOfTeams(stackFile: SettingsInput, read: TeamFiles): Settings {
+  const own = parseLayers(layersOf(stackFile));
+  const { layers, declared: ofTeams } = teamLayers(own.parsed, read(own.parsed.teams.folder));
+  return resolve(parseLayers([...own.layers, ...layers]).parsed, ofTeams);
+}
 
 /** @throws Error that names the stack's teams, where this is none of them */
 export function teamRules({ teams, topics, users, kafka, security }: Settings, name: string): TeamRules {

@@ -1,7 +1,7 @@
 /** `kafka-platform request check`, as a team's CI runs it. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { rulesFor } from "../../../components/teams/request/rulesFile.ts";
@@ -107,5 +107,13 @@ describe("request check", () => {
     // What billing keeps to itself may be there: it is no error.
     assert.equal(check(text.replace("5", "3"), "--rules", "rules.yaml").status, 0);
     assert.match(run("shpo").stderr, /found no team shpo, expected one of shop, billing/);
+
+    const whole = run("shop").stdout;
+    appendFileSync(join(dir, "teams", "billing.yaml"), "\nusers: { app: { reads: 7 } }");
+    const beside = run("shop");
+    assert.deepEqual([beside.status, beside.stdout], [0, whole], "another team's file is wrong");
+    assert.match(beside.stderr, /^warning {2}the rules may lack this: .*teams\/billing\.yaml:2 users\.app\.reads/);
+    appendFileSync(join(dir, "Pulumi.prod.yaml"), "  kafka-platform:kafka: { replicationFactor: 9 }\n");
+    assert.equal(run("shop").status, 1, "the stack file is wrong");
   });
 });
