@@ -12,7 +12,7 @@ export const PRODUCER_RATE = "producer_byte_rate";
 
 /** An entry of DescribeClientQuotas; a name of null is Kafka's `<default>`. */
 export interface QuotaEntry {
-  readonly entity: readonly { readonly entityType: string; readonly entityName?: string | null }[];
+  readonly entity: readonly { readonly entityType: string; readonly entityName?: string | null | undefined }[];
   readonly values: readonly { readonly key: string; readonly value: number }[];
 }
 type Entity = QuotaEntry["entity"];
