@@ -10,8 +10,8 @@ export const agentSettings = section({
     image: image.meta({
       description: "Node.js image of the Jobs and of the sidecar in every Kafka pod; a change restarts these",
     }),
-    resources: resources.meta({ description: "Of each Job" }),
-    sidecarResources: resources.meta({ description: "Of the sidecar in every Kafka pod" }),
+    resources: resources.meta({ description: "Resources of each Job" }),
+    sidecarResources: resources.meta({ description: "Resources of the sidecar in every Kafka pod" }),
   }),
   defaults: {
     image: "docker.io/library/node:24.21.0-bookworm-slim",

@@ -52,7 +52,7 @@ export const drilledTopics = (
 };
 
 /** What reads the records of topics, and nothing else. */
-export const archiveRights = (topics: readonly string[]): readonly Acl[] =>
+export const archiveAcls = (topics: readonly string[]): readonly Acl[] =>
   topics.map((name) => ({
     permission: "allow",
     operation: "Read",
@@ -66,8 +66,8 @@ export const archiveRights = (topics: readonly string[]): readonly Acl[] =>
 export const SCRATCH_TOPIC = "_kafka-platform-drill-";
 
 /** What restores records of topics into a topic of its own, and compares both. */
-export const drillRights = (topics: readonly string[]): readonly Acl[] => [
-  ...archiveRights(topics),
+export const drillAcls = (topics: readonly string[]): readonly Acl[] => [
+  ...archiveAcls(topics),
   ...(["Create", "Delete", "Read", "Write"] as const).map(
     (operation): Acl => ({
       permission: "allow",
@@ -81,7 +81,7 @@ export const drillRights = (topics: readonly string[]): readonly Acl[] => [
 ];
 
 /** What reads a cluster's metadata, and changes none of it. */
-export const BACKUP_RIGHTS: readonly Acl[] = distinct(
+export const BACKUP_ACLS: readonly Acl[] = distinct(
   (
     [
       ["cluster", CLUSTER_NAME, ["Describe", "DescribeConfigs"]],

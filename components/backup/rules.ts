@@ -53,8 +53,7 @@ export const RULES: readonly PartRule<BackupStack>[] = [
     id: "backup-region-unknown",
     severity: ERROR,
     overridable: false,
-    summary:
-      "Without an endpoint backups go to AWS, in one of its regions; another S3 server has its own beside its endpoint.",
+    summary: "Without `backup.endpoint`, `backup.region` is an AWS region.",
     check: ({ backup: { region, endpoint } }) =>
       endpoint !== null || region === null || AWS_REGION.test(region)
         ? []

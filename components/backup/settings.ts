@@ -31,7 +31,7 @@ export const backupSettings = section({
       .string()
       .regex(/^https?:\/\/[^/\s]+\/?$/, { error: 'expected a URL such as "https://s3.example.com"' })
       .nullable()
-      .meta({ description: "S3 API of another server than AWS, as pods reach it; null for AWS" }),
+      .meta({ description: "Endpoint of an S3-compatible server, as pods reach it; null for AWS" }),
     secret: existingSecret.nullable().meta({
       description:
         "Secret in the platform's namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; null: use an IAM role (IRSA)",
@@ -47,7 +47,7 @@ export const backupSettings = section({
       .nullable()
       .meta({ description: "KMS key that encrypts the bucket on AWS, which the role may use; null for S3's own keys" }),
     prefix: z.string().nullable().meta({ description: "Folder in the bucket; null for <environment>/<namespace>" }),
-    schedule: z.string().meta({ description: "When a backup is made, as CronJobs have it, in UTC" }),
+    schedule: z.string().meta({ description: "Cron schedule of backups, in UTC" }),
     keep: duration.meta({
       description: "How long backups of metadata stay; the newest seven stay in any case, and so do archived records",
     }),
@@ -56,12 +56,12 @@ export const backupSettings = section({
       .meta({ description: "Topics whose records are archived in the bucket too, by their names" }),
     archiveEvery: z
       .enum(Object.keys(ARCHIVE_SCHEDULES) as [ArchiveInterval, ...ArchiveInterval[]])
-      .meta({ description: "Time between two runs of the archive: what came since the last one is in Kafka alone" }),
+      .meta({ description: "Time between two runs of the archive: newer records are only in Kafka" }),
     drill: z.strictObject({
       enabled: z.boolean().meta({
         description: "Restore a sample of each archived topic by schedule, compare it, and delete it again",
       }),
-      schedule: z.string().meta({ description: "When, as CronJobs have it, in UTC" }),
+      schedule: z.string().meta({ description: "Cron schedule, in UTC" }),
       sample: quantity.meta({
         description: "About how much of each topic's archive is restored at a time; the next run continues after it",
       }),

@@ -12,19 +12,19 @@ export const benchmarkSettings = section({
     target: z
       .strictObject({
         messagesPerSecond: z.number().gt(0).meta({ description: "Records a second that the brokers take" }),
-        p99: duration.nullable().meta({ description: "Time within which 99 of 100 records are written; null for any" }),
+        p99: duration.nullable().meta({ description: "99th percentile of the write latency; null for any" }),
       })
       .nullable()
       .meta({ description: "Target that `npm run benchmark` measures against; null for none" }),
     recordBytes: count.meta({ description: "Bytes of each record" }),
     duration: duration.meta({ description: "How long a run writes" }),
     threads: count.meta({ description: "Threads that write; as many read" }),
-    acks: z.enum(["all", "1", "0"]).meta({ description: "What a record waits for" }),
+    acks: z.enum(["all", "1", "0"]).meta({ description: "acks of the producers" }),
     compression: z.enum(COMPRESSIONS).nullable().meta({ description: "Codec; null for that of clients.producer" }),
     volumeThroughput: quantity.nullable().meta({
       description: "Throughput of each broker's volume, per second, by its StorageClass; null for unknown",
     }),
-    resources: resources.meta({ description: "Of its pod" }),
+    resources: resources.meta({ description: "Resources of its pod" }),
   }),
   defaults: {
     target: null,

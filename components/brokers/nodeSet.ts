@@ -26,7 +26,7 @@ export function nodeFiles(args: NodeSetArgs): Record<string, string> {
   const metadataVersion =
     args.metadataVersion === defaultMetadataVersion(args.version) ? undefined : args.metadataVersion;
   const logging = loggingConfig(logsOf(args));
-  const firstUsers = votes(args) ? args.firstUsers : undefined;
+  const initialScramUsers = votes(args) ? args.initialScramUsers : undefined;
   return {
     [FILES.properties]: renderProperties(args.properties),
     ...Object.fromEntries(Object.entries(args.admin).map(([file, text]) => [file, renderProperties(text)])),
@@ -39,7 +39,7 @@ export function nodeFiles(args: NodeSetArgs): Record<string, string> {
       externalPortBase,
       node,
       zookeeper,
-      firstUsers,
+      initialScramUsers,
       firstVoters,
       tokens,
       sizeSetting: `${args.kind === "broker" ? "kafka" : "controllers"}.storage.data`,

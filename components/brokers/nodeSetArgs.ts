@@ -72,7 +72,7 @@ export interface NodeSetArgs {
   /** Secret with the passwords of the nodes; default: nobody logs in. */
   readonly secret?: string;
   /** Users that new storage knows from the start, with the files of their passwords in the Secret. */
-  readonly firstUsers?: Readonly<Record<string, string>>;
+  readonly initialScramUsers?: Readonly<Record<string, string>>;
   /** Keys by which clients that log in by tokens are verified; default: there are none. */
   readonly tokens?: KeySources | undefined;
   /** Certificate of the nodes; default: connections are not encrypted. */

@@ -3,7 +3,7 @@ import { platformSecrets } from "../../kafka/access/secrets.ts";
 import { phaseFacts } from "../../kafka/coordination.ts";
 import { nodeListeners, podHost, serviceHost } from "../../kafka/listeners.ts";
 import { isDynamic, nodeIdBase, type Voter, voters } from "../../kafka/quorum.ts";
-import { encrypts, firstUsers, listenerSets, logsIn } from "../../kafka/security/modes.ts";
+import { encrypts, initialScramUsers, listenerSets, logsIn } from "../../kafka/security/modes.ts";
 import { keySources } from "../../kafka/security/tokens.ts";
 import { nodeCertificate } from "../certificates/objects.ts";
 import { externalPort } from "../externalAccess/listener.ts";
@@ -116,8 +116,10 @@ function firstVoters({
 const nodeSecrets = (
   cluster: ClusterShape,
   set: string,
-): Pick<NodeSetArgs, "secret" | "firstUsers" | "certificate"> => ({
-  ...(logsIn(cluster) ? { secret: platformSecrets(cluster.names.brokers).nodes, firstUsers: firstUsers(cluster) } : {}),
+): Pick<NodeSetArgs, "secret" | "initialScramUsers" | "certificate"> => ({
+  ...(logsIn(cluster)
+    ? { secret: platformSecrets(cluster.names.brokers).nodes, initialScramUsers: initialScramUsers(cluster) }
+    : {}),
   ...(encrypts(cluster) ? { certificate: nodeCertificate(set, cluster.names.brokers, cluster.certificates) } : {}),
 });
 

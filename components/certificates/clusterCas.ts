@@ -48,7 +48,7 @@ export interface OwnAuthorities {
  * A self-signed certificate of an authority and an issuer that signs with it, for each generation that is trusted.
  * @param prefix names of the objects begin with it
  */
-export function ownAuthorities(
+export function clusterCas(
   prefix: string,
   labels: Labels,
   authority: CaRotation,

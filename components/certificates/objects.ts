@@ -11,7 +11,7 @@ import type { Labels } from "../shared/labels.ts";
 import { learned, type Text, textOf } from "../shared/learned.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { type CaRotation, generationSuffix, signingCa, trustedCas } from "./caRotation.ts";
-import { certManagerObject, type IssuerRef, ownAuthorities, READY } from "./clusterCas.ts";
+import { certManagerObject, clusterCas, type IssuerRef, READY } from "./clusterCas.ts";
 
 /** Who issues. */
 export interface IssuerChoice {
@@ -90,7 +90,7 @@ export function certificatesObjects(
   component = "certificates",
 ): Certificates {
   const { prefix, labels, authority, issuer, jks, sets, deletionProtection } = args;
-  const own = issuer === null ? ownAuthorities(prefix, labels, authority, deletionProtection) : undefined;
+  const own = issuer === null ? clusterCas(prefix, labels, authority, deletionProtection) : undefined;
   const issuerRef = { group: "cert-manager.io", ...(own?.issuer ?? issuer) };
   const suffix = own ? generationSuffix(signingCa(authority)) : "";
   const stores = `${prefix}-stores`;

@@ -108,7 +108,8 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
     "warning",
     {
       id: "connector-keys-as-text",
-      summary: "Debezium's keys have fields: as text they become Struct{id=1}, which nobody reads back.",
+      summary:
+        "Debezium's record keys aren't written by StringConverter: they would become Struct{id=1}, which no consumer can parse.",
     },
     (name, connector, stack) => {
       const { config = {} } = connector;
@@ -131,7 +132,8 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
     "warning",
     {
       id: "sink-without-schemas",
-      summary: "A sink that writes tables gets records with schemas, and so do its topics.",
+      summary:
+        "A sink that writes tables needs records with schemas: its converter and the sources of its topics provide them.",
     },
     (name, connector, stack) => {
       if (!NEEDS_SCHEMAS.test(connector.class)) return [];
@@ -155,7 +157,7 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
     "warning",
     {
       id: "sink-reads-otherwise",
-      summary: "A sink reads records by the converter that their source writes them with.",
+      summary: "A sink uses the same converter as the source that writes its topics.",
     },
     (name, connector, stack) =>
       (["key", "value"] as const).flatMap((side) => {

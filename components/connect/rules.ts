@@ -102,7 +102,7 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
     {
       id: "connector-provider-unknown",
       summary:
-        "The workers read secrets from those of the connector alone: another provider's reference would stay as it is.",
+        "A connector's config only references its own `secrets`: a reference to another config provider would not be resolved.",
     },
     (name, { config = {}, secrets = {} }) =>
       Object.entries(config).flatMap(([key, value]) =>

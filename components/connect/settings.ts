@@ -83,10 +83,12 @@ export const connectSettings = section({
       .meta({ description: "Further names of the Service kafka-connect" }),
     accountAnnotations: z.record(z.string(), z.string()).meta({
       description:
-        "On the workers' ServiceAccount, by which a cloud lends them a role, e.g. eks.amazonaws.com/role-arn for S3",
+        "Annotations of the workers' ServiceAccount, for a cloud role, e.g. eks.amazonaws.com/role-arn for S3",
     }),
     config: propertyMap.meta({ description: "Further properties of the workers" }),
-    plugins: z.record(short("debezium"), plugin).meta({ description: "What the workers have beside Kafka's own" }),
+    plugins: z
+      .record(short("debezium"), plugin)
+      .meta({ description: "Plugins of the workers, in addition to Kafka's own" }),
     connectors: z
       .record(name("orders-to-s3"), connector)
       .meta({ description: "Connectors that the workers run, by name" }),

@@ -59,7 +59,7 @@ export const WORKER_RULES: readonly PartRule<ConnectStack>[] = [
       severity: ERROR,
       overridable: true,
       summary:
-        "The workers' own properties hold no secret: they stand in a ConfigMap, and only connectors refer to Secrets.",
+        "Worker properties hold no secret: they are stored in a ConfigMap, and only connectors can reference Secrets.",
     },
     (key, value) => {
       const [reference] = unresolvedReferences(value);

@@ -19,7 +19,7 @@ export interface ExternalServices extends ExternalAccess {
   readonly trafficPolicy: "Cluster" | "Local";
 }
 
-export interface ExternalPlace {
+export interface ExternalServiceArgs {
   readonly labels: Labels;
   /** Name of the client Service, and of the broker pods by ordinal. */
   readonly bootstrap: string;
@@ -40,7 +40,7 @@ interface Target {
   readonly whenReadyOnly: boolean;
 }
 
-export function externalServices(access: ExternalServices, place: ExternalPlace): PlatformObject[] {
+export function externalServices(access: ExternalServices, place: ExternalServiceArgs): PlatformObject[] {
   const targets: Target[] = [
     {
       suffix: "external-bootstrap",

@@ -21,12 +21,12 @@ export const KSQLDB_PATHS = {
   state: "/var/lib/ksqldb",
 } as const;
 
-interface Copies {
+interface Replication {
   readonly replicationFactor: number;
   readonly minInSyncReplicas: number;
 }
 
-export interface KsqldbInput extends Copies {
+export interface KsqldbInput extends Replication {
   /** Every broker, `host:port` separated by commas. */
   readonly brokers: string;
   readonly protocol: SecurityProtocol;
@@ -114,7 +114,7 @@ export function ksqldbStart(host: string): string {
 }
 
 /** Holds every statement: lost, all queries are. The server wants it exactly so. */
-export const commandTopic = ({ replicationFactor, minInSyncReplicas }: Copies): TopicSpec => ({
+export const commandTopic = ({ replicationFactor, minInSyncReplicas }: Replication): TopicSpec => ({
   name: `${INTERNAL}_command_topic`,
   partitions: 1,
   replicationFactor,
@@ -129,7 +129,7 @@ export const commandTopic = ({ replicationFactor, minInSyncReplicas }: Copies): 
 });
 
 /** @param reads topics that statements may read, @param writes those that they may write to beside its own */
-export const ksqldbRights = (reads: readonly string[], writes: readonly string[]): Acl[] => [
+export const ksqldbAcls = (reads: readonly string[], writes: readonly string[]): Acl[] => [
   ...may(["Describe", "DescribeConfigs"], "cluster", CLUSTER_NAME),
   ...may(["All"], "topic", INTERNAL, "prefixed"),
   ...may(["All"], "topic", SERVICE_ID, "prefixed"),

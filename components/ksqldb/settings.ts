@@ -22,7 +22,7 @@ export const ksqldbSettings = section({
     writes: z.array(z.string()).meta({
       description: "Declared topics that statements may write to, beside those that it makes, which begin with ksql_",
     }),
-    namespaces: namespaces.meta({ description: "Namespaces whose pods may connect to it; it asks for no login" }),
+    namespaces: namespaces.meta({ description: "Namespaces whose pods may connect to it; it has no authentication" }),
     aliases: serviceNames.meta({ description: "Further names of its Service ksqldb" }),
   }),
   defaults: {

@@ -144,7 +144,7 @@ export function mirrorConnectors(mirror: Mirror): Connector[] {
 }
 
 /** What the workers' user needs on the stack's own brokers, of which records are copied away. */
-export function sourceRights(topics: readonly string[], targets: readonly string[]): Acl[] {
+export function sourceAcls(topics: readonly string[], targets: readonly string[]): Acl[] {
   return [
     ...topics.flatMap((pattern) => {
       const [, prefix, open] = /^([\w-]*)(\.\*)?$/.exec(pattern) ?? [];
@@ -159,7 +159,7 @@ export function sourceRights(topics: readonly string[], targets: readonly string
 }
 
 /** What the workers' user needs besides where records arrive on the stack's own brokers. */
-export const targetRights = (): Acl[] => [
+export const targetAcls = (): Acl[] => [
   ...may(["Create", "Read", "Write", "Alter", "AlterConfigs"], "topic", "*"),
   ...may(["Read"], "group", "*"),
   ...may(["Create", "Describe"], "cluster", "kafka-cluster"),

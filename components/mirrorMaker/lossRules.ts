@@ -34,7 +34,7 @@ export const LOSS_RULES: readonly PartRule<MirrorMakerStack>[] = [
     severity: ERROR,
     overridable: true,
     summary:
-      "Of two entries for one cluster, to it and from it, one at most leaves names as they are: else each record would be copied back and forth for ever.",
+      "Of two entries for one cluster, to it and from it, at most one keeps topic names: else each record would be copied back and forth for ever.",
     check: (stack) => {
       const { mirrorMaker } = stack;
       const same = clustersOf(stack).filter(([, one]) => mirrorMaker.enabled && one.names === "same" && runs(one));
@@ -65,7 +65,7 @@ export const LOSS_RULES: readonly PartRule<MirrorMakerStack>[] = [
     severity: WARNING,
     overridable: true,
     summary:
-      "Topics that are copied retain records for a day at least: a copy that stands still for longer loses none.",
+      "Replicated topics retain records for at least a day: records that expire while replication is stalled are lost.",
     check: (stack) => {
       if (!stack.mirrorMaker.enabled) return [];
       const findings = copied(stack).flatMap(([alias, cluster]) => {

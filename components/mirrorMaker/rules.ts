@@ -66,7 +66,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
     id: "mirror-maker-without-cluster",
     severity: WARNING,
     overridable: true,
-    summary: "MirrorMaker 2 has another cluster: nothing is copied before.",
+    summary: "MirrorMaker 2 has at least one other cluster: without one nothing is replicated.",
     check: (stack) =>
       stack.mirrorMaker.enabled && clustersOf(stack).length === 0
         ? [
@@ -121,7 +121,8 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
     id: "mirror-endless",
     severity: ERROR,
     overridable: false,
-    summary: "Copies in both directions rename topics: else each record would be copied back and forth for ever.",
+    summary:
+      "Replication in both directions prefixes topic names: else each record would be copied back and forth for ever.",
     check: ({ mirrorMaker }) =>
       Object.entries(mirrorMaker.clusters).flatMap(([alias, { direction, names }]) =>
         mirrorMaker.enabled && direction === "both" && names === "same"
@@ -172,7 +173,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
     id: "mirror-topic-left-out",
     severity: WARNING,
     overridable: true,
-    summary: "A topic that is to be copied has no name of those that MirrorMaker leaves out, or changes.",
+    summary: "A topic that is to be replicated doesn't have a name that MirrorMaker skips or rewrites.",
     check: (stack) => {
       const { mirrorMaker, kafka } = stack;
       if (!mirrorMaker.enabled) return [];
@@ -208,7 +209,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
     severity: WARNING,
     overridable: true,
     summary:
-      "Records above Kafka's default of 1 MiB are allowed by their topics: a copy gets its topic's settings, and not those of the brokers.",
+      "Records above Kafka's default of 1 MiB are allowed by their topics: a replicated topic gets the configs of its source topic, not those of the source brokers.",
     check: (stack) => {
       const path = `kafka.config["${RECORD_LIMITS.brokers}"]`;
       const limit = stack.kafka.config[RECORD_LIMITS.brokers];
@@ -228,7 +229,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
     id: "mirror-config-unknown",
     severity: ERROR,
     overridable: false,
-    summary: "Further settings are ones that MirrorMaker and its clients know, and that follow from nothing else.",
+    summary: "Additional properties are known to MirrorMaker or its clients, and aren't derived from other settings.",
     check: ({ mirrorMaker }) => {
       const maps = [
         ["mirrorMaker.config", mirrorMaker.config] as const,

@@ -27,7 +27,7 @@ const cluster = z.strictObject({
   }),
   authority: z.enum(["own", "public"]).optional().meta({
     description:
-      "Whose certificates its brokers have: own, the CA in ca.crt of the Secret; public, any CA that Java trusts; default own, public for Amazon MSK, Azure Event Hubs and Confluent Cloud",
+      "CA of its brokers: own, the CA in ca.crt of the Secret; public, any CA that Java trusts; default own, public for Amazon MSK, Azure Event Hubs and Confluent Cloud",
   }),
   direction: z
     .enum(["to", "from", "both"])
@@ -39,7 +39,9 @@ const cluster = z.strictObject({
     .meta({ description: "prefix: a topic arrives as <alias>.<topic>; same: under its own name; default prefix" }),
   topics: patterns("the topics that are copied; default mirrorMaker.topics").optional(),
   groups: patterns("the consumer groups whose offsets are replicated; default mirrorMaker.groups").optional(),
-  replicationFactor: count.optional().meta({ description: "Copies of each record in that cluster; default 3" }),
+  replicationFactor: count
+    .optional()
+    .meta({ description: "Replication factor of the topics in that cluster; default 3" }),
   state: z
     .enum(CONNECTOR_STATES)
     .optional()
@@ -53,20 +55,18 @@ export const mirrorMakerSettings = section({
   key: "mirrorMaker",
   description: "MirrorMaker 2",
   schema: switchable({
-    alias: alias.meta({ description: "What other clusters know this one by" }),
+    alias: alias.meta({ description: "Alias of this cluster in the others" }),
     replicas: count.meta({ description: "Workers" }),
     heap: heap.meta({ description: "JVM heap of each worker" }),
     resources,
-    tasks: count.meta({ description: "Tasks that share the partitions of one copy" }),
+    tasks: count.meta({ description: "Tasks that share the partitions of one replication flow" }),
     topics: patterns("the topics that are copied"),
     groups: patterns("the consumer groups whose offsets are replicated"),
     config: propertyMap.meta({
       description:
         "Further settings of MirrorMaker's connectors, such as offset.lag.max; producer.<key> and consumer.<key> for the clients that write and read records",
     }),
-    clusters: z
-      .record(alias, cluster)
-      .meta({ description: "The other clusters, by the name that this one knows them by" }),
+    clusters: z.record(alias, cluster).meta({ description: "The other clusters, by alias" }),
   }),
   defaults: {
     enabled: false,

@@ -24,8 +24,7 @@ export const RULES: readonly PartRule<AlertStack & { readonly monitoring: Monito
     id: "receivers-without-operator",
     severity: ERROR,
     overridable: false,
-    summary:
-      "Receivers of alerts are an object of Prometheus Operator; an Alertmanager without it has them in its own file.",
+    summary: "Alert receivers need Prometheus Operator; without it they belong in Alertmanager's own configuration.",
     check: ({ monitoring: { enabled, operator, notify } }) =>
       enabled && !operator && [notify.slack, notify.pagerduty, notify.email].some((receiver) => receiver !== null)
         ? [
@@ -60,7 +59,7 @@ export const RULES: readonly PartRule<AlertStack & { readonly monitoring: Monito
     severity: ERROR,
     overridable: true,
     summary:
-      "A mailbox is named with sender and mail server. Where Alertmanager's own configuration lacks them too, Prometheus Operator stops configuring it: for every team.",
+      "An email receiver has `from` and `smarthost`: if Alertmanager's global configuration lacks them too, Prometheus Operator stops configuring it for all its users.",
     check: ({ monitoring: { enabled, operator, notify } }) =>
       enabled && operator && notify.email && !(notify.email.from && notify.email.smarthost)
         ? [
@@ -78,7 +77,7 @@ export const RULES: readonly PartRule<AlertStack & { readonly monitoring: Monito
     id: "jmx-exporter-without-image",
     severity: ERROR,
     overridable: false,
-    summary: "The JMX exporter's agent comes from an image that is named: it is too large for a ConfigMap.",
+    summary: "The JMX exporter needs an image with its agent: the jar is too large for a ConfigMap.",
     check: ({ monitoring: { enabled, nodes } }) =>
       enabled && nodes.exporter === "jmx" && nodes.jmx.image === null
         ? [

@@ -41,14 +41,14 @@ export interface RegistryFacts {
   readonly image: (kafka: string) => string;
   /** Path below which it has Confluent's API. */
   readonly prefix: string;
-  readonly topics: (copies: Copies) => TopicSpec[];
+  readonly topics: (replication: Replication) => TopicSpec[];
   readonly rights: readonly Acl[];
 }
-type Copies = Parameters<typeof stateTopic>[2];
+type Replication = Parameters<typeof stateTopic>[2];
 
 /** Apicurio refuses to start over a topic that may lose records, and compacts nothing. */
-const journal = (name: string, copies: Copies): TopicSpec => {
-  const topic = stateTopic(name, 1, copies);
+const journal = (name: string, replication: Replication): TopicSpec => {
+  const topic = stateTopic(name, 1, replication);
   const kept = { "cleanup.policy": "delete", "retention.ms": "-1", "retention.bytes": "-1" };
   return { ...topic, config: { ...topic.config, ...kept } };
 };
@@ -62,7 +62,7 @@ export const REGISTRY_FACTS: Readonly<Record<RegistryKind, RegistryFacts>> = {
   apicurio: {
     image: () => "docker.io/apicurio/apicurio-registry:3.3.3",
     prefix: "/apis/ccompat/v7",
-    topics: (copies) => APICURIO_TOPICS.map((name) => journal(name, copies)),
+    topics: (replication) => APICURIO_TOPICS.map((name) => journal(name, replication)),
     rights: [
       ...APICURIO_TOPICS.flatMap((name) => may(["Read", "Write", "DescribeConfigs"], "topic", name)),
       // Each start reads all of the journal, as a group of its own.
@@ -72,7 +72,7 @@ export const REGISTRY_FACTS: Readonly<Record<RegistryKind, RegistryFacts>> = {
   confluent: {
     image: (kafka) => `docker.io/confluentinc/cp-schema-registry:${requireVersion(kafka).confluentPlatform}.0`,
     prefix: "",
-    topics: (copies) => [stateTopic(CONFLUENT_TOPIC, 1, copies)],
+    topics: (replication) => [stateTopic(CONFLUENT_TOPIC, 1, replication)],
     rights: [...may(["Read", "Write", "DescribeConfigs"], "topic", CONFLUENT_TOPIC), ...may(["Read"], "group", GROUP)],
   },
 };

@@ -14,7 +14,7 @@ export const RULES: readonly PartRule<RegistryStack>[] = [
     id: "schema-unreadable",
     severity: ERROR,
     overridable: false,
-    summary: "Each declared schema is one of Avro, in JSON.",
+    summary: "Each declared schema is valid Avro, in JSON.",
     check: ({ schemaRegistry: { enabled, schemas } }) =>
       Object.entries(schemas).flatMap(([subject, schema]) => {
         const problem = enabled ? schemaProblem(schema) : undefined;

@@ -14,16 +14,16 @@ export const schemaRegistrySettings = section({
   schema: switchable({
     distribution: z.enum(REGISTRIES).meta({
       description:
-        "Whose registry runs; both have Confluent's API at the same names and ports. Confluent's has a licence of its own",
+        "Which registry runs; both have Confluent's API at the same names and ports. Confluent's has a licence of its own",
     }),
     image: image.nullable().meta({ description: "Its image; null for the distribution's own" }),
     replicas: count.optional().meta({ description: "Pods; default 2, or 1 with one broker" }),
     resources,
     compatibility: z
       .enum(COMPATIBILITY_LEVELS)
-      .meta({ description: "What a new version of a schema must be to the one before it" }),
+      .meta({ description: "Compatibility level that a new version of a schema must meet" }),
     applicationsRegister: z.boolean().meta({
-      description: "Whether applications may register schemas; else those of the stack file are all there are",
+      description: "Whether applications may register schemas; otherwise only those of the stack file exist",
     }),
     schemas: z
       .record(

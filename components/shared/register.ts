@@ -122,7 +122,7 @@ export const secretPatch = (
   opts: pulumi.CustomResourceOptions,
 ): k8s.core.v1.SecretPatch => new k8s.core.v1.SecretPatch(name, args, opts);
 
-export interface Place {
+export interface RegisterOptions {
   readonly namespace: Text;
   readonly providers: pulumi.ProviderResource[];
   /** What groups come after that is none. */
@@ -130,7 +130,10 @@ export interface Place {
 }
 
 /** Hands all groups of a program to the engine, each after those that it names, as far as they are there. */
-export function registerGroups(groups: readonly Group[], { namespace, providers, others }: Place): Registered {
+export function registerGroups(
+  groups: readonly Group[],
+  { namespace, providers, others }: RegisterOptions,
+): Registered {
   const values: Values = new Map();
   const made = new Map<string, pulumi.Resource>(Object.entries(others));
   const found = lookUp(made, "");

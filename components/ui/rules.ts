@@ -9,7 +9,7 @@ export const RULES: readonly PartRule<UiStack>[] = [
     id: "ui-open-without-login",
     severity: ERROR,
     overridable: false,
-    summary: "The web UI asks for a login, unless it can only be reached by a port-forward: it shows every record.",
+    summary: "The web UI has authentication, unless it can only be reached by a port-forward: it shows every record.",
     check: ({ ui: { enabled, namespaces, login, oidc } }) =>
       enabled && namespaces.length > 0 && login === null && !oidc
         ? [
@@ -26,7 +26,7 @@ export const RULES: readonly PartRule<UiStack>[] = [
     id: "ui-oidc-elsewhere",
     severity: ERROR,
     overridable: false,
-    summary: "People authenticate to the web UI in one way, and by OpenID Connect to kafbat's.",
+    summary: "`ui.oidc` needs the product kafbat, and no `ui.login`.",
     check: ({ ui: { enabled, product, login, oidc } }) => {
       if (!enabled || !oidc || (product === "kafbat" && login === null)) return [];
       const [found, remedy] =

@@ -92,7 +92,7 @@ const user = z.strictObject({
   namespaces: names("Client namespaces whose applications get its Secret; default all"),
   state: z.enum(USER_STATES).optional().meta({
     description:
-      "locked stops its reads, writes and logins and keeps the rest; absent revokes the password and deletes ACLs and quotas",
+      "locked denies its reads, writes and authentication and keeps the rest; absent revokes the password and deletes ACLs and quotas",
   }),
 });
 

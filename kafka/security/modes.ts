@@ -82,7 +82,7 @@ export const logsIn = (input: Security): boolean => openModes(input).some(asksFo
 export const passwordsOf = ({ security }: Security): PlatformPasswords => security.platformPasswords ?? FIRST_PASSWORDS;
 
 /** Users of the platform whose passwords open, with their files: what new storage knows from the start. */
-export const firstUsers = (input: Security): Readonly<Record<string, string>> =>
+export const initialScramUsers = (input: Security): Readonly<Record<string, string>> =>
   Object.fromEntries(
     (["broker", "admin"] as const).flatMap((of) =>
       openLogins(of, passwordsOf(input)).map(({ username, file }) => [username, file]),

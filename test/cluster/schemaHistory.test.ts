@@ -8,17 +8,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "../../bench/brokers.ts";
 import type { DeclaredConnector } from "../../components/connect/config/connector.ts";
-import {
-  connectorOf,
-  connectorRights,
-  exactlyOnceRights,
-  ownTopics,
-} from "../../components/connect/config/declared.ts";
+import { connectorAcls, connectorOf, exactlyOnceAcls, ownTopics } from "../../components/connect/config/declared.ts";
 import { withSettings } from "../../components/connect/config/workerSettings.ts";
 import {
   WORKER_PATHS,
+  workerAcls,
   workerProperties,
-  workerRights,
   workerTopicSpecs,
 } from "../../components/connect/config/workers.ts";
 import { reconcileConnectors } from "../../components/connect/job/connectors.ts";
@@ -127,7 +122,7 @@ describe("the schema history of a database", function () {
     for (const one of topics) {
       writeFileSync(join(folder, "topics", one.name), renderTopicFile({ ...one, replicationFactor: 1 }));
     }
-    const acls = [...workerRights(GROUP), ...exactlyOnceRights(GROUP), ...connectorRights("ledger", declared(), HOME)];
+    const acls = [...workerAcls(GROUP), ...exactlyOnceAcls(GROUP), ...connectorAcls("ledger", declared(), HOME)];
     assert.equal((await broker.reconcile([user(USER, {}, { acls })])).code, EXIT.ok);
     assert.equal((await broker.agent(...argv(reconcileRole.order({ topics: join(folder, "topics") })))).code, EXIT.ok);
 

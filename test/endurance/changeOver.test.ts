@@ -13,7 +13,7 @@ import { createInterface } from "node:readline";
 import type { V1Secret } from "@kubernetes/client-node";
 import { parse } from "yaml";
 import { kafkaHome } from "../../bench/tools.ts";
-import { targetRights } from "../../components/mirrorMaker/connectors.ts";
+import { targetAcls } from "../../components/mirrorMaker/connectors.ts";
 import { readBrokers } from "../../deploy/import/brokers.ts";
 import { stackFileOf } from "../../deploy/import/stackFile.ts";
 import { may } from "../../kafka/access/acl.ts";
@@ -128,7 +128,7 @@ describe("applications change over between a Kafka of old and a stack", function
     );
     const topics = TOPICS.flatMap((topic) => may(["Read", "Write"], "topic", topic));
     await old.allow("shop", [...topics, ...may(["Read"], "group", "*")]);
-    await old.allow("mirror", [...targetRights(), ...may(["Alter"], "cluster", "kafka-cluster")]);
+    await old.allow("mirror", [...targetAcls(), ...may(["Alter"], "cluster", "kafka-cluster")]);
     for (const topic of TOPICS) {
       writes[topic] = { at: old.login("shop") };
       reads[topic] = { at: old.login("shop") };

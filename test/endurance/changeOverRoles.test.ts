@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import { kafkaHome } from "../../bench/tools.ts";
 import { OWN_LOGIN } from "../../components/connect/config/workers.ts";
-import { targetRights } from "../../components/mirrorMaker/connectors.ts";
+import { targetAcls } from "../../components/mirrorMaker/connectors.ts";
 import { readAcls } from "../../components/mirrorMaker/dr/deny.ts";
 import { may } from "../../kafka/access/acl.ts";
 import { withAdmin } from "../support/kafkaFacts.ts";
@@ -61,7 +61,7 @@ describe("clients that change over between two clusters", function () {
     );
     for (const kafka of [old, here]) {
       await kafka.allow("shop", [...may(["Read", "Write"], "topic", TOPIC), ...may(["Read"], "group", "*")]);
-      await kafka.allow("mirror", targetRights());
+      await kafka.allow("mirror", targetAcls());
     }
     await old.allow("mirror", may(["Alter"], "cluster", "kafka-cluster"));
   });

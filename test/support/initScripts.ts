@@ -10,7 +10,7 @@ const NODES: Readonly<Record<string, InitScriptInput>> = {
   "kraft-logins": {
     distribution: "apache",
     nodeIdBase: 0,
-    firstUsers: LOGINS,
+    initialScramUsers: LOGINS,
     metadataVersion: "4.2-IV1",
     zones: ["a", "b"],
     externalHosts: ["192.0.2.10", "192.0.2.11"],
@@ -19,7 +19,7 @@ const NODES: Readonly<Record<string, InitScriptInput>> = {
   "kraft-dynamic": {
     distribution: "apache",
     nodeIdBase: 100,
-    firstUsers: LOGINS,
+    initialScramUsers: LOGINS,
     firstVoters: [0, 1, 2].map((ordinal) => {
       const pod = `kafka-controller-${ordinal}`;
       return { id: 100 + ordinal, pod, host: `${pod}.kafka-controller-headless.kafka.svc.cluster.local`, port: 9093 };
@@ -39,14 +39,14 @@ const NODES: Readonly<Record<string, InitScriptInput>> = {
     nodeIdBase: 0,
     node: "zookeeper",
     zookeeper: WITH_TLS,
-    firstUsers: LOGINS,
+    initialScramUsers: LOGINS,
   },
   "zookeeper-migrating": {
     distribution: "apache",
     nodeIdBase: 0,
     node: "zookeeper-migrating",
     zookeeper: IN_PLAIN_TEXT,
-    firstUsers: LOGINS,
+    initialScramUsers: LOGINS,
   },
 };
 

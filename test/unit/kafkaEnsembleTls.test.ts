@@ -183,7 +183,7 @@ describe("whoever connects to a ZooKeeper ensemble with TLS", () => {
         nodeIdBase: 0,
         node: "zookeeper",
         zookeeper: zookeeperAccess(ensemble(of)),
-        firstUsers: { "kafka-admin": "admin-password" },
+        initialScramUsers: { "kafka-admin": "admin-password" },
       });
     const members = ensemble().zookeeper.replicas;
     const text = script(ENCRYPTED);

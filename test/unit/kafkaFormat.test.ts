@@ -22,7 +22,7 @@ exec ./storage.sh "$@"
     const format = () => {
       writeFileSync(at("run-class.sh"), RUN_CLASS, { mode: 0o755 });
       writeFileSync(at("secrets/broker-password"), "s3cret");
-      return run({}, { runClass: at("run-class.sh"), firstUsers: { "kafka-broker": "broker-password" } });
+      return run({}, { runClass: at("run-class.sh"), initialScramUsers: { "kafka-broker": "broker-password" } });
     };
 
     it("R-CRD-27 gives the formatter their passwords by a file that is gone afterwards", () => {

@@ -11,7 +11,7 @@ import { nextPasswords, PASSWORD_ROTATIONS, type PlatformPasswords } from "../..
 import { readJaasOptions } from "../../kafka/access/readJava.ts";
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
 import { flatten, type Properties, renderProperties } from "../../kafka/properties.ts";
-import { firstUsers, type SecurityInput } from "../../kafka/security/modes.ts";
+import { initialScramUsers, type SecurityInput } from "../../kafka/security/modes.ts";
 import { referencedFile } from "../../kafka/security/secretFiles.ts";
 import { NODE_COMMON_NAME } from "../../kafka/security/tls.ts";
 import { DEDICATED, INPUT } from "./kafkaInput.ts";
@@ -41,7 +41,7 @@ interface Login {
   readonly password: string;
 }
 /** What a running cluster of a state knows: the SCRAM credentials that the agent left there, as user → file of the password. */
-const credentials = (input: PropertiesInput) => new Map(Object.entries(firstUsers(input)));
+const credentials = (input: PropertiesInput) => new Map(Object.entries(initialScramUsers(input)));
 
 const found = (properties: Properties) => new Map(flatten(properties));
 const file = (reference: string | undefined) => referencedFile(reference ?? "")?.replace(/.*\//, "");

@@ -11,7 +11,7 @@ import { NODE_PATHS } from "../../../kafka/paths.ts";
 import type { Property, PropertyGroup } from "../../../kafka/properties.ts";
 import {
   encrypts,
-  firstUsers,
+  initialScramUsers,
   listenerSets,
   logsIn,
   openModes,
@@ -90,7 +90,7 @@ export function securityGroups(input: SecurityInput, role: NodeRole, node: NodeC
  */
 const superUsers = (input: Security): ReadonlySet<string> =>
   new Set([
-    ...Object.keys(firstUsers(input)),
+    ...Object.keys(initialScramUsers(input)),
     ...(encrypts(input) && input.security.betweenNodes === "tls" ? [NODE_COMMON_NAME] : []),
     ...(openModes(input).includes("plaintext") ? [ANONYMOUS] : []),
   ]);

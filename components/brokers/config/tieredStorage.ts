@@ -1,6 +1,6 @@
 /**
  * Tiered storage (KIP-405). What was moved where stands in a topic of Kafka's own, which brokers write and read as clients of
- * theirs. One that is not told where to find it, or that has to make more copies of it than there are brokers, exits.
+ * theirs. One that is not told where to find it, or that is given a higher replication factor for it than there are brokers, exits.
  */
 import { jaasLine } from "../../../kafka/access/jaas.ts";
 import { loginInUse } from "../../../kafka/access/platformLogins.ts";
@@ -27,8 +27,8 @@ export const isOn = (value: string | undefined): boolean => value?.trim().toLowe
 
 const MANAGER = "remote.log.metadata.manager.class.name";
 const OWN_MANAGER = "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager";
-/** Kafka's default for the copies of the topic. */
-const COPIES = 3;
+/** Kafka's default for the topic's replication factor. */
+const REPLICATION_FACTOR = 3;
 
 export interface MetadataTopic {
   /** Key of its replication factor. */
@@ -66,7 +66,7 @@ export function tieredStorage(input: Input, role: NodeRole): PropertyGroup {
     why,
     entries: [
       ...(named === undefined && used ? [[TIERED.listener, used.name] as const] : []),
-      ...(replicas < COPIES ? [[topic.factor, String(replicas)] as const] : []),
+      ...(replicas < REPLICATION_FACTOR ? [[topic.factor, String(replicas)] as const] : []),
       ...(used && !statesLogin(config, topic)
         ? login(input, used).map(([key, value]) => [topic.client + key, value] as const)
         : []),

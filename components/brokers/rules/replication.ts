@@ -1,4 +1,4 @@
-/** Copies of a record: as many as there are brokers for, and few enough demanded that one broker may be down. */
+/** Replicas of a partition: as many as there are brokers for, and few enough demanded that one broker may be down. */
 
 import { writeRate } from "../../../kafka/sizing.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";

@@ -41,7 +41,7 @@ export interface InitScriptInput {
   /** Archive of the server's classes; default that of the distribution's image. */
   readonly classArchive?: string;
   /** Users that new storage knows from the start, with the files of their passwords; for nodes that vote. Default none. */
-  readonly firstUsers?: Readonly<Record<string, string>> | undefined;
+  readonly initialScramUsers?: Readonly<Record<string, string>> | undefined;
   /** Of a voter whose quorum can change: the voters that the cluster begins with. Default: the quorum is static, or others vote. */
   readonly firstVoters?: readonly Voter[] | undefined;
   /** How the node takes part in coordination; default `kraft`. */
@@ -72,11 +72,11 @@ export const ID_IS_SET = shellText("clusterId", {}, {}, SHELL);
  * is an empty volume of a node that has voted. On a full volume it waits for room.
  */
 export function initScript(input: InitScriptInput): string {
-  const { node = "kraft", zookeeper, zones, firstUsers, firstVoters } = input;
+  const { node = "kraft", zookeeper, zones, initialScramUsers, firstVoters } = input;
   const ofImage = imagePaths(input.distribution);
   const classArchive = input.classArchive ?? ofImage.classArchive;
   const onZooKeeper = node.startsWith("zookeeper");
-  const users = Object.entries(firstUsers ?? {});
+  const users = Object.entries(initialScramUsers ?? {});
   const values: Values = {
     ...pathValues(input.paths ?? NODE_PATHS),
     ...placeValues(input),
@@ -116,8 +116,8 @@ export function initScript(input: InitScriptInput): string {
       emptyVoter: firstVoters === undefined,
       beginAnew: firstVoters !== undefined,
       firstVoters: firstVoters !== undefined,
-      storageTool: firstUsers === undefined,
-      runClass: firstUsers !== undefined,
+      storageTool: initialScramUsers === undefined,
+      runClass: initialScramUsers !== undefined,
       formatArguments: !onZooKeeper,
       loginArguments: onZooKeeper,
     },

@@ -9,7 +9,7 @@ import { may } from "../../../kafka/access/acl.ts";
 import { type NamespaceAddress, serviceHost } from "../../../kafka/listeners.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { DeclaredConnector } from "./connector.ts";
-import { type ClusterAccess, type Copies, clientProperties, stateTopic } from "./workers.ts";
+import { type ClusterAccess, clientProperties, type Replication, stateTopic } from "./workers.ts";
 
 const SOURCE = /^io\.debezium\.connector\.(?!jdbc\.)(?!.*Sink)/;
 /** They read a database's log, which has changes of tables only as statements: what these led to is their schema history. */
@@ -166,7 +166,7 @@ export function debeziumSettings(
 }
 
 /** What the workers' user needs for them, beside what follows from `writes`. */
-export const debeziumRights = (name: string, declared: DeclaredConnector, home: Home): Acl[] =>
+export const debeziumAcls = (name: string, declared: DeclaredConnector, home: Home): Acl[] =>
   ownTopics(name, declared, home).flatMap(({ topic, operations, group }) => [
     ...may(
       operations.filter((operation) => operation !== "Write" || declared.writes?.includes(topic) !== true),
@@ -177,7 +177,7 @@ export const debeziumRights = (name: string, declared: DeclaredConnector, home: 
   ]);
 
 /** What topics are made with. */
-export interface Making extends Copies {
+export interface Making extends Replication {
   readonly logsIn: boolean;
   readonly defaultPartitions: number;
 }
@@ -187,12 +187,12 @@ export const debeziumTopics = (
   name: string,
   declared: DeclaredConnector,
   home: Home,
-  { logsIn, defaultPartitions, ...copies }: Making,
+  { logsIn, defaultPartitions, ...replication }: Making,
 ): TopicSpec[] =>
   ownTopics(name, declared, home)
     .filter(({ kind }) => logsIn || (kind === "history" && declared.config?.[`${HISTORY}.kafka.topic`] === undefined))
     .map(({ kind, topic, config }) => {
       // History and signals are read in the order of their one partition. Connect made the others by the brokers' default, as long as it could.
-      const spec = stateTopic(topic, kind === "history" || kind === "signals" ? 1 : defaultPartitions, copies);
+      const spec = stateTopic(topic, kind === "history" || kind === "signals" ? 1 : defaultPartitions, replication);
       return { ...spec, config: { ...spec.config, "cleanup.policy": "delete", ...config } };
     });

@@ -6,8 +6,8 @@ import { NODE_PATHS } from "../../../kafka/paths.ts";
 import { referencedFile, secretReference } from "../../../kafka/security/secretFiles.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { Connector, DeclaredConnector } from "./connector.ts";
-import { debeziumRights, debeziumSettings, debeziumTopics, type Home, type Making } from "./debezium.ts";
-import { icebergRights, icebergSettings, icebergTopic, isIceberg } from "./iceberg.ts";
+import { debeziumAcls, debeziumSettings, debeziumTopics, type Home, type Making } from "./debezium.ts";
+import { icebergAcls, icebergSettings, icebergTopic, isIceberg } from "./iceberg.ts";
 import { type ClusterAccess, WORKER_PATHS } from "./workers.ts";
 
 /** Settings of a connector that follow from the rest of its declaration, with what to use instead. */
@@ -96,14 +96,14 @@ export function topicsOf({
 }
 
 /** What the workers' user needs for a connector. */
-export const connectorRights = (name: string, declared: DeclaredConnector, home: Home): Acl[] => [
+export const connectorAcls = (name: string, declared: DeclaredConnector, home: Home): Acl[] => [
   ...topicsOf(declared).flatMap(({ topic, key }) =>
     key === "topics"
       ? [...may(["Read"], "topic", topic), ...may(["Read"], "group", `connect-${name}`)]
       : may(["Write"], "topic", topic),
   ),
-  ...(isIceberg(declared.class) ? icebergRights(name) : []),
-  ...debeziumRights(name, declared, home),
+  ...(isIceberg(declared.class) ? icebergAcls(name) : []),
+  ...debeziumAcls(name, declared, home),
 ];
 
 /** Topics that a connector keeps something in, beside those that it names. */
@@ -113,7 +113,7 @@ export const ownTopics = (name: string, declared: DeclaredConnector, home: Home,
 ];
 
 /** What workers need on top of their own topics to write what sources read exactly once. */
-export const exactlyOnceRights = (group: string): Acl[] => [
+export const exactlyOnceAcls = (group: string): Acl[] => [
   // Of their leader, which shuts out tasks of before, and of each task.
   ...may(["Write"], "transactionalId", `connect-cluster-${group}`),
   ...may(["Write"], "transactionalId", `${group}-`, "prefixed"),

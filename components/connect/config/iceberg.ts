@@ -6,7 +6,7 @@
 import type { Acl } from "../../../kafka/access/acl.ts";
 import { may } from "../../../kafka/access/acl.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { type Copies, stateTopic } from "./workers.ts";
+import { type Replication, stateTopic } from "./workers.ts";
 
 const SINK = "org.apache.iceberg.connect.IcebergSinkConnector";
 
@@ -22,14 +22,14 @@ export const icebergSettings = (connector: string): Readonly<Record<string, stri
   "iceberg.coordinator.transactional.prefix": prefix(connector),
 });
 
-export const icebergRights = (connector: string): Acl[] => [
+export const icebergAcls = (connector: string): Acl[] => [
   ...may(["Read", "Write"], "topic", controlTopic(connector)),
   ...may(["Read"], "group", prefix(connector), "prefixed"),
   ...may(["Write"], "transactionalId", prefix(connector), "prefixed"),
 ];
 
 /** What tasks have agreed on is of no use a day later. */
-export const icebergTopic = (connector: string, copies: Copies): TopicSpec => {
-  const topic = stateTopic(controlTopic(connector), 1, copies);
+export const icebergTopic = (connector: string, replication: Replication): TopicSpec => {
+  const topic = stateTopic(controlTopic(connector), 1, replication);
   return { ...topic, config: { ...topic.config, "cleanup.policy": "delete", "retention.ms": "86400000" } };
 };

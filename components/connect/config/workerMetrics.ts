@@ -13,7 +13,7 @@ const OF_WORKERS: readonly string[] = [
   "kafka_connect_connector_metrics_status",
   "kafka_connect_task_error_metrics_.*",
 ];
-const OF_COPIES: readonly string[] = [
+const OF_MIRRORS: readonly string[] = [
   "kafka_connect_mirror_mirrorsourceconnector_record_rate",
   "kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg",
 ];
@@ -36,5 +36,5 @@ export const WORKER_METRICS: PropertyGroup = {
 export const MIRROR_METRICS: Readonly<Record<string, string>> = {
   "metric.reporters": CLIENT_REPORTER,
   "prometheus.metrics.reporter.listener.enable": "false",
-  [ALLOW_LIST]: OF_COPIES.join(","),
+  [ALLOW_LIST]: OF_MIRRORS.join(","),
 };

@@ -73,34 +73,34 @@ export const workerTopics = (group: string) => ({
   status: `${group}-status`,
 });
 
-export interface Copies {
+export interface Replication {
   readonly replicationFactor: number;
   readonly minInSyncReplicas: number;
 }
 
 /** A compacted topic that something of the platform keeps its state in. */
-export const stateTopic = (name: string, partitions: number, copies: Copies): TopicSpec => ({
+export const stateTopic = (name: string, partitions: number, replication: Replication): TopicSpec => ({
   name,
   partitions,
-  replicationFactor: copies.replicationFactor,
-  config: { "cleanup.policy": "compact", "min.insync.replicas": String(copies.minInSyncReplicas) },
+  replicationFactor: replication.replicationFactor,
+  config: { "cleanup.policy": "compact", "min.insync.replicas": String(replication.minInSyncReplicas) },
   state: "present",
   recreate: false,
 });
 
-/** The topics of {@link workerTopics} as they are to be: Connect itself would make them with as many copies as there are brokers. */
-export function workerTopicSpecs(group: string, copies: Copies): TopicSpec[] {
+/** The topics of {@link workerTopics} as they are to be: Connect itself would make them with as many replicas as there are brokers. */
+export function workerTopicSpecs(group: string, replication: Replication): TopicSpec[] {
   const names = workerTopics(group);
   return [
     // Connect refuses more than one.
-    stateTopic(names.configs, 1, copies),
-    stateTopic(names.offsets, 25, copies),
-    stateTopic(names.status, 5, copies),
+    stateTopic(names.configs, 1, replication),
+    stateTopic(names.offsets, 25, replication),
+    stateTopic(names.status, 5, replication),
   ];
 }
 
 /** What workers need whatever they run. */
-export const workerRights = (group: string): Acl[] => [
+export const workerAcls = (group: string): Acl[] => [
   ...Object.values(workerTopics(group)).flatMap((topic) => may(["Read", "Write", "DescribeConfigs"], "topic", topic)),
   ...may(["Read"], "group", group),
 ];
@@ -109,11 +109,11 @@ export const workerRights = (group: string): Acl[] => [
 const REBALANCE_DELAY_MS = 30_000;
 
 /** Properties of each worker of a group. */
-export function workerProperties(group: string, own: ClusterAccess, copies: Copies): Properties {
+export function workerProperties(group: string, own: ClusterAccess, replication: Replication): Properties {
   const topics = workerTopics(group);
   const storage = (["config", "offset", "status"] as const).flatMap((kind): Property[] => [
     [`${kind}.storage.topic`, topics[kind === "config" ? "configs" : kind === "offset" ? "offsets" : "status"]],
-    [`${kind}.storage.replication.factor`, String(copies.replicationFactor)],
+    [`${kind}.storage.replication.factor`, String(replication.replicationFactor)],
   ]);
   const converter = "org.apache.kafka.connect.converters.ByteArrayConverter";
   return [

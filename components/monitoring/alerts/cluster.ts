@@ -1,4 +1,4 @@
-/** Alerts on the cluster as a whole: brokers, controllers, partitions and their copies. */
+/** Alerts on the cluster as a whole: brokers, controllers, partitions and their replicas. */
 
 import { phaseFacts } from "../../../kafka/coordination.ts";
 import { running } from "../../shared/alert.ts";

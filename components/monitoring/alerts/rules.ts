@@ -51,7 +51,7 @@ export const ALERT_RULES: readonly PartRule<AlertStack>[] = [
   {
     ...WARNING,
     id: "alert-steps-reversed",
-    summary: "The warning of a thing fires before its critical alert, which has a threshold of its own.",
+    summary: "A warning alert has a lower threshold than its critical counterpart, so that it fires first.",
     check: (stack) => {
       const all = new Map<string, Alert>(stack.monitoring.enabled ? alertsOf(stack) : []);
       return STEPS.flatMap(([first, second]) => {
@@ -76,7 +76,7 @@ export const ALERT_RULES: readonly PartRule<AlertStack>[] = [
   {
     ...WARNING,
     id: "alert-under-scrapes",
-    summary: "What an alert waits for lasts two scrapes at least: a shorter time is taken for that.",
+    summary: "An alert's `for` is at least two scrape intervals: a shorter one is raised to that.",
     check: (stack) => {
       const least = LEAST_SCRAPES * stack.monitoring.interval;
       return stated(stack).flatMap(({ name, own: { for: lasts = least } }) =>

@@ -9,18 +9,14 @@ import { nearestAlert } from "./nearestAlert.ts";
 const NAMES = Object.keys(ALERTS);
 
 const change = z.strictObject({
-  threshold: z
-    .number()
-    .min(0)
-    .optional()
-    .meta({ description: "The number that it fires at, in the unit that docs/alerts.md names" }),
-  for: duration.optional().meta({ description: "How long that must last, e.g. 10m" }),
-  severity: z.enum(ALERT_SEVERITIES).optional().meta({ description: "Label by which Alertmanager sends it on" }),
+  threshold: z.number().min(0).optional().meta({ description: "Threshold, in the unit that docs/alerts.md names" }),
+  for: duration.optional().meta({ description: "How long the condition must hold, e.g. 10m" }),
+  severity: z.enum(ALERT_SEVERITIES).optional().meta({ description: "Label by which Alertmanager routes it" }),
 });
 
 export const alerts = {
   allAlerts: z.boolean().meta({
-    description: "Whether there is every alert of docs/alerts.md; false: only those that monitoring.alerts names",
+    description: "true: every alert of docs/alerts.md; false: only those that monitoring.alerts names",
   }),
   alerts: z
     .record(z.string(), change)
@@ -44,7 +40,7 @@ export const alerts = {
     .meta({ description: "Dashboards that Grafana gets; docs/alerts.md names them" }),
   notify: z.strictObject({
     contact: z.string().min(1).nullable().meta({
-      description: "Whom to ask, shown with each alert, e.g. team streaming, #kafka-support, then the on-call lead",
+      description: "Contact, shown with each alert, e.g. team streaming, #kafka-support, then the on-call lead",
     }),
     slack: z
       .strictObject({
@@ -52,11 +48,11 @@ export const alerts = {
         secret: z.string().min(1).meta({ description: "Secret of the namespace whose key url holds the webhook" }),
       })
       .nullable()
-      .meta({ description: "Slack channel that hears of alerts" }),
+      .meta({ description: "Slack channel that receives alerts" }),
     pagerduty: z
       .strictObject({ secret: z.string().min(1).meta({ description: "Secret whose key key holds the routing key" }) })
       .nullable()
-      .meta({ description: "PagerDuty service that hears of alerts" }),
+      .meta({ description: "PagerDuty service that receives alerts" }),
     email: z
       .strictObject({
         to: z.string().min(1).meta({ description: "Address" }),
@@ -70,16 +66,16 @@ export const alerts = {
           .meta({ description: "Mail server that takes the messages, e.g. mail.example.com:587; it must offer TLS" }),
         login: z
           .strictObject({
-            username: z.string().min(1).meta({ description: "Name by which Alertmanager logs in" }),
+            username: z.string().min(1).meta({ description: "User name of Alertmanager" }),
             secret: existingSecret.meta({
               description: "Secret of the namespace whose key password holds the password",
             }),
           })
           .optional()
-          .meta({ description: "Login at the mail server; left out where it asks for none" }),
+          .meta({ description: "Credentials for the mail server; default none" }),
       })
       .nullable()
-      .meta({ description: "Mailbox that hears of alerts" }),
+      .meta({ description: "Mailbox that receives alerts" }),
   }),
   runbooks: z.string().min(1).meta({
     description:

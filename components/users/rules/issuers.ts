@@ -82,7 +82,7 @@ export const ISSUER_RULES: readonly Rule[] = [
     id: "subject-with-prefix",
     severity: WARNING,
     overridable: true,
-    summary: "Subjects are names as tokens have them: `User:` and `oidc:` come before them by themselves.",
+    summary: "Subjects are written as in the token: the prefixes `User:` and `oidc:` are added automatically.",
     check: (settings) =>
       presentUsers(settings).flatMap(({ name, user: { subjects = [] } }) =>
         subjects.flatMap((subject) => {
@@ -97,7 +97,7 @@ export const ISSUER_RULES: readonly Rule[] = [
     id: "account-outside-clients",
     severity: WARNING,
     overridable: true,
-    summary: "ServiceAccounts of users are in client namespaces: pods of a misspelt one have no rights.",
+    summary: "ServiceAccounts of users are in client namespaces: pods of a misspelt one get no ACLs.",
     check: (settings) => {
       const known = Object.keys(settings.clients.namespaces);
       return presentUsers(settings).flatMap(({ name, user: { serviceAccounts = [] } }) =>

@@ -97,7 +97,7 @@ export const TOKEN_RULES: readonly Rule[] = [
     id: "external-tokens-without-access",
     severity: ERROR,
     overridable: false,
-    summary: "Tokens of another issuer are for the listener of clients outside the cluster.",
+    summary: "Tokens of an external issuer need externalAccess: only its listener accepts them.",
     check: ({ security: { tokens }, externalAccess }) =>
       tokens?.external && !externalAccess.enabled
         ? [

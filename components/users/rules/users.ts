@@ -106,7 +106,7 @@ export const USER_RULES: readonly Rule[] = [
     severity: ERROR,
     overridable: false,
     summary:
-      "A user's name is one that can name a Secret and a file too, and that is not the platform's own; so are client ids with limits.",
+      "User names, and client ids with quotas, are valid in names of Secrets and files, and aren't reserved by the platform.",
     check: (settings) =>
       usersOf(settings).flatMap(({ name, user: { quotas } }) => {
         const problem = (at: string, found: string, expected: string | undefined) =>

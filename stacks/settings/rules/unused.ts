@@ -33,7 +33,7 @@ export const UNUSED_RULES: readonly Rule[] = [
     id: "ensemble-not-used",
     severity: WARNING,
     overridable: true,
-    summary: "A stack file with settings of ZooKeeper says in coordination.mode whether there is one.",
+    summary: "A stack file with settings of ZooKeeper also sets coordination.mode: the default, kraft, ignores them.",
     check: ({ coordination }, { own }) => {
       const said = own(["zookeeper"]);
       const isMeant = isTree(said) && Object.keys(said).length > 0 && own(["coordination", "mode"]) === undefined;
@@ -53,7 +53,7 @@ export const UNUSED_RULES: readonly Rule[] = [
     severity: WARNING,
     overridable: true,
     summary:
-      "Controllers have settings of their own only where they have pods of their own: with mode combined the brokers' count.",
+      "Settings of the controllers' pods need `controllers.mode: dedicated`: combined nodes use those of the brokers.",
     check: ({ coordination, controllers: { mode } }, { own }) => {
       const said = own(["controllers"]);
       const keys = isTree(said) ? Object.keys(said).filter((key) => OF_PODS.has(key)) : [];
@@ -72,7 +72,7 @@ export const UNUSED_RULES: readonly Rule[] = [
     id: "user-without-rights",
     severity: WARNING,
     overridable: true,
-    summary: "A user has a role or an ACL: without any it may log in, and is refused all else.",
+    summary: "A user has a role or an ACL: without any it can authenticate, and every request is denied.",
     check: (settings) =>
       presentUsers(settings)
         .filter(({ user }) => user.team === undefined && user.grants.length === 0 && user.acls.length === 0)
