@@ -1,7 +1,7 @@
 /** Finalises features of a KRaft cluster. */
-import { FeatureUpgradeTypes, protocolErrors, protocolErrorsCodesById } from "@platformatic/kafka";
+import { FeatureUpgradeTypes, protocolErrorsCodesById } from "@platformatic/kafka";
 import { CHANGE_TIMEOUT, type Cluster } from "./connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "./retry.ts";
+import { explainCode, isRetriable, type RetryOptions, retryUntil, TransientError } from "./retry.ts";
 
 /**
  * Milliseconds for which the controller may refuse a level that some node does not read: voters tell a new leader late what they read, and
@@ -27,11 +27,9 @@ export async function updateFeatures(
     const answer = await cluster.call("controller", "UpdateFeatures", CHANGE_TIMEOUT, updates, false);
     const errors = [answer, ...answer.results].filter(({ errorCode }) => errorCode !== 0);
     refusals = [...new Set(errors.map(({ errorCode, errorMessage }) => explainCode(errorCode, errorMessage)))];
-    const passes = errors.some(({ errorCode }) => {
-      const id = protocolErrorsCodesById[errorCode];
-      if (id === "INVALID_UPDATE_VERSION") return Date.now() < end;
-      return id !== undefined && protocolErrors[id]?.canRetry === true;
-    });
+    const passes = errors.some(({ errorCode }) =>
+      protocolErrorsCodesById[errorCode] === "INVALID_UPDATE_VERSION" ? Date.now() < end : isRetriable(errorCode),
+    );
     if (passes) throw new TransientError(refusals.join("; "));
   };
   try {

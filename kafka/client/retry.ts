@@ -76,6 +76,10 @@ export function isTransient(error: unknown): boolean {
   );
 }
 
+/** Whether Kafka calls this protocol error retriable. */
+export const isRetriable = (code: number): boolean =>
+  protocolErrors[protocolErrorsCodesById[code] ?? ""]?.canRetry === true;
+
 /** What went wrong in one line, without the layers around it: the broker's own message, or that of the socket. */
 export function explain(error: unknown): string {
   const causes = flatten(error).filter((one) => !(one instanceof AggregateError) && one.cause === undefined);

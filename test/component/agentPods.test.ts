@@ -1,10 +1,14 @@
 /** Every pod that runs the agent has a command line that the agent takes. */
+
 import assert from "node:assert/strict";
+import type { V1PodSpec } from "@kubernetes/client-node";
 import { type AnyRole, allRoles, run } from "../../agent/cli.ts";
 import { exportRole } from "../../components/monitoring/job.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { EXIT } from "../../components/shared/runtime/exit.ts";
 import type { RoleContext } from "../../components/shared/runtime/role.ts";
+import { commandOf } from "../../deploy/cluster/roleCommand.ts";
+import { addRecords } from "../../deploy/cluster/roundTrip.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
 import { agentContainers } from "../support/orders.ts";
@@ -23,9 +27,9 @@ async function started({ command, env }: Container) {
   const variables = Object.fromEntries(env.map(({ name, value }) => [name, value]));
   const expanded = (word: string) =>
     word.replaceAll(/\$\$|\$\((\w+)\)/g, (found, name?: string) => (name ? (variables[name] ?? found) : "$"));
-  let given: { input: unknown; context: RoleContext } | undefined;
-  const keep: AnyRole["run"] = (input, context) => {
-    given = { input, context };
+  let given: { input: unknown; context: RoleContext; flags: unknown } | undefined;
+  const keep: AnyRole["run"] = (input, context, flags) => {
+    given = { input, context, flags };
     return Promise.resolve(EXIT.ok);
   };
   let said = "";
@@ -87,6 +91,16 @@ describe("pods that run the agent", () => {
   it("know the stack's cluster id where they must not change another cluster", async () => {
     const guarded = containers.filter(({ command }) => /^(preflight|reconcile|requests)$/.test(command[2] ?? ""));
     for (const container of guarded) assert.ok((await started(container)).context.clusterId, container.command[2]);
+  });
+
+  it("take the flags that commands add to a copy of them", async () => {
+    const copyOf = (role: string) => structuredClone(containers.find(({ command }) => command[2] === role));
+    const [verify, reconcile] = [copyOf("verify"), copyOf("reconcile")];
+    assert.ok(verify && reconcile);
+    addRecords({ containers: [verify] } as unknown as V1PodSpec, "kafka", "orders", 7);
+    assert.partialDeepStrictEqual((await started(verify)).flags, { roundTrip: "orders", records: 7 });
+    const command = commandOf(reconcile.command, "benchmark", ["--like", "orders"]);
+    assert.partialDeepStrictEqual((await started({ ...reconcile, command })).input, { like: "orders" });
   });
 
   it("get their order unchanged by Kubernetes' expansion of variables", async () => {

@@ -1,8 +1,8 @@
 /** Where consumer groups are: their offsets in a few requests a broker, however many groups there are, and setting them. */
-import { FindCoordinatorKeyTypes, protocolErrors, protocolErrorsCodesById } from "@platformatic/kafka";
+import { FindCoordinatorKeyTypes } from "@platformatic/kafka";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
-import { explainCode, TransientError } from "../../../kafka/client/retry.ts";
+import { explainCode, isRetriable, TransientError } from "../../../kafka/client/retry.ts";
 import type { CommittedOffset, GroupEntry } from "./format.ts";
 
 const GROUPS_PER_REQUEST = 200;
@@ -120,22 +120,17 @@ export async function commitOffsets(cluster: Cluster, { name, offsets }: GroupEn
   const answer = await cluster.call(place, "OffsetCommit", name, NO_GENERATION, "", null, topics);
   return answer.topics.flatMap((topic) =>
     topic.partitions.flatMap(({ partitionIndex, errorCode }) => {
-      if (isPassing(errorCode)) check(errorCode, `committed offsets of group ${name}`);
+      if (isRetriable(errorCode)) check(errorCode, `committed offsets of group ${name}`);
       return errorCode === 0 ? [] : [`${topic.name}/${partitionIndex}: ${explainCode(errorCode, null)}`];
     }),
   );
-}
-
-function isPassing(code: number): boolean {
-  const id = protocolErrorsCodesById[code];
-  return id !== undefined && protocolErrors[id]?.canRetry === true;
 }
 
 /** @throws TransientError where the broker's error passes, else Error */
 export function check(code: number, what: string, message?: string | null): void {
   if (code === 0) return;
   const line = `${what}: ${explainCode(code, message)}`;
-  throw isPassing(code) ? new TransientError(line) : new Error(line);
+  throw isRetriable(code) ? new TransientError(line) : new Error(line);
 }
 
 const byName = (a: { readonly name: string }, b: { readonly name: string }): number => (a.name < b.name ? -1 : 1);

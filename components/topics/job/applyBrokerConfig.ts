@@ -1,14 +1,14 @@
 /** The requests behind the cluster-wide configuration: read it, try a change, make it, and see every broker run with it. */
-import {
-  ConfigResourceTypes,
-  ConfigSources,
-  IncrementalAlterConfigOperationTypes,
-  protocolErrors,
-  protocolErrorsCodesById,
-} from "@platformatic/kafka";
+import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
 import type { Cluster, Target } from "../../../kafka/client/connection.ts";
 import type { Outcome } from "../../../kafka/client/outcome.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import {
+  explainCode,
+  isRetriable,
+  type RetryOptions,
+  retryUntil,
+  TransientError,
+} from "../../../kafka/client/retry.ts";
 import { shownText } from "../../../kafka/values/plainSecrets.ts";
 import { type BrokerValue, isThreadCount, nextStep, planBrokerConfig, settleResets } from "./brokerConfig.ts";
 import type { ConfigChange } from "./configChange.ts";
@@ -119,9 +119,8 @@ async function send(
     const { responses } = await cluster.call("controller", "IncrementalAlterConfigs", [resource], validateOnly);
     const { errorCode, errorMessage } = responses[0] ?? { errorCode: -1, errorMessage: null };
     if (errorCode === 0) return undefined;
-    const id = protocolErrorsCodesById[errorCode];
     const message = explainCode(errorCode, errorMessage);
-    if (id !== undefined && protocolErrors[id]?.canRetry === true) throw new TransientError(`brokers: ${message}`);
+    if (isRetriable(errorCode)) throw new TransientError(`brokers: ${message}`);
     return message;
   });
 }

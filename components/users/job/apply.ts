@@ -1,13 +1,19 @@
 /** Carries an access plan out, with the broker's own message for each name that it will not change. */
 import { pbkdf2, randomBytes } from "node:crypto";
 import { promisify } from "node:util";
-import { ClientQuotaEntityTypes, protocolErrors, protocolErrorsCodesById, ScramMechanisms } from "@platformatic/kafka";
+import { ClientQuotaEntityTypes, ScramMechanisms } from "@platformatic/kafka";
 import type { Acl } from "../../../kafka/access/acl.ts";
 import { ANY_CLIENT, OTHER_CLIENTS } from "../../../kafka/access/userFile.ts";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import type { Failure, Outcome } from "../../../kafka/client/outcome.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import {
+  explainCode,
+  isRetriable,
+  type RetryOptions,
+  retryUntil,
+  TransientError,
+} from "../../../kafka/client/retry.ts";
 import type { DesiredAccess } from "./changes.ts";
 import { encode } from "./codes.ts";
 import { DISABLED_ITERATIONS, ITERATIONS } from "./disabledCredential.ts";
@@ -41,9 +47,7 @@ export async function applyAccess(
     retryUntil(goal, retry, async () => {
       const answers = await send();
       for (const { errorCode, errorMessage } of answers) {
-        const id = protocolErrorsCodesById[errorCode];
-        if (id !== undefined && protocolErrors[id]?.canRetry === true)
-          throw new TransientError(`${goal}: ${explainCode(errorCode, errorMessage)}`);
+        if (isRetriable(errorCode)) throw new TransientError(`${goal}: ${explainCode(errorCode, errorMessage)}`);
       }
       return answers;
     });
