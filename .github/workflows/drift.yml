@@ -19,18 +19,9 @@ jobs:
     environment: drift-${{ matrix.stack }}
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: ./.github/actions/setup
         with:
-          node-version-file: .nvmrc
-          cache: npm
-      - run: npm ci
-      - name: Write the kubeconfig
-        run: |
-          umask 077
-          printf '%s' "$CONTENT" > "$RUNNER_TEMP/kubeconfig"
-          echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
-        env:
-          CONTENT: ${{ secrets.KUBECONFIG }}
+          kubeconfig: ${{ secrets.KUBECONFIG }}
       - uses: pulumi/actions@v7
         with:
           command: preview

@@ -1,4 +1,5 @@
-# What a pull request would change in each environment, as one comment a stack that is edited on every push.
+# What a pull request would change in each environment, as one comment a stack that is edited on every push: refusals, who loses
+# what, restarts with their reasons, and the plan's fingerprint. apply.yml applies it after the merge.
 # The environments preview-dev, preview-staging and preview-prod hold what a preview needs:
 #   vars.PULUMI_BACKEND_URL, vars.PULUMI_ORGANIZATION (Pulumi Cloud only), secrets.PULUMI_ACCESS_TOKEN or
 #   secrets.PULUMI_CONFIG_PASSPHRASE, secrets.KUBECONFIG of an account that may only read: the ClusterRole `view`, and get on
@@ -29,39 +30,15 @@ jobs:
       cancel-in-progress: true
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: ./.github/actions/setup
         with:
-          node-version-file: .nvmrc
-          cache: npm
-      - run: npm ci
-      - name: Write the kubeconfig
-        run: |
-          umask 077
-          printf '%s' "$CONTENT" > "$RUNNER_TEMP/kubeconfig"
-          echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
+          kubeconfig: ${{ secrets.KUBECONFIG }}
+      - run: .github/scripts/comment.sh
         env:
-          CONTENT: ${{ secrets.KUBECONFIG }}
-      - uses: pulumi/actions@v7
-        with:
-          command: preview
-          stack-name: ${{ vars.PULUMI_ORGANIZATION || 'organization' }}/kafka-platform/${{ matrix.stack }}
-          cloud-url: ${{ vars.PULUMI_BACKEND_URL }}
-          pulumi-version-file: .pulumi.version
-          diff: true
-          comment-on-pr: true
-          edit-pr-comment: true
-          # What restarts, and how much changes, stands at the end.
-          always-include-summary: true
-        env:
+          STACK: ${{ vars.PULUMI_ORGANIZATION || 'organization' }}/kafka-platform/${{ matrix.stack }}
+          NUMBER: ${{ github.event.pull_request.number }}
+          SHA: ${{ github.event.pull_request.head.sha }}
+          GH_TOKEN: ${{ github.token }}
+          PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
-      # A preview that is refused posts nothing: the comment of the push before it would stand as if it still held.
-      - if: failure()
-        run: gh pr comment "$NUMBER" --body "The preview of **$STACK** failed at $SHA; an older one above no longer holds. [Its log]($LOG) says why."
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
-          NUMBER: ${{ github.event.pull_request.number }}
-          STACK: ${{ matrix.stack }}
-          SHA: ${{ github.event.pull_request.head.sha }}
-          LOG: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}

@@ -24,11 +24,9 @@ jobs:
       cancel-in-progress: true
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: ./.github/actions/setup
         with:
-          node-version-file: .nvmrc
-          cache: npm
-      - run: npm ci
+          kubeconfig: ${{ secrets.KUBECONFIG }}
       # As they would be after the merge. No checkout: a link, a script or a folder of the pull request never gets here.
       - name: Take the teams' files of the pull request
         run: |
@@ -43,39 +41,12 @@ jobs:
           done
         env:
           NUMBER: ${{ github.event.pull_request.number }}
-      - name: Write the kubeconfig
-        run: |
-          umask 077
-          printf '%s' "$CONTENT" > "$RUNNER_TEMP/kubeconfig"
-          echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
+      - run: .github/scripts/comment.sh
         env:
-          CONTENT: ${{ secrets.KUBECONFIG }}
-      - uses: pulumi/actions@v7
-        with:
-          command: preview
-          stack-name: ${{ vars.PULUMI_ORGANIZATION || 'organization' }}/kafka-platform/${{ matrix.stack }}
-          cloud-url: ${{ vars.PULUMI_BACKEND_URL }}
-          pulumi-version-file: .pulumi.version
-          diff: true
-          comment-on-pr: true
-          edit-pr-comment: true
-          always-include-summary: true
-        env:
+          STACK: ${{ vars.PULUMI_ORGANIZATION || 'organization' }}/kafka-platform/${{ matrix.stack }}
+          NUMBER: ${{ github.event.pull_request.number }}
+          SHA: ${{ github.event.pull_request.head.sha }}
+          GH_TOKEN: ${{ github.token }}
+          PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
-      # A preview that is refused posts nothing by itself.
-      - if: failure()
-        run: |
-          {
-            echo "The preview of **$STACK** failed at $SHA; an older one above no longer holds. [Its log]($LOG) says why."
-            echo
-            { node deploy/command.mjs config check "$STACK" || true; } | sed 's/^/    /' | head -c 60000
-          } > "$RUNNER_TEMP/comment"
-          gh pr comment "$NUMBER" --body-file "$RUNNER_TEMP/comment"
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
-          NUMBER: ${{ github.event.pull_request.number }}
-          STACK: ${{ matrix.stack }}
-          SHA: ${{ github.event.pull_request.head.sha }}
-          LOG: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}

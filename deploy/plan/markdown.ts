@@ -1,4 +1,5 @@
 /** A review as the comment of a pull request. */
+import { basename } from "node:path";
 import type { PlanPart } from "./reading.ts";
 import type { Review } from "./review.ts";
 
@@ -7,7 +8,7 @@ const OUTCOMES = { refused: "refused", unchanged: "no changes", changes: "change
 const ROOM = 55_000;
 
 export function reviewMarkdown({ stack, outcome, parts, fingerprint, losesData }: Review): string {
-  const title = `### ${stack}: ${OUTCOMES[outcome]}${losesData ? ", with data loss" : ""}`;
+  const title = `### ${basename(stack)}: ${OUTCOMES[outcome]}${losesData ? ", with data loss" : ""}`;
   const approval = outcome === "changes" && fingerprint ? [`Fingerprint: \`${fingerprint}\``] : [];
   return `${[title, ...approval, ...parts.map((part) => block(part, ROOM / parts.length))].join("\n\n")}\n`;
 }
