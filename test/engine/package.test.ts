@@ -5,6 +5,7 @@ import {
   appendFileSync,
   cpSync,
   existsSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -108,11 +109,9 @@ describe("the package", function () {
 
   it("has types for programs of one's own", async () => {
     const folder = join(home, "archive");
-    for (const name of readdirSync(join(ROOT, "examples"))) {
-      writeFileSync(join(folder, `${name}.ts`), readFileSync(join(ROOT, "examples", name, "index.ts")));
-    }
-    const files = readdirSync(folder).filter((name) => name.endsWith(".ts"));
+    cpSync(join(ROOT, "examples"), join(folder, "examples"), { recursive: true });
+    const files = globSync("examples/*/index.ts", { cwd: folder });
     assert.ok(files.length > 1);
-    await checkTypes(folder, "--module", "nodenext", ...files);
+    await checkTypes(folder, "--module", "nodenext", "--allowImportingTsExtensions", ...files);
   });
 });

@@ -1,0 +1,261 @@
+/**
+ * examples/deploy-service as a team runs it: a copy of the folder as a process, a git repository, one real broker, and people in a real
+ * browser. With SCREENSHOTS=<folder> it keeps pictures of the pages.
+ */
+import assert from "node:assert/strict";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { stringify } from "yaml";
+import { ensureCluster, ensureEngine } from "../../local/index.ts";
+import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
+import { Browser } from "../support/browser.ts";
+import { CI_TOKEN, headersOf, PROXY_SECRET, ProjectRepository } from "../support/deployService.ts";
+import { until } from "../support/kube.ts";
+import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { SMALL } from "../support/stackUnderTest.ts";
+
+const STACK = "service";
+const FILE = `Pulumi.${STACK}.yaml`;
+const PASSPHRASE = "passphrase-of-the-stack";
+
+function stackFile(heap: string): string {
+  const settings = {
+    preset: "none",
+    environment: "dev",
+    namespace: { name: `test-${STACK}` },
+    kafka: { ...SMALL.kafka, replicas: 1, heap },
+    security: { mode: "scram" },
+    topics: { drift: { schedule: null }, items: { orders: { partitions: 3 } } },
+  };
+  const config = Object.entries(settings).map(([key, value]) => [`kafka-platform:${key}`, value] as const);
+  return stringify({ config: Object.fromEntries(config) });
+}
+
+function write(file: string, text: string, mode = 0o600): void {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text, { mode });
+}
+
+/** The copy finds this checkout under the package's name. */
+function install(folder: string): void {
+  cpSync(join(PROJECT_ROOT, "examples", "deploy-service"), folder, { recursive: true });
+  const own = join(folder, "node_modules", "kafka-platform");
+  const url = (path: string) => JSON.stringify(pathToFileURL(join(PROJECT_ROOT, path)).href);
+  write(join(own, "package.json"), JSON.stringify({ exports: { "./*": "./*.mjs" } }));
+  write(join(own, "deploy.mjs"), `export * from ${url("deploy/index.ts")};`);
+  write(join(own, "program.mjs"), `export { default } from ${url("deploy/program.mjs")};`);
+  symlinkSync(join(PROJECT_ROOT, "node_modules", "@pulumi"), join(folder, "node_modules", "@pulumi"));
+}
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
+}
+
+describe("the deploy service, in a browser", function () {
+  this.timeout(900_000);
+  this.bail(true);
+  const home = mkdtempSync(join(tmpdir(), "kafka-platform-service-"));
+  const [folder, backend] = [join(home, "service"), join(home, "backend")];
+  const stateFile = join(backend, ".pulumi", "stacks", "kafka-platform", `${STACK}.json`);
+  let platform: PlatformUnderTest;
+  let repository: ProjectRepository;
+  let browser: Browser;
+  let service: ChildProcess;
+  let url: string;
+  let credentials: Readonly<Record<string, string>>;
+  /** The service's log, and every page that somebody has seen. */
+  const said: string[] = [];
+
+  function setCredentials(change: Readonly<Record<string, string>> = {}): void {
+    const lines = Object.entries({ ...credentials, ...change }).map(([name, value]) => `${name}='${value}'\n`);
+    write(join(folder, "stacks", `${STACK}.env`), lines.join(""));
+  }
+
+  async function start(): Promise<void> {
+    const own = { PUBLIC_URL: url, PORT: new URL(url).port, REPOSITORY: repository.folder, PROXY_SECRET, CI_TOKEN };
+    service = spawn(process.execPath, ["index.ts"], { cwd: folder, env: { ...process.env, ...own }, detached: true });
+    for (const stream of [service.stdout, service.stderr]) stream?.on("data", (data) => said.push(String(data)));
+    await until("the service answers", 120, async () => (await fetch(`${url}/health`)).ok);
+  }
+
+  /** With the engine and its providers, as when a container ends. */
+  async function kill(): Promise<void> {
+    assert.ok(service.pid);
+    process.kill(-service.pid, "SIGKILL");
+    await once(service, "exit");
+  }
+
+  const visit = (name: string, path: string) => browser.visit(url + path, headersOf(name));
+
+  /** Waits until the open page says it, without a reload. */
+  async function shows(wanted: RegExp, part = ".status"): Promise<void> {
+    let text = "";
+    await until(`the page says ${String(wanted)}`, 600, async () => {
+      text = await browser.evaluate<string>(`document.querySelector("${part}").innerText`);
+      return wanted.test(text) || /^(?:Not finished|Refused by rules|No changes|Applied)/.test(text);
+    });
+    said.push(await browser.evaluate("document.body.innerHTML"));
+    assert.match(text, wanted, await browser.text());
+  }
+
+  async function photograph(name: string): Promise<void> {
+    const pictures = process.env["SCREENSHOTS"];
+    if (pictures === undefined) return;
+    for (const scheme of ["light", "dark"] as const)
+      await browser.photograph(join(pictures, `${name}-${scheme}.png`), scheme);
+  }
+
+  before(async () => {
+    platform = await PlatformUnderTest.open(STACK, {});
+    const [{ kubeconfig }, { env }] = [await ensureCluster(), await ensureEngine()];
+    const own = {
+      KUBECONFIG: kubeconfig,
+      PULUMI_BACKEND_URL: `file://${backend}`,
+      PULUMI_CONFIG_PASSPHRASE: PASSPHRASE,
+    };
+    credentials = { ...env, ...own };
+    mkdirSync(backend);
+    install(folder);
+    setCredentials();
+    repository = new ProjectRepository(join(home, "project"), { [FILE]: stackFile("256m") });
+    url = `http://127.0.0.1:${await freePort()}`;
+    [browser] = await Promise.all([Browser.open(), start()]);
+  });
+  after(async () => {
+    await Promise.allSettled([kill(), browser.close()]);
+    await platform.close();
+    rmSync(home, { recursive: true, force: true });
+  });
+
+  it("alice proposes, bob approves, and carol, who comes late, watches it being applied", async () => {
+    await visit("alice", "/");
+    await browser.type("title", "A platform for orders");
+    await browser.submit("Preview");
+    await shows(/Needs approval Somebody else has to approve your change/);
+    assert.match(await browser.text(), /orders: new, 3 partitions/);
+    await visit("bob", "/proposals/1");
+    await browser.submit("Approve");
+    await browser.submit("Apply");
+    await shows(/created /);
+    await visit("carol", "/proposals/1");
+    await shows(/^Applying Approved by bob@example\.com.*StatefulSet/s);
+    await photograph("applying");
+    await shows(/^Applied/);
+    await platform.pods.untilReady("kafka", 1);
+  });
+
+  it("the plan of a pull request says what restarts and why", async () => {
+    repository.pullRequest(7, { [FILE]: stackFile("300m") });
+    await visit("alice", "/");
+    await browser.type("title", "More heap for the brokers");
+    await browser.type("pullRequest", "7");
+    await browser.submit("Preview");
+    await visit("bob", "/proposals/2");
+    await shows(/^Needs approval/);
+    await shows(/restart.*kafka\.heap: "256m" → "300m"/s, "#plan");
+    await photograph("plan");
+  });
+
+  const project = join(folder, "data", "work", "2", "project");
+  const differences: Readonly<Record<string, () => void>> = {
+    target: () => {
+      cpSync(backend, `${backend}-copy`, { recursive: true });
+      setCredentials({ PULUMI_BACKEND_URL: `file://${backend}-copy` });
+    },
+    versions: () => {
+      const env = { ...process.env, ...credentials };
+      const real = execFileSync("sh", ["-c", "command -v pulumi"], { env, encoding: "utf8" }).trim();
+      const newer = `#!/bin/sh\n[ "$1" = version ] && echo v3.999.0 && exit\nexec "${real}" "$@"\n`;
+      write(join(home, "bin", "pulumi"), newer, 0o755);
+      setCredentials({ PATH: [join(home, "bin"), env["PATH"]].join(delimiter) });
+    },
+    "settings, steps": () => {
+      write(join(project, FILE), readFileSync(join(project, FILE), "utf8").replace("300m", "310m"));
+    },
+    state: () => {
+      type Resource = { type: string; inputs: { metadata: { annotations?: object } } };
+      const state = JSON.parse(readFileSync(stateFile, "utf8")) as {
+        checkpoint: { latest: { resources: Resource[] } };
+      };
+      const changed = state.checkpoint.latest.resources.find(({ type }) => type === "kubernetes:core/v1:Service");
+      assert.ok(changed);
+      changed.inputs.metadata.annotations = { "example.com/by": "somebody else" };
+      write(stateFile, JSON.stringify(state));
+    },
+    steps: () => {
+      const imports = 'import * as pulumi from "@pulumi/pulumi";\nimport program from "kafka-platform/program";';
+      const more = 'export default () => (new pulumi.ComponentResource("test:index:More", "more"), program());';
+      write(join(project, "index.mjs"), `${imports}\n${more}\n`);
+    },
+  };
+  for (const [parts, change] of Object.entries(differences)) {
+    it(`a difference in ${parts} after the approval is refused, and nothing is touched`, async () => {
+      const approved = readFileSync(stateFile, "utf8");
+      await browser.submit("Approve");
+      change();
+      const [state, { metadata }] = [readFileSync(stateFile, "utf8"), await platform.pods.get("kafka-0")];
+      await browser.submit("Apply");
+      await shows(/This is not what was approved.*Nothing was touched/s);
+      assert.match(
+        await browser.evaluate("document.querySelector('#history li:last-child').innerText"),
+        new RegExp(`differs in: ${parts}\n`),
+      );
+      assert.equal(readFileSync(stateFile, "utf8"), state);
+      assert.equal((await platform.pods.get("kafka-0")).metadata?.uid, metadata?.uid);
+      setCredentials();
+      write(stateFile, approved);
+      await browser.submit("Preview again");
+      await shows(/^Needs approval/);
+    });
+  }
+
+  it("killed in the middle of a rolling restart, it says so at its next start, and the change is finished", async () => {
+    const former = (await platform.pods.get("kafka-0")).metadata?.uid;
+    await browser.submit("Approve");
+    await browser.submit("Apply");
+    await until("the broker restarts", 600, async () => {
+      const { metadata } = await platform.pods.get("kafka-0");
+      return metadata?.deletionTimestamp !== undefined || metadata?.uid !== former;
+    });
+    await kill();
+    await shows(/The service does not answer/, ".offline:not([hidden])");
+    await start();
+    await shows(/ended in the middle of this update.*StatefulSet \S+ was under way/s);
+    await photograph("interrupted");
+    await browser.submit("Preview again");
+    await shows(/^Needs approval/);
+    await browser.submit("Approve");
+    await browser.submit("Apply");
+    await shows(/Another operation holds the stack's lock.*pid \d+/s);
+    await browser.submit("That process is dead: release its lock");
+    await browser.submit("Apply");
+    await shows(/^Applied/);
+    const [pod] = await platform.pods.untilReady("kafka", 1);
+    assert.match(JSON.stringify(pod?.spec), /-Xmx300m/);
+  });
+
+  it("nothing secret is in a page, the log or the history", async () => {
+    await visit("carol", "/");
+    await photograph("home");
+    const { items } = await platform.pods.core.listNamespacedSecret({ namespace: platform.stack.namespace });
+    const passwords = items
+      .flatMap(({ data = {} }) => Object.entries(data))
+      .filter(([key, value]) => value.length > 20 && !/^(?:username|bootstrap)|cluster/i.test(key))
+      .flatMap(([, value]) => [value, Buffer.from(value, "base64").toString()]);
+    const history = globSync(join(folder, "data", "proposals", "*")).map((file) => readFileSync(file, "utf8"));
+    assert.ok(passwords.length > 0 && history.length === 2);
+    const all = [...said, ...history].join("\n");
+    assert.match(all, /"who":"bob@example\.com","what":"approved it"/);
+    for (const secret of [...passwords, PASSPHRASE, PROXY_SECRET, CI_TOKEN]) assert.ok(!all.includes(secret));
+    assert.deepEqual(browser.exceptions, []);
+  });
+});
