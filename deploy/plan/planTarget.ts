@@ -1,12 +1,11 @@
 /** Where a plan would be carried out: the state that it belongs to, and the cluster, whichever name a kubeconfig has for it. */
 import { basename } from "node:path";
-import { CoreV1Api } from "@kubernetes/client-node";
 import type { Workspace } from "@pulumi/pulumi/automation/index.js";
 import { valueAt } from "../../components/shared/settings/path.ts";
-import { defaultKubeconfig, loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
+import { apiServer } from "../../stacks/apiServer/client.ts";
+import { defaultKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { readStackFile } from "../../stacks/settings/files/stackFile.ts";
-import { ask } from "../cluster/ask.ts";
 import { type EngineOptions, stackFileOf } from "../engine/engine.ts";
 import { escDefinition } from "../engine/esc.ts";
 
@@ -27,7 +26,6 @@ async function clusterOf(stack: string, options: EngineOptions): Promise<string 
   const [stated, context] = ["kubeconfig", "context"].map((key) => valueAt(input, ["kubernetes", key]));
   const kubeconfig = typeof stated === "string" ? stated : defaultKubeconfig({ ...process.env, ...options.env });
   const access = typeof context === "string" ? { kubeconfig, context } : { kubeconfig };
-  const core = loadKubeconfig(access).makeApiClient(CoreV1Api);
-  const { metadata } = await ask(() => core.readNamespace({ name: OLDEST }));
+  const { metadata } = await apiServer(access).core.readNamespace({ name: OLDEST });
   return metadata?.uid;
 }
