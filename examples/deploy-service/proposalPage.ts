@@ -9,7 +9,7 @@ const LAST_LINES = 8;
 export function proposalPage(one: Proposal, person: Person): Html {
   const { id, stack, title, review, progress, history } = one;
   const log = progress?.log ?? [];
-  const events = history.map(({ at, who, what }) => html`<li><b>${who}</b> ${what}<br>${ago(at)}</li>`);
+  const events = history.map(({ at, who, what }) => html`<li><p>${what}</p><small>${who} · ${ago(at)}</small></li>`);
   const content = html`<h1>${title} <span class="soft">#${id}</span></h1>
 <p id="about" class="soft" data-live><span class="stack">${stack}</span> proposed by ${one.by} from ${source(one)}</p>
 <div class="columns"><div>
@@ -41,7 +41,7 @@ function status(one: Proposal, { name, mayApprove }: Person): Html {
     refused: "Nothing was touched. Correct the settings, and propose them again.",
     unchanged: "The stack has these settings already.",
     waiting: isOwn(one, name) ? "Somebody else has to approve your change." : others,
-    approved: `${by}, for another ${duration((approval?.until ?? 0) - Date.now())}.`,
+    approved: `The approval of ${approval?.by ?? ""} holds for ${duration((approval?.until ?? 0) - Date.now())}.`,
     applying: isBegun ? `${by}.` : "Checking that this is still the plan that was approved.",
     applied: `${by}.`,
     failed: "",
@@ -74,7 +74,7 @@ function actions({ id, state, isLocked = false }: Proposal, { mayApprove }: Pers
     state === "applying" && button("stop", "Stop"),
     state === "failed" && button("again", "Preview again", "primary"),
     isIdle && isLocked && mayApprove && button("unlock", "That process is dead: release its lock", "risky"),
-    isIdle && button("close", "Close"),
+    isIdle && button("close", "Close without applying", "quiet"),
   ];
 }
 

@@ -11,6 +11,9 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { stringify } from "yaml";
+import { preview } from "../../deploy/index.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { kubectl } from "../../local/embedded.ts";
 import { ensureCluster, ensureEngine } from "../../local/index.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { Browser } from "../support/browser.ts";
@@ -62,7 +65,6 @@ async function freePort(): Promise<number> {
 
 describe("the deploy service, in a browser", function () {
   this.timeout(900_000);
-  this.bail(true);
   const home = mkdtempSync(join(tmpdir(), "kafka-platform-service-"));
   const [folder, backend] = [join(home, "service"), join(home, "backend")];
   const stateFile = join(backend, ".pulumi", "stacks", "kafka-platform", `${STACK}.json`);
@@ -166,6 +168,40 @@ describe("the deploy service, in a browser", function () {
   });
 
   const project = join(folder, "data", "work", "2", "project");
+  function kube(...args: readonly string[]): string {
+    const all = ["--namespace", platform.stack.namespace, ...args];
+    return execFileSync(kubectl(cacheFolder()), all, {
+      env: { ...process.env, ...credentials },
+      encoding: "utf8",
+    }).trim();
+  }
+
+  it("an account that may only read, as that of the workflows' previews, gets the same fingerprint", async () => {
+    const { namespace } = platform.stack;
+    const [name, account] = [`${namespace}-reader`, `--serviceaccount=${namespace}:reader`];
+    kube("create", "serviceaccount", "reader");
+    kube(
+      "create",
+      "clusterrole",
+      name,
+      "--verb=get",
+      "--resource=secrets,roles,rolebindings,clusterroles,clusterrolebindings",
+    );
+    for (const role of ["view", name])
+      kube("create", "clusterrolebinding", `${name}-${role}`, `--clusterrole=${role}`, account);
+    const config = JSON.parse(kube("config", "view", "--flatten", "--minify", "--output=json")) as { users: object[] };
+    const users = config.users.map((one) => ({ ...one, user: { token: kube("create", "token", "reader") } }));
+    write(join(home, "reader"), JSON.stringify({ ...config, users }));
+    const env = { ...credentials, KUBECONFIG: join(home, "reader") };
+    const { fingerprint } = await preview(STACK, { workDir: project, configFile: join(project, FILE), env });
+    assert.equal(fingerprint, await browser.evaluate('document.querySelector("[name=fingerprint]").value'));
+  });
+
+  it("the API server takes its manifests", () => {
+    const taken = kube("apply", "--dry-run=server", "--validate=strict", "--filename", join(folder, "kubernetes.yaml"));
+    assert.equal(taken.split("\n").length, 4);
+  });
+
   const differences: Readonly<Record<string, () => void>> = {
     target: () => {
       cpSync(backend, `${backend}-copy`, { recursive: true });
@@ -205,16 +241,15 @@ describe("the deploy service, in a browser", function () {
       const [state, { metadata }] = [readFileSync(stateFile, "utf8"), await platform.pods.get("kafka-0")];
       await browser.submit("Apply");
       await shows(/This is not what was approved.*Nothing was touched/s);
-      assert.match(
-        await browser.evaluate("document.querySelector('#history li:last-child').innerText"),
-        new RegExp(`differs in: ${parts}\n`),
-      );
-      assert.equal(readFileSync(stateFile, "utf8"), state);
-      assert.equal((await platform.pods.get("kafka-0")).metadata?.uid, metadata?.uid);
+      const entry = await browser.evaluate('document.querySelector("#history li:last-child p").textContent');
+      const [stateAfter, pod] = [readFileSync(stateFile, "utf8"), await platform.pods.get("kafka-0")];
       setCredentials();
       write(stateFile, approved);
       await browser.submit("Preview again");
       await shows(/^Needs approval/);
+      assert.equal(entry, `refused it, as the plan differs in: ${parts}`);
+      assert.ok(stateAfter === state);
+      assert.equal(pod.metadata?.uid, metadata?.uid);
     });
   }
 
