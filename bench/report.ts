@@ -1,10 +1,10 @@
-/** The table of docs/performance.md: a measured row replaces its line, the others stay. */
+/** The table of bench/results.md: a measured row replaces its line, the others stay. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { withRows } from "../tools/docs/table.ts";
 import type { Measurement } from "./row.ts";
 
-const FILE = join(import.meta.dirname, "../docs/performance.md");
+const FILE = join(import.meta.dirname, "results.md");
 
 /** Puts the measurements into the table between the two `bench` comments. */
 export function writeTable(measured: readonly Measurement[]): void {

@@ -1,6 +1,6 @@
 /**
  * What people on call hear, from a real Prometheus and Alertmanager: nothing while a stack with every part is installed, restarted and
- * well; and for each cause its own alert. `npm run alerts` writes the times into docs/alerts.md. `KAFKA_ALERTS_QUIET` is the length of
+ * well; and for each cause its own alert. `npm run alerts` writes the times into docs/monitoring.md. `KAFKA_ALERTS_QUIET` is the length of
  * the time in which nothing happens, in minutes.
  */
 import assert from "node:assert/strict";
@@ -95,7 +95,7 @@ describe("alerts of a whole stack", function () {
       times.push(...(await timeAlerts(stack.watch, await alertCauses(stack.platform))));
     });
 
-    it("docs/alerts.md gets what was measured", () => {
+    it("docs/monitoring.md gets what was measured", () => {
       console.table([...times, ...quiet]);
       writeAlertTimes({ ...SHORTENED, interval: INTERVAL, quiet, times });
     });

@@ -1,5 +1,5 @@
 /**
- * Applications move from a Kafka that this program did not make into a stack, as docs/moving-in.md has it, go back, and come again when
+ * Applications move from a Kafka that this program did not make into a stack, as docs/migrate.md has it, go back, and come again when
  * that Kafka is lost. The first test can run alone: `mocha --timeout 1800000 -g "move in" test/endurance/changeOver.test.ts`.
  */
 

@@ -40,7 +40,7 @@ describe("runbooks where everybody logs in", function () {
   const listing = (client: Client) => withAdmin({ ...client, retries: 0 } as Client, (one) => one.listTopics());
   const uids = async () => (await platform().pods.list("kafka")).map(({ metadata }) => metadata?.uid);
   const type = async (heading: string) => {
-    for (const { code, output } of await runRecipes("lost-logins", heading, platform().stack.namespace, ["by-hand"])) {
+    for (const { code, output } of await runRecipes("lost-secrets", heading, platform().stack.namespace, ["by-hand"])) {
       assert.equal(code, 0, output);
     }
   };
@@ -69,7 +69,7 @@ describe("runbooks where everybody logs in", function () {
     const password = ["--add-config", "SCRAM-SHA-512=[password=x]"];
     await kafkaTool(platform(), "kafka-configs.sh", "--alter", ...user, ...password);
     await assert.rejects(listing(known));
-    await type("A password of the platform opens nothing any more");
+    await type("`kafka-admin` can't authenticate");
     assert.ok((await listing(known)).includes(TOPICS[0] ?? ""));
   });
 });

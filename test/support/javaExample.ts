@@ -14,7 +14,7 @@ export async function javaExample(
   options: readonly string[],
   ...args: readonly string[]
 ): Promise<string> {
-  const source = join(import.meta.dirname, "../../docs/examples/Java.java");
+  const source = join(import.meta.dirname, "../../examples/clients/Java.java");
   const all = ["-Xmx128m", ...options, "-cp", join(libs, "*"), source, ...args];
   return (await promisify(execFile)("java", all, { timeout: 90_000 })).stdout;
 }

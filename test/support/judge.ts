@@ -39,7 +39,7 @@ export function judge(acknowledged: readonly Sent[], log: readonly LogRecord[]):
 
 /**
  * Asserts that a load went through unharmed: at least so many records, none lost, doubled, out of order or unseen.
- * @param event what the load went through, as docs/reliability.md lists it
+ * @param event what the load went through, as test/reliability.md lists it
  */
 export function assertUnharmed(report: LoadReport, atLeast: number, event?: string): void {
   if (event !== undefined) recordEvent(event, report);

@@ -7,7 +7,7 @@ import type { Client } from "./topicReader.ts";
 
 export interface LoginMode {
   readonly title: string;
-  /** What the name of an event gets, so that each mode has a row of its own in docs/reliability.md. */
+  /** What the name of an event gets, so that each mode has a row of its own in test/reliability.md. */
   readonly suffix: string;
   /** Laid over the settings of the test; under logins with a user, `app`, who may run a load on the topic. */
   settings(topic: string): SettingsInput;

@@ -4,7 +4,7 @@ import type { PlatformUnderTest } from "./platformUnderTest.ts";
 import { runRecipes } from "./recipes.ts";
 
 interface Case {
-  readonly page: "kafka-operations" | "coordination";
+  readonly page: "kafka-operations" | "troubleshooting" | "coordination" | "zookeeper";
   readonly heading: string;
   /** Rows of the register that the section answers. */
   readonly rows: string;
@@ -24,13 +24,13 @@ const EVERYWHERE: readonly Case[] = [
   },
   { page: "kafka-operations", heading: "Lag that grows", rows: "R-OPS-08", shows: [/LAG[^]*LAG/] },
   {
-    page: "kafka-operations",
+    page: "troubleshooting",
     heading: "Logs and events",
     rows: "R-OPS-13 R-OPS-14",
     shows: [/LAST SEEN/, /\[pod\/kafka-0\/sidecar\]/, /\[pod\/kafka-topics-init-/],
   },
   {
-    page: "kafka-operations",
+    page: "troubleshooting",
     heading: "Pods that do not start",
     rows: "R-OPS-09",
     shows: [/^Events:/m, /Allocated resources/, /data-kafka-0 +Bound/, /\/var\/lib\/kafka\/data/],
@@ -59,9 +59,14 @@ const WITH_CONTROLLERS: readonly Case[] = [
   },
 ];
 const ON_ZOOKEEPER: readonly Case[] = [
-  { page: "coordination", heading: "Members of ZooKeeper", rows: "R-CRD-34", shows: [/imok/, /zk_server_state/] },
-  { page: "coordination", heading: "ZooKeeper connection timeout", rows: "R-CRD-34", shows: [/\[0, 1, 2\]/] },
-  { page: "coordination", heading: "Split brain", rows: "R-CRD-34", shows: [/Mode: leader/, /^server\.98=/m] },
+  { page: "zookeeper", heading: "Check the members", rows: "R-CRD-34", shows: [/imok/, /zk_server_state/] },
+  { page: "zookeeper", heading: "ZooKeeper connection timeout", rows: "R-CRD-34", shows: [/\[0, 1, 2\]/] },
+  {
+    page: "zookeeper",
+    heading: "Two leaders, or no controller",
+    rows: "R-CRD-34",
+    shows: [/Mode: leader/, /^server\.98=/m],
+  },
 ];
 const NETWORK_OF_THREE = /^kafka-0 reaches kafka-2$[^]*^kafka-2 reaches kafka-0$/m;
 

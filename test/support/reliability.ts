@@ -1,6 +1,6 @@
 /**
  * What clients saw of each event that the cluster tier puts a running platform through. Tests leave one file an event in
- * dist/reliability; `npm run reliability` writes them into docs/reliability.md, where events that were not run keep theirs.
+ * dist/reliability; `npm run reliability` writes them into test/reliability.md, where events that were not run keep theirs.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import type { LoadReport } from "./load.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 const folder = join(root, "dist", "reliability");
-const page = join(root, "docs", "reliability.md");
+const page = join(root, "test", "reliability.md");
 
 /** A row of the page. */
 export interface Event {
@@ -66,5 +66,5 @@ if (import.meta.main) {
   const files = existsSync(folder) ? readdirSync(folder) : [];
   const events = files.map((file) => JSON.parse(readFileSync(join(folder, file), "utf8")) as Event);
   writeFileSync(page, withEvents(readFileSync(page, "utf8"), events));
-  console.log(`docs/reliability.md: ${events.length} events.`);
+  console.log(`test/reliability.md: ${events.length} events.`);
 }

@@ -9,7 +9,7 @@ import { load } from "../support/settings.ts";
 
 const page = (path: string) => readFileSync(new URL(`../../docs/${path}`, import.meta.url), "utf8");
 const guide = page("guides/zookeeper-to-kraft.md");
-const runbook = page("runbooks/coordination.md");
+const runbook = ["coordination", "zookeeper", "volumes"].map((name) => page(`runbooks/${name}.md`)).join("\n");
 
 describe("pages on ZooKeeper and KRaft", () => {
   it("R-CRD-30 R-CRD-33 lead through every phase, and name the point of no return and what clients see", () => {
@@ -47,7 +47,7 @@ describe("pages on ZooKeeper and KRaft", () => {
         .split("\n")
         .filter((line) => line.startsWith("|"))
         .slice(2);
-    assert.equal(rows("Nine differences").length, 9);
+    assert.equal(rows("ZooKeeper and KRaft compared").length, 9);
     const sums = (["zookeeper", "kraft"] as const).map((mode) => {
       const { kafka, zookeeper } = load({ preset: "voicecore", environment: "prod", coordination: { mode } }).settings;
       const parts = mode === "zookeeper" ? [kafka, zookeeper] : [kafka];

@@ -9,7 +9,9 @@ import {
   sharesNamespace,
 } from "../../components/networkPolicies/policies.ts";
 import { ownPods } from "../../components/shared/labels.ts";
+import { renderStack } from "../../deploy/render/objects.ts";
 import { PHASES, type Phase, phaseFacts, STEPS, type Stage, usesZooKeeper } from "../../kafka/coordination.ts";
+import { ALL_PARTS_STACK } from "../support/allParts.ts";
 import { allows, type Peer, type Pod, type Policy } from "../support/networkPolicy.ts";
 import { INPUT } from "./kafkaInput.ts";
 
@@ -59,10 +61,14 @@ describe("network policies", () => {
     }
   });
 
-  it("are all told of in the guide, and no others", () => {
-    const guide = readFileSync(new URL("../../docs/security/network-policies.md", import.meta.url), "utf8");
-    const told = [...guide.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, name]) => name);
-    assert.deepEqual(told.sort(), [...new Set(FLOWS.map(({ policy }) => policy)), DEFAULT_DENY].sort());
+  it("are all on their page, those that components bring included", async () => {
+    const page = readFileSync(new URL("../../docs/security/network-policies.md", import.meta.url), "utf8");
+    const all = (await renderStack(ALL_PARTS_STACK.settings())).filter(({ kind }) => kind === "NetworkPolicy");
+    assert.ok(all.length >= 14);
+    for (const { object } of all) {
+      const { name } = object["metadata"] as { name: string };
+      assert.ok(page.includes(`\n| \`${name}\` |`), name);
+    }
   });
 
   it("follow the ports of the settings", () => {

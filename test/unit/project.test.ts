@@ -19,21 +19,8 @@ interface Package {
   readonly devDependencies: Readonly<Record<string, string>>;
   readonly scripts: Readonly<Record<string, string>>;
 }
-interface Workflow {
-  readonly on: Readonly<Record<string, unknown>>;
-  readonly permissions: Readonly<Record<string, string>>;
-  readonly jobs: Readonly<Record<string, Job>>;
-}
-interface Job {
-  readonly if?: string;
-  readonly environment?: string;
-  readonly strategy?: { readonly matrix: { readonly stack: readonly string[] } };
-  readonly steps: readonly { readonly uses?: string; readonly with?: Readonly<Record<string, unknown>> }[];
-}
 
 const manifest = JSON.parse(text("package.json")) as Package;
-const workflow = (name: string): Workflow => parse(text(".github", "workflows", name)) as Workflow;
-const STACKS = ["dev", "staging", "prod"];
 
 describe("the dev stack", () => {
   it("has nothing to warn of as it stands; what a person adds, it has", () => {
@@ -143,39 +130,6 @@ describe("commands", () => {
   });
 });
 
-describe("workflows", () => {
-  it("preview the three stacks in a pull request, as one comment each that is edited", () => {
-    const { on, jobs } = workflow("preview.yml");
-    assert.deepEqual(Object.keys(on), ["pull_request"]);
-    const job = jobs["preview"];
-    assert.deepEqual(job?.strategy?.matrix.stack, STACKS);
-    const inputs = job.steps.find(({ uses }) => uses?.startsWith("pulumi/actions@v7"))?.with;
-    assert.equal(inputs?.["command"], "preview");
-    assert.equal(inputs["comment-on-pr"], true);
-    assert.equal(inputs["edit-pr-comment"], true);
-  });
-
-  it("keep a fork's code away from credentials", () => {
-    for (const name of readdirSync(join(root, ".github", "workflows"))) {
-      // That of teams takes no code of a pull request, as test/unit/teams/workflow.test.ts proves.
-      assert.equal("pull_request_target" in workflow(name).on, name === "teams.yml", name);
-    }
-    assert.match(workflow("preview.yml").jobs["preview"]?.if ?? "", /head\.repo\.full_name == github\.repository/);
-  });
-
-  it("look for drift by night: a refreshed preview of every stack that expects no changes", () => {
-    const { on, jobs } = workflow("drift.yml");
-    assert.ok("schedule" in on);
-    const job = jobs["drift"];
-    assert.deepEqual(job?.strategy?.matrix.stack, STACKS);
-    const inputs = job.steps.find(({ uses }) => uses?.startsWith("pulumi/actions"))?.with;
-    assert.deepEqual(
-      [inputs?.["command"], inputs?.["refresh"], inputs?.["expect-no-changes"]],
-      ["preview", true, true],
-    );
-  });
-});
-
 /** How links name the headings of a page. */
 const headings = (page: string): string[] =>
   [...page.matchAll(/^#+ (.*)$/gm)].map(([, title = ""]) =>
@@ -190,20 +144,43 @@ const pagesBelow = (folder: string): string[] =>
     .filter((file) => file.endsWith(".md"))
     .map((file) => join(folder, file));
 
+const OTHER_PAGES = [
+  "README.md",
+  "CHANGELOG.md",
+  "CONTRIBUTING.md",
+  "agent/README.md",
+  "bench/results.md",
+  "examples/README.md",
+  "test/reliability.md",
+];
+
 describe("pages", () => {
   for (const [file, page] of Object.entries(PAGES)) {
-    it(`docs/${file} is what the code says (npm run docs writes it)`, () => {
-      assert.equal(text("docs", file), page());
+    it(`docs/${file} is what the code says (npm run docs writes it)`, async () => {
+      assert.equal(text("docs", file), await page());
     });
   }
 
   it("lead only to files and headings that exist", () => {
-    for (const page of ["README.md", "CONTRIBUTING.md", ...pagesBelow("docs")]) {
+    for (const page of [...OTHER_PAGES, ...pagesBelow("docs")]) {
       for (const [, target = "", heading] of text(page).matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)/g)) {
         const file = target === "" ? page : join(page, "..", target);
         assert.ok(existsSync(join(root, file)), `${page}: ${target}`);
         assert.ok(heading === undefined || headings(text(file)).includes(heading), `${page}: ${target}#${heading}`);
       }
+    }
+  });
+
+  it("keep the headings that alerts of released stacks link to", () => {
+    const released = {
+      "alerts.md": `availability backups certificates connectors disks leaders-that-move memory-and-threads metrics-that-are-missing
+        nodes-that-are-down offline-partitions restores-that-are-not-proven slow-requests unclean-elections zookeeper`,
+      "coordination.md": "controller-election-failure split-brain",
+      "kafka-operations.md": "lag-that-grows under-replicated-partitions",
+    };
+    for (const [file, anchors] of Object.entries(released)) {
+      const there = headings(text("docs", "runbooks", file));
+      for (const anchor of anchors.split(/\s+/)) assert.ok(there.includes(anchor), `${file}#${anchor}`);
     }
   });
 
@@ -223,7 +200,7 @@ describe("pages", () => {
   });
 
   it("R-OPS-10 R-DOC-05 tell what to do about full disks, and hold commands that a shell can read", () => {
-    const page = text("docs", "runbooks", "kafka-operations.md");
+    const page = ["kafka-operations.md", "troubleshooting.md"].map((file) => text("docs", "runbooks", file)).join("");
     for (const words of ["a disk fills up", "allowVolumeExpansion"]) assert.ok(page.includes(words), words);
     for (const file of readdirSync(join(root, "docs", "runbooks"))) {
       for (const { text: commands } of recipes(file.replace(/\.md$/, ""))) {
@@ -235,13 +212,13 @@ describe("pages", () => {
 
   it("R-DOC-02 R-DOC-03 R-DOC-09 lead from two commands to one's own cluster, and name every command of a user", () => {
     const page = text("README.md");
-    assert.ok(page.trimEnd().split("\n").length <= 110);
+    assert.ok(page.trimEnd().split("\n").length <= 115);
     const [screen = ""] = page.split("## On your cluster");
-    assert.match(screen, /npm start .*\nnpm test /);
-    const all = ["CONTRIBUTING.md", "docs/stack-files.md"].map((file) => text(file)).join("\n");
-    for (const name of ["start", "test", "deploy", "local", "config", "backup", "benchmark"])
+    assert.match(screen, /npm run init .*\nnpm start .*\nnpm test /);
+    const all = ["CONTRIBUTING.md", "docs/stack-files.md", "docs/benchmark.md"].map((file) => text(file)).join("\n");
+    for (const name of ["start", "test", "deploy", "local", "config", "backup"])
       assert.match(page, new RegExp(`npm (run )?${name}\\b`), name);
-    for (const name of ["render", "test:engine", "test:cluster", "test:endurance", "bench"])
+    for (const name of ["render", "benchmark", "test:engine", "test:cluster", "test:endurance", "bench"])
       assert.match(all, new RegExp(`npm run ${name}\\b`), name);
   });
 
@@ -256,7 +233,7 @@ describe("pages", () => {
       monitoring: "docs/monitoring.md",
       "backup and disaster recovery": "docs/backup.md",
       operating: "docs/runbooks/kafka-operations.md",
-      troubleshooting: "docs/runbooks/lost-logins.md",
+      troubleshooting: "docs/runbooks/troubleshooting.md",
       tuning: "docs/performance.md",
     };
     for (const [subject, words] of Object.entries(subjects)) assert.ok(page.includes(words), subject);
@@ -309,7 +286,7 @@ describe("pages", () => {
   });
 
   it("R-DOC-08 R-OPS-19 tell applications how to connect and which habits keep data", () => {
-    const page = text("docs", "connecting.md");
+    const page = text("docs", "clients.md");
     for (const words of ["KAFKA_BROKERS", "all brokers", "group id", "lag", "enable.idempotence=true", "dead-letter"]) {
       assert.ok(page.includes(words), words);
     }

@@ -1,6 +1,7 @@
-/** The part of docs/alerts.md that was measured. */
-import { existsSync, readFileSync } from "node:fs";
+/** "Time to alert" of docs/monitoring.md, from what `npm run alerts` has measured. */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { table } from "./table.ts";
 
 export interface AlertTime {
   readonly cause: string;
@@ -29,27 +30,14 @@ export interface AlertTimes {
 
 export const ALERT_TIMES = join(import.meta.dirname, "alertTimes.json");
 
-/** Nothing before the first measurement. */
-export function alertTimesSection(): string {
-  if (!existsSync(ALERT_TIMES)) return "";
+export function alertTimesTable(): string {
   const { lasting, backup, interval, quiet, times } = JSON.parse(readFileSync(ALERT_TIMES, "utf8")) as AlertTimes;
   const rows = [
-    ...times.map(({ cause, alert, fires, over }) => `| ${cause} | \`${alert}\` | ${fires} s | ${over} s |`),
-    ...quiet.map(({ cause, minutes }) => `| ${cause} | none | none in ${minutes} min | |`),
+    ...times.map(({ cause, alert, fires, over }) => [cause, `\`${alert}\``, `${fires} s`, `${over} s`]),
+    ...quiet.map(({ cause, minutes }) => [`${cause} (default thresholds)`, `none in ${minutes} min`, "", ""]),
   ];
-  const silence =
-    quiet.length === 0
-      ? ""
-      : "\nWhere the table names no alert, none fired, with times and thresholds as they are above.";
-  return `## From a cause to its alert
+  return `Measured with \`npm run alerts\` on three brokers, with a real Prometheus and Alertmanager. A cause had to last only ${lasting} s there, a backup
+was too old after ${backup} minutes, and pods were scraped every ${interval} s: add the difference to your settings. No other critical alert fired.
 
-Measured with \`npm run alerts\` on a stack of three brokers, with a real Prometheus and Alertmanager. A cause had to last ${lasting} s there in
-place of the time that the table above names, the last backup had to be ${backup} minutes old, and pods were scraped every ${interval} s: add the
-difference. No other critical alert fired meanwhile.${silence}
-
-| cause | alert | fires after | resolves after |
-|---|---|---|---|
-${rows.join("\n")}
-
-`;
+${table(["cause", "alert", "fires after", "resolves after"], rows)}`;
 }

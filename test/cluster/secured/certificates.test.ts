@@ -165,7 +165,7 @@ describe("three brokers whose every connection is encrypted", function () {
         writeFileSync(join(folder, key), value, { mode: 0o600 });
       }
       const args = [folder, TOPIC, "load-example"];
-      const example = (file: string) => join(import.meta.dirname, "../../../docs/examples", file);
+      const example = (file: string) => join(import.meta.dirname, "../../../examples/clients", file);
       assert.match(
         await withClusterNames(process.execPath, [example("node.mjs"), ...args]),
         /^read back from user\.events/,

@@ -57,7 +57,7 @@ describe("pods that log in by their tokens", function () {
       const libs = join(await kafkaHome(join(folder, "kafka"), console.log), "libs");
       const librdkafka = await pythonPackage("confluent-kafka", "2.11.1");
       const args = [folder, TOPIC, "load-example"];
-      const example = (file: string) => join(import.meta.dirname, "../../../docs/examples", file);
+      const example = (file: string) => join(import.meta.dirname, "../../../examples/clients", file);
       const said = [
         await withClusterNames(process.execPath, [example("node.mjs"), ...args]),
         await withClusterNames(PYTHON, [example("librdkafka.py"), ...args], { PYTHONPATH: librdkafka }),
