@@ -1,17 +1,14 @@
 /** What runbooks tell people to type, run as it stands: the commands of a page's section, against a running platform. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { cacheFolder } from "../../local/cache.ts";
 import { kubectl } from "../../local/embedded.ts";
 import { layout } from "../../local/layout.ts";
 
-const RUNBOOKS = join(import.meta.dirname, "..", "..", "docs", "runbooks");
-/** Helpers that all pages use stand at the beginning of this one. */
-const HELPERS = "kafka-operations";
-/** Namespace that the pages assume. */
-const ASSUMED = "kafka";
+const ROOT = join(import.meta.dirname, "..", "..");
+const RUNBOOKS = join(ROOT, "docs", "runbooks");
 const SECONDS = 240;
 /** For how long commands go on that only their user ends. */
 const WATCHED_SECONDS = 40;
@@ -55,14 +52,24 @@ export async function runRecipes(
   namespace: string,
   kinds: readonly Kind[] = ["sh", "endless"],
 ): Promise<Ran[]> {
-  const helpers = [...new Set([HELPERS, page])].flatMap((one) => recipes(one, "")).map(({ text }) => text);
+  const functions = recipes(page, "").filter(({ kind }) => kind === "sh");
+  // Pages assume the stack prod and the namespace kafka. `deploy -- tool` reads a stack's namespace from its file in the checkout.
+  const stackFile = join(ROOT, `Pulumi.${namespace}.yaml`);
+  writeFileSync(stackFile, `config:\n  kafka-platform:namespace: { name: ${namespace} }\n`);
   const ran: Ran[] = [];
-  for (const { kind, text } of recipes(page, heading).filter((recipe) => kinds.includes(recipe.kind))) {
-    const script = [...helpers, text].join("\n").replaceAll(`-n ${ASSUMED} `, `-n ${namespace} `);
-    const { code, output } = await runShell(script, kind === "endless" ? WATCHED_SECONDS : SECONDS);
-    // Ended from here, as its user would.
-    ran.push({ recipe: text, code: kind === "endless" ? (code ?? 0) : code, output });
-    if (ran.at(-1)?.code !== 0) break;
+  try {
+    for (const { kind, text } of recipes(page, heading).filter((recipe) => kinds.includes(recipe.kind))) {
+      const script = [...functions.map((one) => one.text), text]
+        .join("\n")
+        .replaceAll("-n kafka ", `-n ${namespace} `)
+        .replaceAll(" tool prod ", ` tool ${namespace} `);
+      const { code, output } = await runShell(script, kind === "endless" ? WATCHED_SECONDS : SECONDS);
+      // Ended from here, as its user would.
+      ran.push({ recipe: text, code: kind === "endless" ? (code ?? 0) : code, output });
+      if (ran.at(-1)?.code !== 0) break;
+    }
+  } finally {
+    rmSync(stackFile);
   }
   return ran;
 }
@@ -70,6 +77,7 @@ export async function runRecipes(
 /** Runs a script in a process group of its own, which is ended with all that it started when its time is over. */
 async function runShell(script: string, seconds: number): Promise<Omit<Ran, "recipe">> {
   const shell = spawn("bash", ["-euo", "pipefail", "-c", `exec 2>&1\n${script}`], {
+    cwd: ROOT,
     detached: true,
     env: environment(),
     stdio: ["ignore", "pipe", "inherit"],

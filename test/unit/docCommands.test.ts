@@ -11,12 +11,15 @@ const FILES: Readonly<Record<string, string>> = {
   config: "deploy/commands/config.ts",
   deploy: "deploy/commands/deploy.ts",
   dr: "deploy/commands/dr.ts",
+  import: "deploy/commands/import.ts",
+  init: "deploy/commands/init.ts",
   local: "local/cli.ts",
   render: "deploy/commands/render.ts",
+  request: "deploy/commands/request.ts",
   start: "deploy/commands/start.ts",
 };
 /** Commands whose first word is one of their own; the others take options alone. */
-const WITH_VERBS = ["backup", "config", "deploy", "dr", "local"];
+const WITH_VERBS = ["backup", "config", "deploy", "dr", "local", "request"];
 
 const pages = [
   "README.md",
@@ -38,11 +41,15 @@ interface Typed {
 function typedOn(page: string): Typed[] {
   const text = readFileSync(join(root, page), "utf8");
   const found = text.matchAll(
-    /(?:npm (?:run (?:-s )?)?(start|deploy|backup|dr|benchmark|config|local|render)\b(?: --)?|npx kafka-platform (\w+))([^`\n#|&]*)/g,
+    /(?:npm (?:run (?:-s )?)?(start|deploy|backup|dr|benchmark|config|local|render|import|init|request)\b(?: --)?|npx kafka-platform (\w+))([^`\n#|&]*)/g,
   );
   return [...found].flatMap(([whole, script, packaged, rest = ""]) => {
     const command = script ?? packaged ?? "";
-    const words = rest.trim().split(/\s+/);
+    // What follows the name of one of Kafka's tools is that tool's.
+    const words = rest
+      .replace(/ kafka-\S+\.sh.*/, "")
+      .trim()
+      .split(/\s+/);
     const [first = ""] = words;
     const verb = WITH_VERBS.includes(command) && /^[a-z]+$/.test(first) ? first : "";
     const options = words.filter((word) => /^--[a-z]/.test(word)).map((word) => word.replace(/[=,.;:)].*$/, ""));

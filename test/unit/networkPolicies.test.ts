@@ -2,12 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { FLOWS } from "../../components/networkPolicies/flows.ts";
-import {
-  DEFAULT_DENY,
-  networkPolicies,
-  type PoliciesInput,
-  sharesNamespace,
-} from "../../components/networkPolicies/policies.ts";
+import { networkPolicies, type PoliciesInput, sharesNamespace } from "../../components/networkPolicies/policies.ts";
 import { ownPods } from "../../components/shared/labels.ts";
 import { renderStack } from "../../deploy/render/objects.ts";
 import { PHASES, type Phase, phaseFacts, STEPS, type Stage, usesZooKeeper } from "../../kafka/coordination.ts";
