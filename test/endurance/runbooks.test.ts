@@ -47,6 +47,13 @@ describe("runbooks where everybody logs in", function () {
 
   itRunsRecipes(platform, [...RECIPES.threeBrokers, ...RECIPES.withControllers]);
 
+  it("the command that locks a user out at once denies both of its names", async () => {
+    const [ran] = await runRecipes("../security/authentication", "Users", platform().stack.namespace);
+    assert.equal(ran?.code, 0, ran?.output);
+    for (const name of ["partner", "partner.2"])
+      assert.ok(ran.output.includes(`principal=User:${name}, host=*, operation=ALL, permissionType=DENY`), ran.output);
+  });
+
   it("a Secret that is gone comes back with the same passwords, from the state or from a pod, and nothing restarts", async () => {
     const { core } = platform().pods;
     const place = { namespace: platform().stack.namespace, name: "kafka-nodes" };

@@ -6,7 +6,7 @@ import { networkPolicies, type PoliciesInput, sharesNamespace } from "../../comp
 import { ownPods } from "../../components/shared/labels.ts";
 import { renderStack } from "../../deploy/render/objects.ts";
 import { PHASES, type Phase, phaseFacts, STEPS, type Stage, usesZooKeeper } from "../../kafka/coordination.ts";
-import { ALL_PARTS_STACK } from "../support/allParts.ts";
+import { ALL_PARTS } from "../support/allParts.ts";
 import { allows, type Peer, type Pod, type Policy } from "../support/networkPolicy.ts";
 import { INPUT } from "./kafkaInput.ts";
 
@@ -58,7 +58,7 @@ describe("network policies", () => {
 
   it("are all on their page, those that components bring included", async () => {
     const page = readFileSync(new URL("../../docs/security/network-policies.md", import.meta.url), "utf8");
-    const all = (await renderStack(ALL_PARTS_STACK.settings())).filter(({ kind }) => kind === "NetworkPolicy");
+    const all = (await renderStack(load(ALL_PARTS).settings)).filter(({ kind }) => kind === "NetworkPolicy");
     assert.ok(all.length >= 14);
     for (const { object } of all) {
       const { name } = object["metadata"] as { name: string };

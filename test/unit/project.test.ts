@@ -148,7 +148,6 @@ const OTHER_PAGES = [
   "README.md",
   "CHANGELOG.md",
   "CONTRIBUTING.md",
-  "agent/README.md",
   "bench/results.md",
   "examples/README.md",
   "test/reliability.md",
