@@ -8,6 +8,7 @@ import { renderStack } from "../../deploy/render/objects.ts";
 import { PHASES, type Phase, phaseFacts, STEPS, type Stage, usesZooKeeper } from "../../kafka/coordination.ts";
 import { ALL_PARTS } from "../support/allParts.ts";
 import { allows, type Peer, type Pod, type Policy } from "../support/networkPolicy.ts";
+import { load } from "../support/settings.ts";
 import { INPUT } from "./kafkaInput.ts";
 
 const stack = (change: Partial<PoliciesInput> = {}): PoliciesInput => ({
