@@ -1,4 +1,4 @@
-/** `npm run bench [-- row …]`: measures, prints the table and writes it into docs/performance.md. */
+/** `npm run bench [-- row …]`: measures, prints the table and writes it into bench/results.md. */
 import { Command } from "commander";
 import { writeTable } from "./report.ts";
 import type { Measurement, Row } from "./row.ts";
@@ -27,9 +27,9 @@ const rows: readonly Row[] = [
 ];
 
 const program = new Command("bench")
-  .description("Measures the rows of docs/performance.md on this machine, side by side")
+  .description("Measures the rows of bench/results.md on this machine, side by side")
   .argument("[rows...]", `which rows: ${rows.map((row) => row.name).join(", ")}; default all`)
-  .option("--no-write", "only print; leave docs/performance.md as it is")
+  .option("--no-write", "only print; leave bench/results.md as it is")
   .parse();
 
 const { write } = program.opts<{ write: boolean }>();
