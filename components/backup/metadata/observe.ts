@@ -1,9 +1,11 @@
 /** What a backup holds, as the cluster has it now. */
+
 import { ScramMechanisms } from "@platformatic/kafka";
 import { aclText } from "../../../kafka/access/acl.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explainCode } from "../../../kafka/client/retry.ts";
 import { OWN_TOPICS } from "../../../kafka/ownTopics.ts";
+import { withoutGuardQuotas } from "../../balance/guard/quotas.ts";
 import { observe } from "../../topics/job/observe.ts";
 import { DISABLED_ITERATIONS } from "../../users/job/disabledCredential.ts";
 import { aclsByPrincipal } from "../../users/job/observe.ts";
@@ -52,7 +54,7 @@ async function readRights(cluster: Cluster): Promise<RightsEntry[]> {
 async function readLimits(cluster: Cluster): Promise<QuotaEntry[]> {
   const answer = await cluster.call("any", "DescribeClientQuotas", [], false);
   if (answer.errorCode !== 0) throw new Error(`quotas: ${explainCode(answer.errorCode, answer.errorMessage)}`);
-  const limits = (answer.entries ?? []).map(({ entity, values }) => ({
+  const limits = withoutGuardQuotas(answer.entries ?? []).map(({ entity, values }) => ({
     entity: sorted(entity.map(({ entityType, entityName }) => [entityType, entityName ?? null])),
     quotas: sorted(values.map(({ key, value }) => [key, value])),
   }));

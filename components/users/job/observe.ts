@@ -1,4 +1,5 @@
 /** What the cluster holds of users, their rights and their limits. */
+
 import {
   AclOperations,
   AclPermissionTypes,
@@ -13,6 +14,7 @@ import { ANY_CLIENT, OTHER_CLIENTS, QUOTAS, type UserQuotas } from "../../../kaf
 import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explainCode } from "../../../kafka/client/retry.ts";
+import { withoutGuardQuotas } from "../../balance/guard/quotas.ts";
 import { decode } from "./codes.ts";
 import { DISABLED_ITERATIONS } from "./disabledCredential.ts";
 import type { ActualAccess } from "./plan.ts";
@@ -107,7 +109,7 @@ async function readQuotas(cluster: Cluster): Promise<Map<string, UserQuotas>> {
     if (answer.errorCode !== 0) {
       throw new Error(`quotas: ${explainCode(answer.errorCode, answer.errorMessage)}`);
     }
-    for (const { entity, values } of answer.entries ?? []) {
+    for (const { entity, values } of withoutGuardQuotas(answer.entries ?? [])) {
       const named = (type: string) => entity.find(({ entityType }) => (entityType as string) === type);
       const [user, client] = [named(USERS.entityType), named(CLIENTS.entityType)];
       // Without a user's name it is nobody's.
