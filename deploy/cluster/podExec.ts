@@ -31,7 +31,7 @@ function refusal(event: unknown): Error {
   const { error = event } = event as { readonly error?: unknown };
   const cause = error instanceof Error ? error : new Error(String(error));
   const [, status] = /^Unexpected server response: (\d+)$/.exec(cause.message) ?? [];
-  const body = { kind: "Status" };
+  const body = JSON.stringify({ kind: "Status", message: "to pods/exec" });
   return status === undefined
     ? new Error(cause.message, { cause })
     : new ApiException(Number(status), "no command was begun", body, {});

@@ -20,13 +20,21 @@ export function duration(text: string): number {
   return value;
 }
 
+/** Kubernetes' client says "fetch failed", or prints a whole response. It is loaded by then, and not for other failures. */
+async function failureText(error: unknown): Promise<string> {
+  if (!(error instanceof Error)) return String(error);
+  if (!/^(?:fetch failed$|HTTP-Code: )/.test(error.message)) return error.message;
+  const { problemOf } = await import("../../stacks/apiServer/retry.ts");
+  return `A request to the cluster failed: ${problemOf(error)}. Check the kubeconfig, its context and your permissions.`;
+}
+
 /** Runs a program that has `exitOverride()`. A failure is printed without its stack trace. */
 export async function runProgram(program: Command, codeOf: (error: unknown) => number = () => 1): Promise<void> {
   try {
     await program.parseAsync();
   } catch (error) {
     // commander has printed its own errors, and ends its help by one.
-    if (!(error instanceof CommanderError)) say(error instanceof Error ? error.message : String(error));
+    if (!(error instanceof CommanderError)) say(await failureText(error));
     process.exitCode = error instanceof CommanderError && error.exitCode === 0 ? 0 : codeOf(error);
   }
 }

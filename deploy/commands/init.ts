@@ -118,7 +118,7 @@ const run = (name: string) =>
 if (environment === "dev") console.log(`\nBring it up on this machine:\n  ${run("start")} --stack ${stack}`);
 console.log(`
 On the cluster of your kubeconfig:
-  pulumi login                # or, without an account: pulumi login --local
+  pulumi login    # without an account: pulumi login --local, and export PULUMI_CONFIG_PASSPHRASE=<a passphrase>
   pulumi stack init ${stack}
   ${run("deploy")} up ${stack}
 

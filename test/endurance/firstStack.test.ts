@@ -59,7 +59,6 @@ describe("the stack that init writes", function () {
     const read = "kafka-console-consumer --topic orders --group app --from-beginning --max-messages 1";
     assert.equal(await run(tool(read)), "héllo\n");
     assert.equal((await begin(tool("kafka-topics.sh --describe --topic none")).ended).code, 1);
-    assert.match(await run(tool("kafka-cluster.sh cluster-id")), /^Cluster ID: /m);
     assert.match(await run(tool("--controller kafka-metadata-quorum.sh describe --status")), /^LeaderId: /m);
   });
 

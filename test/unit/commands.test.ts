@@ -134,6 +134,11 @@ describe("commands", function () {
         (await run(`backup list --stack ${file} --namespace kafka`)).stderr,
         /cannot be used with option '--stack/,
       );
+      api.disturb = () => 403;
+      assert.match(
+        (await run(`dr status --stack ${file}`)).stderr,
+        /cluster failed: the API server answers 403 not for "you"\. Check/,
+      );
     } finally {
       api.close();
     }
