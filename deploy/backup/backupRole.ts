@@ -1,9 +1,8 @@
 /** Runs a role around backups as a pod of the platform, with the login and the variables of the CronJob that it belongs to. */
 
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { type PodRun, runOnce, scheduledPodOf, watchRun } from "../cluster/cluster.ts";
+import { type PodRun, runOnce, sameRun, scheduledPodOf, watchRun } from "../cluster/cluster.ts";
 import { commandOf } from "../cluster/roleCommand.ts";
-import { runningRestore } from "./runningRestore.ts";
 
 /** For a cluster of thousands of groups; the pod ends by itself before. */
 const SECONDS = 600;
@@ -34,6 +33,10 @@ export interface RoleRun {
   readonly say: (text: string) => void;
 }
 
+/** The topic that a command writes records into. */
+const targetOf = (command: readonly string[]): string | undefined =>
+  command.includes("--yes") ? command[command.indexOf("--to") + 1] : undefined;
+
 export async function runBackupRole(access: ClusterAccess, asked: RoleRun): Promise<PodRun> {
   const { namespace, role, changes, say } = asked;
   const host = HOSTS[role] ?? "backup";
@@ -45,7 +48,10 @@ export async function runBackupRole(access: ClusterAccess, asked: RoleRun): Prom
   const own = role === host && role !== "backup" ? [...command, ...args] : commandOf(command, role, args);
   if (container) container.command = own;
   const name = `kafka-${role}`;
-  const job = role === "restore-records" ? await runningRestore(access, namespace, name, own) : undefined;
+  const topic = role === "restore-records" ? targetOf(own) : undefined;
+  const conflict = (other: readonly string[]) =>
+    targetOf(other) === topic ? `restores other records into ${topic}` : undefined;
+  const job = topic === undefined ? undefined : await sameRun(access, { namespace, name, command: own }, conflict);
   const run = { namespace, seconds: LONGEST[role] ?? SECONDS, tailLines: WHOLE_LOG, say };
   if (job === undefined) return await runOnce(access, { ...run, name, pod });
   say(`Job ${job} restores these records already; waiting for its end.`);

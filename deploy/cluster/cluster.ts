@@ -1,6 +1,7 @@
 /** What commands ask a cluster: run this pod once and return its log, and which pods are not ready and why. */
 
 import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import type { CoreV1Api, V1Job, V1Pod, V1PodSpec } from "@kubernetes/client-node";
 import { type App, ownPods, selector, WITHOUT_MESH } from "../../components/shared/labels.ts";
 import { humanDuration } from "../../kafka/values/units.ts";
@@ -108,11 +109,32 @@ export function runLabels(name: string): Record<string, string> {
   return { ...ownPods(selector("kafka-agent")), [LABEL]: name, ...WITHOUT_MESH.labels };
 }
 
-/** Jobs of {@link runOnce} by this name that have not ended. */
-export async function activeRuns(access: ClusterAccess, namespace: string, name: string): Promise<V1Job[]> {
-  const { batch } = apiServer(access);
-  const { items } = await batch.listNamespacedJob({ namespace, labelSelector: `${LABEL}=${name}` });
-  return items.filter((job) => !hasEnded(job));
+/**
+ * The Job of {@link runOnce} by this name that runs this command already, so that the caller watches it; undefined where none does.
+ * @param conflict what a Job with another command does, where the two must not run at a time
+ * @throws Error where there is such a Job
+ */
+export async function sameRun(
+  access: ClusterAccess,
+  {
+    namespace,
+    name,
+    command,
+  }: { readonly namespace: string; readonly name: string; readonly command: readonly string[] },
+  conflict: (other: readonly string[]) => string | undefined,
+): Promise<string | undefined> {
+  const { items } = await apiServer(access).batch.listNamespacedJob({ namespace, labelSelector: `${LABEL}=${name}` });
+  for (const { metadata, spec } of items.filter((one) => !hasEnded(one))) {
+    const job = metadata?.name ?? "";
+    const other = spec?.template.spec?.containers[0]?.command ?? [];
+    if (isDeepStrictEqual(other, command)) return job;
+    const does = conflict(other);
+    if (does !== undefined)
+      throw new Error(
+        `Job ${job} ${does}. Wait for its end, or stop it: kubectl delete job ${job} --namespace ${namespace}`,
+      );
+  }
+  return undefined;
 }
 
 const hasEnded = ({ status }: V1Job): boolean =>

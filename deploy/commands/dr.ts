@@ -3,11 +3,10 @@
  * `npm run dr`: clients change over from another cluster to a stack whose MirrorMaker copies it, and back. The work is done by a pod in the
  * cluster, so that neither brokers nor workers have to be reached from here.
  */
-import { isDeepStrictEqual } from "node:util";
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { Command } from "commander";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { activeRuns, runOnce, scheduledPodsOf, watchRun } from "../cluster/cluster.ts";
+import { runOnce, sameRun, scheduledPodsOf, watchRun } from "../cluster/cluster.ts";
 import { count, duration, runProgram, say } from "./arguments.ts";
 import { announcedPlatform, type PlatformFlags, withPlatformFlags } from "./clusterFlags.ts";
 
@@ -59,34 +58,17 @@ async function run(role: Role, args: readonly string[], flags: Flags): Promise<v
   const heard = teller();
   const about = { namespace, seconds: LONGEST[role], tailLines: WHOLE_LOG, say, heard };
   const name = `kafka-${role}`;
-  const job = role === "dr-switch" ? await runningJob(access, namespace, name, command) : undefined;
+  // Of two at a time, one would remove the DENY ACLs that the other relies on.
+  const job =
+    role === "dr-switch"
+      ? await sameRun(access, { namespace, name, command }, () => "changes clients over")
+      : undefined;
+  if (job !== undefined) say(`Job ${job} does this already; waiting for its end.`);
   const ended = await (job === undefined
     ? runOnce(access, { ...about, name, pod })
     : watchRun(access, { ...about, job }));
   heard(ended.log);
   process.exitCode = ended.succeeded ? 0 : (ended.exitCode ?? 1);
-}
-
-/**
- * The Job that does the same already; undefined where none does.
- * @throws Error where one changes something else: two at a time would let in whom the other one keeps out
- */
-async function runningJob(
-  access: ClusterAccess,
-  namespace: string,
-  name: string,
-  command: readonly string[],
-): Promise<string | undefined> {
-  const [active] = await activeRuns(access, namespace, name);
-  const job = active?.metadata?.name;
-  if (job === undefined) return undefined;
-  if (isDeepStrictEqual(active?.spec?.template.spec?.containers[0]?.command, command)) {
-    say(`Job ${job} does this already; waiting for its end.`);
-    return job;
-  }
-  throw new Error(
-    `Job ${job} changes clients over. Wait for its end, or stop it: kubectl delete job ${job} --namespace ${namespace}`,
-  );
 }
 
 /** The agent gets it as it was typed. */
@@ -116,7 +98,7 @@ const WITHIN = [
 ] as const;
 const withinOf = ({ within }: Flags): string[] => (within === undefined ? [] : ["--within", within]);
 
-verb("status", "Show the replication lag of each topic; exit code 2 unless all have caught up.")
+verb("status", "Show the replication lag of each topic; exit code 2 unless all are in sync.")
   .option(...TOPICS)
   .action((flags: Flags) => run("dr-status", [], flags));
 verb("rehearse", "Compare the records of both clusters, by count, key and checksum; exit code 2 where they differ.")

@@ -2,6 +2,7 @@
 import zlib from "node:zlib";
 import type { Settings } from "../../components/settings.ts";
 import type { ApiServer } from "./client.ts";
+import type * as retry from "./retry.ts";
 
 /** Without an answer the program warns and goes on, so it doesn't wait long. */
 const SHORT = { timeoutMs: 10_000, retryMs: 2_000 };
@@ -12,7 +13,7 @@ const SHORT = { timeoutMs: 10_000, retryMs: 2_000 };
  */
 export async function lazyClient(
   kubernetes: Settings["kubernetes"],
-): Promise<ApiServer & Pick<typeof import("./retry.ts"), "ignoring">> {
+): Promise<ApiServer & Pick<typeof retry, "ignoring">> {
   if (!("createZstdDecompress" in zlib))
     throw new Error(`Node.js ${process.versions.node} can't ask it, 22.19 and later can`);
   const [{ apiServer }, { clusterAccess }, { ignoring }] = await Promise.all([

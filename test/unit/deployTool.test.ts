@@ -112,7 +112,10 @@ describe("deploy: tool", function () {
 
   it("picks a broker that is ready, and any controller that runs", () => {
     const pod = (name: string, status: string, more = {}) =>
-      ({ metadata: { name, ...more }, status: { phase: "Running", conditions: [{ type: "Ready", status }] } }) as V1Pod;
+      ({
+        metadata: { name, ...more },
+        status: { phase: "Running", conditions: [{ type: "Ready", status }] },
+      }) as unknown as V1Pod;
     const unready = [pod("kafka-0", "True", { deletionTimestamp: new Date() }), pod("kafka-1", "False")];
     assert.equal(chosenPod([...unready, pod("kafka-2", "True")], "kafka", {}), "kafka-2");
     assert.equal(chosenPod(unready, "kafka", { controller: true }), "kafka-1");
