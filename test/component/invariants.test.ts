@@ -1,5 +1,7 @@
 /** What must hold for every stack file and every preset in every environment. */
+
 import assert from "node:assert/strict";
+import { partPods } from "../../components/parts.ts";
 import { type Labels, ownPods } from "../../components/shared/labels.ts";
 import type { Recording } from "../../deploy/render/record.ts";
 import { invariant, kinds, nameOf } from "../support/invariants.ts";
@@ -69,10 +71,12 @@ describe("every stack", function () {
 
   invariant("R-PRG-18 labels every object by app, system and environment", (resources, stack) => {
     const { environment } = stack.settings();
+    const ofParts = partPods(stack.settings()).map(({ app }) => app);
     for (const resource of resources) {
       if (!resource.type.startsWith("kubernetes:") || resource.read) continue;
       const labels = at(resource, "metadata.labels") as Record<string, string>;
-      assert.match(labels["app"] ?? "", /^(kafka(-[a-z]+)*|zookeeper|ksqldb|schema-registry)$/, resource.urn);
+      const app = labels["app"] ?? "";
+      assert.ok(/^(kafka(-[a-z]+)*|zookeeper)$/.test(app) || ofParts.includes(app), resource.urn);
       assert.equal(labels["kafka-platform/environment"], environment, resource.urn);
       assert.ok(labels["kafka-platform/system"], resource.urn);
     }
