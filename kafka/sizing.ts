@@ -32,7 +32,7 @@ export function jvmOverhead(heap: number): number {
 
 /**
  * Most that the JVM of a broker was seen to take beside a small heap, in bytes: for one of Kafka's methods its compiler needs 300 MiB,
- * for seconds, now and then (JDK 17; docs/performance.md). Page cache makes room for that, a heap does not.
+ * for seconds, now and then (JDK 17; docs/runbooks/kafka-operations.md). Page cache makes room for that, a heap does not.
  */
 export const JVM_PEAK = 480 * MI;
 

@@ -4,7 +4,6 @@ import { type Acl, CLUSTER_NAME, distinct } from "../../kafka/access/acl.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import type { BackupSettings } from "./settings.ts";
 
-export { ARCHIVE_SCHEDULES, OIDC_PROVIDER } from "./values.ts";
 export type { BackupSettings };
 
 export interface Missing {

@@ -13,8 +13,8 @@ export const BENCHMARK_RULES: readonly Rule[] = [
     check: ({ benchmark, kafka }) => {
       const { target, recordBytes, volumeThroughput } = benchmark;
       if (target === null || volumeThroughput === null) return [];
-      const { replicationFactor: copies, replicas: brokers } = kafka;
-      const load = { rate: target.messagesPerSecond, recordBytes, copies, brokers };
+      const { replicationFactor, replicas: brokers } = kafka;
+      const load = { rate: target.messagesPerSecond, recordBytes, replicationFactor, brokers };
       const [need, each] = [volumeNeed(load), bytes(volumeThroughput)];
       if (need <= each) return [];
       return [

@@ -5,17 +5,17 @@ export interface VolumeLoad {
   /** Records a second, of the whole cluster. */
   readonly rate: number;
   readonly recordBytes: number;
-  readonly copies: number;
+  readonly replicationFactor: number;
   readonly brokers: number;
 }
 
 /** Bytes a second that each broker's volume has to take, if nothing is compressed. */
-export const volumeNeed = ({ rate, recordBytes, copies, brokers }: VolumeLoad): number =>
-  (rate * recordBytes * copies) / brokers;
+export const volumeNeed = ({ rate, recordBytes, replicationFactor, brokers }: VolumeLoad): number =>
+  (rate * recordBytes * replicationFactor) / brokers;
 
 /** `1,000,000 records/s × 1,024 B × 3 replicas over 3 volumes are 977 MiB/s each` */
 export function volumeSum(load: VolumeLoad): string {
   const count = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: 1 });
-  const { rate, recordBytes, copies, brokers } = load;
-  return `${count(rate)} records/s × ${count(recordBytes)} B × ${copies} replicas over ${brokers} volumes are ${humanBytes(volumeNeed(load))}/s each`;
+  const { rate, recordBytes, replicationFactor, brokers } = load;
+  return `${count(rate)} records/s × ${count(recordBytes)} B × ${replicationFactor} replicas over ${brokers} volumes are ${humanBytes(volumeNeed(load))}/s each`;
 }

@@ -102,5 +102,3 @@ function restartDigest(args: NodeSetArgs): string {
     ...(args.externalPortBase === undefined ? {} : { externalPortBase: args.externalPortBase }),
   });
 }
-
-export { volumes } from "../shared/statefulSets.ts";

@@ -78,5 +78,3 @@ export interface NodeSetArgs {
   /** Certificate of the nodes; default: connections are not encrypted. */
   readonly certificate?: NodeCertificate;
 }
-
-export type { NodeStorage };

@@ -20,7 +20,7 @@ const fine: Figures = {
   busy: 0.3,
   writing: latencies(3).summary(10),
 };
-const volumes = { brokers: 3, copies: 3, recordBytes: 1024, throughput: 131_072_000 };
+const volumes = { brokers: 3, replicationFactor: 3, recordBytes: 1024, throughput: 131_072_000 };
 const answer = (change: Partial<Figures>, target = { rate: 1000, p99: 10 }) =>
   judge(target, { ...fine, ...change }, volumes);
 

@@ -44,13 +44,7 @@ const mayImport = (from: string, to: string): boolean =>
 
 const componentOf = (file: string): string => /^components\/(\w+)\//.exec(file)?.[1] ?? "";
 /** One Job reconciles topics, users and replicas; backups hold schemas; MirrorMaker runs on Connect. This list only shrinks. */
-const BOTH_WAYS = [
-  "backup ↔ schemaRegistry",
-  "connect ↔ mirrorMaker",
-  "rollout ↔ topics",
-  "teams ↔ users",
-  "topics ↔ users",
-];
+const BOTH_WAYS = ["backup ↔ schemaRegistry", "connect ↔ mirrorMaker", "teams ↔ users", "topics ↔ users"];
 
 describe("imports", () => {
   it("lead from no file back to itself, types included", () => {

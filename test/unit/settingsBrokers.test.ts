@@ -43,10 +43,10 @@ describe("settings of brokers", () => {
 
   it("R-BRK-07 R-BRK-08 has the volumes that each system states, of the stated class", () => {
     assert.deepEqual(said("kafka.storage"), [
-      { class: "fast-ssd", data: "500Gi", logs: "100Gi" },
-      { class: null, data: "100Gi", logs: null },
-      { class: null, data: "100Gi", logs: null },
-      { class: null, data: "10Gi", logs: null },
+      { class: "fast-ssd", data: "500Gi", logs: "100Gi", max: null },
+      { class: null, data: "100Gi", logs: null, max: null },
+      { class: null, data: "100Gi", logs: null, max: null },
+      { class: null, data: "10Gi", logs: null, max: null },
     ]);
   });
 

@@ -281,6 +281,7 @@ describe("settings from command lines", function () {
         "kafka.storage.class  null  defaults",
         "kafka.storage.data   10Gi  preset selfmonitor/dev",
         "kafka.storage.logs   null  defaults",
+        "kafka.storage.max    null  defaults",
         "",
       ].join("\n"),
     );

@@ -73,7 +73,7 @@ export async function benchmark(
     );
     try {
       const figures = await measure(testTopic, asked, compression, stopped);
-      const volumes = { brokers, copies: replicationFactor, recordBytes: asked.size, throughput: asked.throughput };
+      const volumes = { brokers, replicationFactor, recordBytes: asked.size, throughput: asked.throughput };
       const verdict = judge(asked.target, figures, volumes);
       reports.push({ ...figures, ...verdict, compression });
       tell(reports.at(-1) as Report, out);

@@ -105,7 +105,7 @@ export const COORDINATION_RULES: readonly Rule[] = [
             path: "coordination.emptyVoters",
             found: named.join(", "),
             expected: `at most ${most} of ${pods.length}`,
-            remedy: `name ${most} and run an up; the next one once that is Ready, as docs/runbooks/coordination.md says`,
+            remedy: `name ${most} and run an up; the next one once that is Ready, as docs/runbooks/volumes.md says`,
           },
         ];
       });

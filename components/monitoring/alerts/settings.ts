@@ -9,14 +9,18 @@ import { nearestAlert } from "./nearestAlert.ts";
 const NAMES = Object.keys(ALERTS);
 
 const change = z.strictObject({
-  threshold: z.number().min(0).optional().meta({ description: "Threshold, in the unit that docs/alerts.md names" }),
+  threshold: z
+    .number()
+    .min(0)
+    .optional()
+    .meta({ description: "Threshold, in the unit that docs/runbooks/alerts.md names" }),
   for: duration.optional().meta({ description: "How long the condition must hold, e.g. 10m" }),
   severity: z.enum(ALERT_SEVERITIES).optional().meta({ description: "Label by which Alertmanager routes it" }),
 });
 
 export const alerts = {
   allAlerts: z.boolean().meta({
-    description: "true: every alert of docs/alerts.md; false: only those that monitoring.alerts names",
+    description: "true: every alert of docs/runbooks/alerts.md; false: only those that monitoring.alerts names",
   }),
   alerts: z
     .record(z.string(), change)
@@ -26,7 +30,7 @@ export const alerts = {
         context.addIssue({
           code: "custom",
           path: [name],
-          message: `expected an alert of docs/alerts.md, such as ${guess ?? "KafkaBrokerDown"}`,
+          message: `expected an alert of docs/runbooks/alerts.md, such as ${guess ?? "KafkaBrokerDown"}`,
           params: {
             remedy:
               guess === undefined ? "take it out: alerts of your own are no part of this" : `did you mean ${guess}?`,
@@ -37,7 +41,7 @@ export const alerts = {
     .meta({ description: "Alerts that differ, by name", propertyNames: { enum: NAMES } }),
   dashboards: z
     .array(z.enum(DASHBOARD_KEYS))
-    .meta({ description: "Dashboards that Grafana gets; docs/alerts.md names them" }),
+    .meta({ description: "Dashboards that Grafana gets; docs/monitoring.md names them" }),
   notify: z.strictObject({
     contact: z.string().min(1).nullable().meta({
       description: "Contact, shown with each alert, e.g. team streaming, #kafka-support, then the on-call lead",
