@@ -1,7 +1,7 @@
 /** What an application needs to know to connect, as environment variables and as properties files. */
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { propertyLine } from "../../kafka/properties.ts";
-import { shardTopics } from "../topics/shards.ts";
+import { shardTopics } from "../shared/shards.ts";
 
 export interface ClientConnection {
   /** Every broker, `host:port` separated by commas: the address to prefer, as it outlives any one broker. */

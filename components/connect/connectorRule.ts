@@ -3,7 +3,7 @@
 import { nearest } from "../../kafka/values/nearest.ts";
 import type { PartRule } from "../shared/part.ts";
 import type { Finding } from "../shared/settings/problem.ts";
-import type { DeclaredConnector } from "./config/connector.ts";
+import type { DeclaredConnector } from "./settings.ts";
 import type { ConnectStack } from "./stack.ts";
 
 export const at = (connector: string, key: string): string =>

@@ -2,7 +2,6 @@
 
 import type { PartRule } from "../shared/part.ts";
 import type { Finding } from "../shared/settings/problem.ts";
-import type { DeclaredConnector } from "./config/connector.ts";
 import {
   type Converter,
   converterOf,
@@ -14,6 +13,7 @@ import {
 } from "./config/converters.ts";
 import { historyTopic, isDebezium } from "./config/debezium.ts";
 import { at, ofConnectors } from "./connectorRule.ts";
+import type { DeclaredConnector } from "./settings.ts";
 import type { ConnectStack } from "./stack.ts";
 
 /** Debezium's own limit, below which it warns. */

@@ -108,3 +108,4 @@ export const connectSettings = section({
 });
 
 export type ConnectSettings = SettingsOf<typeof connectSettings>;
+export type DeclaredConnector = ConnectSettings["connectors"][string];

@@ -2,8 +2,7 @@
  * Sinks of Kafka Connect, which commit what they have read once it is stored: those that write files, once a file is closed. A lag in
  * records is theirs by design, so that only time tells whether one stands still.
  */
-import type { DeclaredConnector } from "./config/connector.ts";
-import type { ConnectSettings } from "./settings.ts";
+import type { ConnectSettings, DeclaredConnector } from "./settings.ts";
 
 interface SinkStack {
   readonly connect: Pick<ConnectSettings, "enabled" | "connectors">;

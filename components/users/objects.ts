@@ -12,9 +12,9 @@ import { tokenNames } from "../../kafka/security/tokens.ts";
 import type { Labels } from "../shared/labels.ts";
 import { learned, textOf } from "../shared/learned.ts";
 import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
+import { shardTopics } from "../shared/shards.ts";
 import { teamPassword } from "../teams/request/password.ts";
 import { KEY_FILE, teamKeySecret } from "../teams/request/serving.ts";
-import { shardTopics } from "../topics/shards.ts";
 import { platformAcls } from "./platformAcls.ts";
 
 export interface KafkaUsersArgs {

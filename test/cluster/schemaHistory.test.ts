@@ -7,7 +7,6 @@ import { existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, renameSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "../../bench/brokers.ts";
-import type { DeclaredConnector } from "../../components/connect/config/connector.ts";
 import { connectorAcls, connectorOf, exactlyOnceAcls, ownTopics } from "../../components/connect/config/declared.ts";
 import { withSettings } from "../../components/connect/config/workerSettings.ts";
 import {
@@ -18,6 +17,7 @@ import {
 } from "../../components/connect/config/workers.ts";
 import { reconcileConnectors } from "../../components/connect/job/connectors.ts";
 import { ConnectApi } from "../../components/connect/job/rest.ts";
+import type { DeclaredConnector } from "../../components/connect/settings.ts";
 import { EXIT } from "../../components/shared/runtime/exit.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
 import { reconcileRole } from "../../components/topics/job.ts";

@@ -47,16 +47,3 @@ export function parseConnector(file: string, text: string): Connector {
   if (wrong) throw expected(`config.${wrong[0]}`, "a text", wrong[1]);
   return { name, state: known, config: config as Record<string, string> };
 }
-
-export interface DeclaredConnector {
-  readonly class: string;
-  readonly plugin?: string | undefined;
-  /** What a sink reads. */
-  readonly topics?: readonly string[] | undefined;
-  /** What a source writes. */
-  readonly writes?: readonly string[] | undefined;
-  readonly config?: Readonly<Record<string, string>> | undefined;
-  /** Name in `config` → Secret. */
-  readonly secrets?: Readonly<Record<string, string>> | undefined;
-  readonly state?: Connector["state"] | undefined;
-}

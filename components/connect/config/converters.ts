@@ -3,7 +3,7 @@
 import type { NamespaceAddress } from "../../../kafka/listeners.ts";
 import type { Property } from "../../../kafka/properties.ts";
 import { serviceUrl } from "../../shared/services.ts";
-import type { DeclaredConnector } from "./connector.ts";
+import type { DeclaredConnector } from "../settings.ts";
 import { hasSource, type Plugin } from "./plugins.ts";
 
 export const JSON_CONVERTER = "org.apache.kafka.connect.json.JsonConverter";

@@ -8,7 +8,7 @@ import type { Acl, Operation } from "../../../kafka/access/acl.ts";
 import { may } from "../../../kafka/access/acl.ts";
 import { type NamespaceAddress, serviceHost } from "../../../kafka/listeners.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import type { DeclaredConnector } from "./connector.ts";
+import type { DeclaredConnector } from "../settings.ts";
 import { type ClusterAccess, clientProperties, type Replication, stateTopic } from "./workers.ts";
 
 const SOURCE = /^io\.debezium\.connector\.(?!jdbc\.)(?!.*Sink)/;

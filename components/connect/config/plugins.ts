@@ -1,22 +1,9 @@
 /** Plugins of Kafka Connect: where they come from, and where workers have them. */
+import type { ConnectSettings } from "../settings.ts";
 
+export type Plugin = ConnectSettings["plugins"][string];
 /** A file that holds a plugin or a part of one. */
-export interface Archive {
-  /** Ends in .jar, .zip, .tar.gz or .tgz, which says how to unpack it. */
-  readonly url: string;
-  /** In hex. */
-  readonly sha256: string;
-}
-
-export interface Plugin {
-  /** Image that has it, to be copied from. */
-  readonly image?: string | undefined;
-  /** Folder of that image in which it has a folder of its own, maybe beside others. */
-  readonly folder?: string | undefined;
-  readonly archives?: readonly Archive[] | undefined;
-  /** Class of a converter in it, which connectors use unless they name another. */
-  readonly converter?: string | undefined;
-}
+export type Archive = NonNullable<Plugin["archives"]>[number];
 
 /** Below it each plugin has a folder of its own, so that none sees the libraries of another. */
 export const PLUGIN_FOLDER = "/opt/kafka-platform/plugins";

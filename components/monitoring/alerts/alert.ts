@@ -5,6 +5,9 @@ import type { WorkersStack } from "../../connect/alerts.ts";
 import type { Alert as AlertOn, AlertSeverity, Query as QueryOn } from "../../shared/alert.ts";
 import type { Labels } from "../../shared/labels.ts";
 import type { PartStack } from "../../shared/part.ts";
+import type { Notify } from "./receivers.ts";
+
+export { receiverSecrets } from "./receivers.ts";
 
 /** What a stack says of one alert. */
 export interface AlertChange {
@@ -35,32 +38,6 @@ export interface AlertStack extends WorkersStack {
   readonly certificates: { readonly renewBefore: number };
   readonly kafka: PartStack["kafka"] & { readonly terminationGrace: number };
   readonly backup: Pick<BackupSettings, "enabled" | "schedule" | "topics" | "archiveEvery" | "drill">;
-}
-
-/** Who hears of alerts. Each Secret is one of the namespace that the user has made. */
-export interface Notify {
-  /** Whom to ask, as text for people. */
-  readonly contact: string | null;
-  readonly slack: { readonly channel: string; readonly secret: string } | null;
-  readonly pagerduty: { readonly secret: string } | null;
-  readonly email: MailReceiver | null;
-}
-
-/** Key of each receiver's Secret that holds what Alertmanager is to show there. */
-export const RECEIVER_KEYS = { slack: "url", pagerduty: "key", email: "password" } as const;
-
-/** Secrets and their keys without which Prometheus Operator takes no receiver of a stack. */
-export const receiverSecrets = ({ slack, pagerduty, email }: Notify): { secret: string; key: string }[] =>
-  Object.entries({ slack, pagerduty, email: email?.login }).flatMap(([kind, receiver]) =>
-    receiver ? [{ secret: receiver.secret, key: RECEIVER_KEYS[kind as keyof typeof RECEIVER_KEYS] }] : [],
-  );
-
-export interface MailReceiver {
-  readonly to: string;
-  readonly from?: string | undefined;
-  /** Host and port of the mail server. */
-  readonly smarthost?: string | undefined;
-  readonly login?: { readonly username: string; readonly secret: string } | undefined;
 }
 
 export type Query = QueryOn<AlertStack>;

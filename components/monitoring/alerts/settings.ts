@@ -1,10 +1,12 @@
 /** The part of the schema that says which alerts there are, when they fire, and what Grafana shows. */
+
 import * as z from "zod";
 import { ALERT_SEVERITIES } from "../../shared/alert.ts";
-import { duration, existingSecret } from "../../shared/settings/values.ts";
+import { duration } from "../../shared/settings/values.ts";
 import { DASHBOARD_KEYS } from "../dashboards/dashboards.ts";
 import { ALERTS } from "./catalogue.ts";
 import { nearestAlert } from "./nearestAlert.ts";
+import { notify } from "./receivers.ts";
 
 const NAMES = Object.keys(ALERTS);
 
@@ -42,45 +44,7 @@ export const alerts = {
   dashboards: z
     .array(z.enum(DASHBOARD_KEYS))
     .meta({ description: "Dashboards that Grafana gets; docs/monitoring.md names them" }),
-  notify: z.strictObject({
-    contact: z.string().min(1).nullable().meta({
-      description: "Contact, shown with each alert, e.g. team streaming, #kafka-support, then the on-call lead",
-    }),
-    slack: z
-      .strictObject({
-        channel: z.string().min(1).meta({ description: "Such as #kafka-support" }),
-        secret: z.string().min(1).meta({ description: "Secret of the namespace whose key url holds the webhook" }),
-      })
-      .nullable()
-      .meta({ description: "Slack channel that receives alerts" }),
-    pagerduty: z
-      .strictObject({ secret: z.string().min(1).meta({ description: "Secret whose key key holds the routing key" }) })
-      .nullable()
-      .meta({ description: "PagerDuty service that receives alerts" }),
-    email: z
-      .strictObject({
-        to: z.string().min(1).meta({ description: "Address" }),
-        from: z.string().min(1).optional().meta({ description: "Sender, e.g. kafka-alerts@example.com" }),
-        smarthost: z
-          .string()
-          .regex(/^(?:\[[\da-fA-F:.]+\]|[^\s:]+):\d+$/, {
-            error: 'expected host and port of a mail server such as "mail.example.com:587"',
-          })
-          .optional()
-          .meta({ description: "Mail server that takes the messages, e.g. mail.example.com:587; it must offer TLS" }),
-        login: z
-          .strictObject({
-            username: z.string().min(1).meta({ description: "User name of Alertmanager" }),
-            secret: existingSecret.meta({
-              description: "Secret of the namespace whose key password holds the password",
-            }),
-          })
-          .optional()
-          .meta({ description: "Credentials for the mail server; default none" }),
-      })
-      .nullable()
-      .meta({ description: "Mailbox that receives alerts" }),
-  }),
+  notify,
   runbooks: z.string().min(1).meta({
     description:
       "Where people on call open docs/runbooks, e.g. https://git.example.com/kafka/docs/runbooks; alerts link there",
