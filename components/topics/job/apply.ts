@@ -12,22 +12,13 @@ import {
 } from "@platformatic/kafka";
 import { weighed } from "../../../kafka/client/chunks.ts";
 import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
+import type { Failure, Outcome } from "../../../kafka/client/outcome.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { count } from "../../../kafka/values/words.ts";
 import type { ConfigChange } from "./configChange.ts";
-import { count } from "./format.ts";
 import type { Plan, TopicAction } from "./plan.ts";
 
-export interface Failure {
-  /** Name of the topic; `brokers` for their cluster-wide configuration, `features`, or `user <name>`. */
-  readonly topic: string;
-  /** The broker's own error, such as `INVALID_CONFIG: Unknown topic config name: foo`. */
-  readonly message: string;
-}
-export interface Outcome {
-  readonly failures: readonly Failure[];
-  /** Something else changed the same topics at the same time; the plan has to be made again. */
-  readonly raced: boolean;
-}
+export type { Failure };
 
 /** Half of what a KRaft controller takes in one request, so that records which it adds itself find room too. */
 const RECORDS_PER_REQUEST = 5_000;

@@ -1,0 +1,48 @@
+/** Alerts on disks that fill and on uneven brokers; metrics.ts has their numbers. */
+import type { Alert } from "../shared/alert.ts";
+import { type BalanceStack, GUARD_APP } from "./stack.ts";
+
+export const ALERTS = {
+  KafkaProducersThrottled: {
+    summary: "A broker's disk is nearly full: the disk guard throttles producers to {{ $value | humanize1024 }}B/s",
+    runbook: "alerts.md#disks",
+    threshold: 0,
+    unit: "bytes a second",
+    for: "0s",
+    severity: "critical",
+    expr: ({ of }, threshold) => `max(${of("kafka_disk_guard_producer_byte_rate")}) > ${threshold}`,
+  },
+  KafkaDiskFullBeforeRetention: {
+    summary:
+      "The disk of broker {{ $labels.broker }} is full in {{ $value | humanizeDuration }}, before retention frees enough",
+    runbook: "alerts.md#disks",
+    threshold: 86_400,
+    unit: "seconds",
+    below: true,
+    for: "30m",
+    severity: "warning",
+    expr: ({ of }, threshold) => `min by (broker) (${of("kafka_broker_disk_full_seconds")}) < ${threshold}`,
+  },
+  KafkaDiskGuardDown: {
+    summary: "The disk guard is not running: nothing expands volumes or throttles producers",
+    runbook: "alerts.md#disks",
+    threshold: 1,
+    unit: "pods",
+    below: true,
+    for: "15m",
+    severity: "warning",
+    when: ({ kafka }) => kafka.diskGuard !== null || kafka.storage.max !== null,
+    expr: ({ of }, threshold) =>
+      `max(${of("kube_deployment_status_replicas_available", `deployment="${GUARD_APP}"`)}) < ${threshold}`,
+  },
+  KafkaBrokersUneven: {
+    summary: "Broker {{ $labels.broker }} has {{ $value }} % more than its share: `deploy balance` shows what to move",
+    runbook: "alerts.md#disks",
+    // As for a scheduled balance.
+    threshold: ({ kafka }) => 1.5 * kafka.rebalance.within,
+    unit: "percent",
+    for: "1h",
+    severity: "info",
+    expr: ({ of }, threshold) => `max by (broker) (${of("kafka_broker_over_average_percent")}) > ${threshold}`,
+  },
+} as const satisfies Readonly<Record<string, Alert<BalanceStack>>>;

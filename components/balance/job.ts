@@ -1,0 +1,55 @@
+/** The roles that keep brokers even and their disks from filling. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { EXIT } from "../shared/runtime/exit.ts";
+import { orderedRole } from "../shared/runtime/role.ts";
+import type { Job } from "./job/otherJobs.ts";
+import type { BalanceOrder, GuardOrder } from "./order.ts";
+
+export const balanceRole = orderedRole<BalanceOrder>({
+  name: "balance",
+  description: "Even out disk usage and traffic of brokers, copying as few bytes as possible",
+  async run(order, { env, deadline, connected, stopped, out }) {
+    const signal = stopped();
+    const { balance } = await import("./job/balance.ts");
+    const { reasonToGiveWay } = await import("./job/otherJobs.ts");
+    const { accepted, ownApi } = await import("../shared/runtime/apiServer.ts");
+    const giveWay = async () => {
+      if (signal.aborted) return "the pod was stopped";
+      if (order.jobs === null) return undefined;
+      const answer = await ownApi(env).send<{ items: Job[] }>("GET", { api: "apis/batch/v1", plural: "jobs" });
+      return reasonToGiveWay(accepted(answer, "Jobs").items, order.jobs, env["HOSTNAME"] ?? "", Date.now());
+    };
+    return connected((cluster) => balance(cluster, order, { deadline, giveWay }, out));
+  },
+});
+
+export const guardRole = orderedRole<GuardOrder>({
+  name: "guard",
+  description: "Expand brokers' volumes that fill, and throttle producers before one is full; runs until stopped",
+  async run(order, { env, connected, stopped, out }) {
+    const signal = stopped();
+    const { DiskGuard } = await import("./guard/guard.ts");
+    const { ownClaims } = await import("../rollout/volumes/kubernetes.ts");
+    const { ownApi } = await import("../shared/runtime/apiServer.ts");
+    const say = (line: string): void => {
+      out.line(`${new Date().toISOString()} ${line}`);
+    };
+    await new DiskGuard(order, order.expand ? ownClaims(ownApi(env)) : undefined, say).run(connected, signal);
+    return EXIT.ok;
+  },
+});
+
+export const unguardRole = orderedRole<{ readonly after: number }>({
+  name: "unguard",
+  description: "Remove the quotas of a disk guard that is switched off, after so many milliseconds for its pod to end",
+  async run({ after }, { connected, retry, out }) {
+    const { readQuotas, setRate } = await import("./guard/guard.ts");
+    const { retryUntil } = await import("../../kafka/client/retry.ts");
+    await sleep(after);
+    const removed = await connected((cluster) =>
+      retryUntil("quotas", retry(), async () => setRate(cluster, await readQuotas(cluster), undefined)),
+    );
+    out.line(`quotas of the disk guard removed: ${removed}`);
+    return EXIT.ok;
+  },
+});

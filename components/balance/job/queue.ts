@@ -1,0 +1,109 @@
+/** Which moves of a plan may begin now, and which are through: pure bookkeeping, fed with each look at the cluster. */
+import { type ClusterState, type PartitionState, partitionName } from "../../rollout/reassign/state.ts";
+import type { SizedMove } from "../planner/model.ts";
+
+/** Copies that a broker takes part in at once: with few, each gets there soon and a pause takes effect soon. */
+const AT_ONCE = 4;
+/** How late a broker's metadata may show what the controller has done. */
+const LAG_MS = 15_000;
+
+interface Entry {
+  /** What is left of a partition's move, the next first. */
+  readonly steps: SizedMove[];
+  isBegun: boolean;
+  /** When the partition was last seen as expected. */
+  expectedAt: number;
+}
+
+const nameOf = ({ topic, partition }: Pick<SizedMove, "topic" | "partition">) => partitionName(topic, partition);
+const without = (ids: readonly number[], others: readonly number[]) => ids.filter((id) => !others.includes(id));
+
+/** One replica at a time, so that a leader never feeds several new followers of a partition. */
+export function stepsOf(move: SizedMove): SizedMove[] {
+  const [added, removed] = [without(move.replicas, move.from), without(move.from, move.replicas)];
+  if (added.length < 2) return [move];
+  const replicas = move.from.map((id) => (id === removed[0] ? (added[0] ?? id) : id));
+  const bytes = move.bytes / added.length;
+  return [{ ...move, replicas, bytes }, ...stepsOf({ ...move, from: replicas, bytes: move.bytes - bytes })];
+}
+
+export class MoveQueue {
+  readonly #open: Map<string, Entry>;
+  /** Partitions that somebody else has reassigned or deleted since the plan was made. */
+  readonly skipped: string[] = [];
+  moved = 0;
+  copied = 0;
+
+  constructor(moves: readonly SizedMove[], now: number) {
+    this.#open = new Map(
+      moves.map((move) => [nameOf(move), { steps: stepsOf(move), isBegun: false, expectedAt: now }]),
+    );
+  }
+
+  /** Partitions that are not where the plan wants them yet. */
+  get size(): number {
+    return this.#open.size;
+  }
+
+  get running(): SizedMove[] {
+    return [...this.#open.values()].flatMap(({ steps, isBegun }) => (isBegun ? steps.slice(0, 1) : []));
+  }
+
+  update({ partitions }: ClusterState, now: number): void {
+    const found = new Map(partitions.map((one) => [nameOf(one), one]));
+    for (const [name, entry] of this.#open) {
+      if (this.#advance(entry, found.get(name), now) && entry.steps.length > 0) continue;
+      this.#open.delete(name);
+      if (entry.steps.length > 0) this.skipped.push(name);
+      else this.moved += 1;
+    }
+  }
+
+  /** @returns false where the partition has not been as the plan expects for longer than a broker's metadata may be late */
+  #advance(entry: Entry, partition: PartitionState | undefined, now: number): boolean {
+    const [step] = entry.steps;
+    if (!partition || !step) return false;
+    const expected = entry.isBegun ? step.replicas : step.from;
+    if (partition.target.join() !== expected.join()) return now - entry.expectedAt < LAG_MS;
+    entry.expectedAt = now;
+    if (entry.isBegun && !partition.moving) {
+      entry.isBegun = false;
+      entry.steps.shift();
+      this.copied += step.bytes;
+    }
+    return true;
+  }
+
+  /** @param room bytes that may still be copied to each broker, were nothing running */
+  next({ partitions }: ClusterState, room: ReadonlyMap<number, number>): SizedMove[] {
+    const found = new Map(partitions.map((one) => [nameOf(one), one]));
+    const [busy, left] = [new Map<number, number>(), new Map(room)];
+    const involved = (step: SizedMove) => [...without(step.replicas, step.from), found.get(nameOf(step))?.leader ?? -1];
+    const count = (step: SizedMove) => {
+      for (const id of involved(step)) busy.set(id, (busy.get(id) ?? 0) + 1);
+      for (const id of without(step.replicas, step.from)) left.set(id, (left.get(id) ?? 0) - step.bytes);
+    };
+    const copies = (step: SizedMove) => without(step.replicas, step.from).length > 0;
+    for (const step of this.running.filter(copies)) count(step);
+    const chosen: SizedMove[] = [];
+    for (const [name, { steps, isBegun }] of this.#open) {
+      const [step, partition] = [steps[0], found.get(name)];
+      if (!step || isBegun || partition?.moving !== false) continue;
+      if (partition.replicas.join() !== step.from.join()) continue;
+      if (copies(step)) {
+        const fits = without(step.replicas, step.from).every((id) => (left.get(id) ?? 0) >= step.bytes);
+        if (!fits || involved(step).some((id) => (busy.get(id) ?? 0) >= AT_ONCE)) continue;
+        count(step);
+      }
+      chosen.push(step);
+    }
+    return chosen;
+  }
+
+  begun(steps: readonly SizedMove[], now: number): void {
+    for (const step of steps) {
+      const entry = this.#open.get(nameOf(step));
+      if (entry) [entry.isBegun, entry.expectedAt] = [true, now];
+    }
+  }
+}

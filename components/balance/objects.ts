@@ -1,0 +1,117 @@
+/** The CronJob that balances, and the Deployment of the disk guard. */
+import { quantityBytes } from "../../kafka/values/units.ts";
+import { seconds } from "../shared/availability.ts";
+import { agentPod } from "../shared/jobs/agentPod.ts";
+import { apiAccountObjects } from "../shared/jobs/apiAccount.ts";
+import { agentJobObject, jobSpec } from "../shared/jobs/contentJob.ts";
+import { cronJobSpec } from "../shared/jobs/cronJob.ts";
+import { JOB_OVERHEAD_MS, throttleOf } from "../shared/jobs/rebalance.ts";
+import { selector, WITHOUT_MESH } from "../shared/labels.ts";
+import { idsOf, type PlatformObject } from "../shared/objects.ts";
+import type { PartInput } from "../shared/part.ts";
+import { withoutAwait } from "../shared/partObjects.ts";
+import { besideNodes, placement } from "../shared/pod.ts";
+import { balanceRole, guardRole, unguardRole } from "./job.ts";
+import { BALANCE, type BalanceStack, GUARD_APP } from "./stack.ts";
+
+type Input = PartInput<BalanceStack>;
+
+/** Of a CronJob that is suspended: `deploy balance` starts its pod. */
+const NEVER = "0 0 31 2 *";
+const UNGUARD_MS = 3_600_000;
+
+const claimsOf = ({ names, kafka }: BalanceStack): string[] =>
+  Array.from({ length: kafka.replicas }, (_, ordinal) => `data-${names.brokers}-${ordinal}`);
+
+export function balanceObjects(input: Input): PlatformObject[] {
+  const { stack, imagePullSecrets } = input;
+  const name = BALANCE;
+  const account = apiAccountObjects({ name, labels: input.labels("kafka-agent"), imagePullSecrets }, [
+    // A balance gives way to the Jobs of an `up`.
+    { apiGroups: ["batch"], resources: ["jobs"], verbs: ["list"] },
+    ...(stack.kafka.storage.max === null
+      ? []
+      : [
+          {
+            apiGroups: [""],
+            resources: ["persistentvolumeclaims"],
+            resourceNames: claimsOf(stack),
+            verbs: ["get", "patch"],
+          },
+        ]),
+  ]);
+  // Reassignments and quotas take ALTER and ALTER_CONFIGS on the cluster, with which a user of its own could give itself all other ACLs.
+  const own = { ...input, agent: { ...input.agent, serviceAccount: name, login: input.adminLogin } };
+  return [...account, cronJob(own, idsOf(account)), ...guard(own, idsOf(account))];
+}
+
+function cronJob({ stack, agent, brokers, labels }: Input, after: readonly string[]): PlatformObject {
+  const { replicas, storage, rebalance, diskGuard } = stack.kafka;
+  const name = BALANCE;
+  const order = balanceRole.order(
+    {
+      action: "scheduled",
+      replicas,
+      volumeBytes: quantityBytes(storage.data) ?? 0,
+      within: rebalance.within,
+      throttle: throttleOf(rebalance),
+      // No copy makes the guard throttle producers.
+      keepFree: Math.max(10, 1.5 * (diskGuard?.free ?? 0)) / 100,
+      jobs: { preflight: stack.names.preflightJob, settle: stack.names.settleJob, balance: name },
+    },
+    rebalance.timeout,
+  );
+  const pod = agentPod(agent, { ...order, brokers, inputs: {}, apiToken: true });
+  const job = jobSpec(labels("kafka-agent"), pod, seconds(rebalance.timeout + JOB_OVERHEAD_MS));
+  const spec = cronJobSpec(rebalance.schedule ?? NEVER, job, rebalance.schedule === null);
+  return { kind: "CronJob", id: "schedule", name, labels: labels("kafka-agent"), after, body: { spec } };
+}
+
+/** No `up` waits for any of it: a guard that cannot start is no reason to hold up a change. */
+function guard(input: Input, after: readonly string[]): PlatformObject[] {
+  const { stack, brokers } = input;
+  const { storage, diskGuard } = stack.kafka;
+  const [name, labels] = [GUARD_APP, input.labels(GUARD_APP)];
+  const stated = input.resources(stack.agent.sidecarResources);
+  // A quota may have been sized to the last byte for the other pods, and must still admit the Jobs of an `up`.
+  const requests = stack.namespace.quota ? { ...stated.requests, cpu: "0", memory: "0" } : stated.requests;
+  const agent = { ...input.agent, resources: { ...stated, requests } };
+  const expand = storage.max === null ? null : { claims: claimsOf(stack), maxBytes: quantityBytes(storage.max) ?? 0 };
+  const isOn = diskGuard !== null || expand !== null;
+  const pod = agentPod(agent, {
+    ...guardRole.order({ free: diskGuard?.free ?? null, expand }),
+    brokers,
+    inputs: {},
+    variables: { NODE_OPTIONS: "--max-old-space-size=64 --max-semi-space-size=1" },
+    apiToken: expand !== null,
+    restartPolicy: "Always",
+  });
+  const deployment: PlatformObject = {
+    kind: "Deployment",
+    id: "guard",
+    name,
+    labels,
+    annotations: withoutAwait,
+    after,
+    body: {
+      spec: {
+        // Pulumi deletes last: a guard that was merely left out would set its quotas again after the Job below.
+        replicas: isOn ? 1 : 0,
+        strategy: { type: "Recreate" },
+        selector: { matchLabels: selector(GUARD_APP) },
+        template: {
+          metadata: { labels: { ...labels, ...WITHOUT_MESH.labels }, annotations: WITHOUT_MESH.annotations },
+          spec: {
+            ...pod,
+            ...placement(besideNodes(stack.scheduling), selector(name)),
+            terminationGracePeriodSeconds: 5,
+          },
+        },
+      },
+    },
+  };
+  if (isOn) return [deployment];
+  const run = { ...unguardRole.order({ after: 10_000 }, UNGUARD_MS), brokers, inputs: {} };
+  const job = { id: "unguard", labels, name: `${name}-off`, agent, run, subject: null, after: ["guard"] };
+  return [deployment, { ...agentJobObject({ ...job, deadline: UNGUARD_MS + 60_000 }), annotations: withoutAwait }];
+}

@@ -1,0 +1,112 @@
+import assert from "node:assert/strict";
+import { unhealthy } from "../../components/balance/job/mover.ts";
+import { type Job, reasonToGiveWay } from "../../components/balance/job/otherJobs.ts";
+import { MoveQueue, stepsOf } from "../../components/balance/job/queue.ts";
+import type { SizedMove } from "../../components/balance/planner/model.ts";
+import type { ClusterState, PartitionState } from "../../components/rollout/reassign/state.ts";
+
+const move = (partition: number, from: number[], replicas: number[], bytes = 10): SizedMove => ({
+  topic: "t",
+  partition,
+  from,
+  replicas,
+  bytes,
+});
+const stateOf = (...all: (number[] | Partial<PartitionState>)[]): ClusterState => ({
+  brokers: [0, 1, 2].map((id) => ({ id, rack: null, host: "localhost", port: id })),
+  controllerId: 0,
+  partitions: all.map((one, partition) => {
+    const [replicas, rest] = Array.isArray(one) ? [one, {}] : [one.replicas ?? [], one];
+    const leader = replicas[0] ?? -1;
+    return {
+      topic: "t",
+      topicId: "",
+      partition,
+      replicas,
+      leader,
+      isr: replicas,
+      target: replicas,
+      moving: false,
+      ...rest,
+    };
+  }),
+});
+const ROOM = new Map([0, 1, 2, 3].map((id) => [id, 1_000]));
+const numbers = (moves: readonly SizedMove[]) => moves.map(({ partition }) => partition);
+
+describe("the queue of a balance", () => {
+  it("moves one replica of a partition at a time", () => {
+    assert.deepEqual(stepsOf(move(0, [0, 1], [3, 2], 20)), [move(0, [0, 1], [3, 1]), move(0, [3, 1], [3, 2])]);
+  });
+
+  it("has a broker in four copies at most, and begins the next when one is through", () => {
+    const queue = new MoveQueue(
+      [0, 1, 2, 3, 4, 5].map((partition) => move(partition, [0], [1])),
+      0,
+    );
+    const first = queue.next(stateOf([0], [0], [0], [0], [0], [0]), ROOM);
+    assert.deepEqual(numbers(first), [0, 1, 2, 3]);
+    queue.begun(first, 0);
+    const moving = { replicas: [1, 0], target: [1], leader: 0, moving: true };
+    const state = stateOf([1], moving, moving, moving, [0], [0]);
+    queue.update(state, 1_000);
+    assert.deepEqual([numbers(queue.next(state, ROOM)), queue.moved, queue.copied], [[4], 1, 10]);
+  });
+
+  it("begins no copy that has no room beside those that run, but changes leaders", () => {
+    const queue = new MoveQueue([move(0, [0], [1], 600), move(1, [0], [1], 600), move(2, [0, 1], [1, 0], 0)], 0);
+    const state = stateOf([0], [0], [0, 1]);
+    const first = queue.next(state, ROOM);
+    queue.begun(first, 0);
+    assert.deepEqual([numbers(first), queue.next(state, ROOM)], [[0, 2], []]);
+  });
+
+  it("leaves alone what others have changed or deleted, but not for metadata that is a moment late", () => {
+    const queue = new MoveQueue([move(0, [0], [1]), move(1, [0], [1]), move(2, [0], [1])], 0);
+    queue.begun([move(0, [0], [1])], 0);
+    const state = stateOf([0], [0, 2]);
+    queue.update(state, 1_000);
+    assert.deepEqual([queue.skipped, queue.next(state, ROOM)], [["t-2"], []]);
+    queue.update(state, 20_000);
+    assert.deepEqual([queue.skipped, queue.size, queue.moved], [["t-2", "t-0", "t-1"], 0, 0]);
+  });
+});
+
+describe("when a balance gives way", () => {
+  it("to a broker that is down and to replicas that are behind, but not to its own copies", () => {
+    assert.equal(unhealthy(stateOf([0]), 4), "3 brokers up, expected 4");
+    assert.equal(unhealthy(stateOf({ replicas: [0, 1], isr: [0] }), 3), "1 partition under-replicated: t-0");
+    assert.equal(unhealthy(stateOf({ replicas: [0, 1], isr: [0], moving: true }), 3), undefined);
+  });
+
+  const at = (minute: number) => new Date(minute * 60_000).toISOString();
+  const job = (name: string, minute: number, type?: string): Job => ({
+    metadata: { name, creationTimestamp: at(minute) },
+    status: {
+      ...(type === "Complete" && { completionTime: at(minute) }),
+      conditions: type ? [{ type, status: "True" }] : [],
+    },
+  });
+  const reason = (...jobs: Job[]) =>
+    reasonToGiveWay(
+      [job("b-own", 50), ...jobs],
+      { preflight: "p", settle: "s", balance: "b" },
+      "b-own-x1",
+      60 * 60_000,
+    );
+
+  it("to an up, from its first Job to its last", () => {
+    assert.match(reason(job("p-1", 55)) ?? "", /`up` is under way \(Job p-1\)/);
+    assert.match(reason(job("s-0", 1, "Complete"), job("p-1", 55, "Complete")) ?? "", /Job p-1/);
+    assert.match(reason(job("p-1", 55, "Complete"), job("s-1", 56)) ?? "", /Job s-1/);
+    assert.equal(reason(job("p-1", 55, "Complete"), job("s-1", 56, "Complete")), undefined);
+  });
+
+  it("not for ever to an up that has failed", () => {
+    assert.deepEqual([reason(job("p-1", 55, "Failed")), reason(job("p-1", 5, "Complete"))], [undefined, undefined]);
+  });
+
+  it("to an older balance, and not to a younger one", () => {
+    assert.deepEqual([reason(job("b-1", 40)), reason(job("b-2", 55))], ["Job b-1 balances already", undefined]);
+  });
+});

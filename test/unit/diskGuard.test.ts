@@ -1,0 +1,165 @@
+import assert from "node:assert/strict";
+import { secondsUntilFull, sizeLimit } from "../../components/balance/forecast.ts";
+import { expandedSize, needsSizes, pause, producerRate } from "../../components/balance/guard/decision.ts";
+import {
+  exempt,
+  GUARD_RATES,
+  guardRate,
+  type QuotaEntry,
+  quotaChanges,
+  withoutGuardQuotas,
+} from "../../components/balance/guard/quotas.ts";
+import { capacityOf } from "../../components/balance/observe.ts";
+import type { Volume } from "../../components/balance/volumes.ts";
+
+const [MIB, GIB] = [2 ** 20, 2 ** 30];
+const [FIRST, SECOND, THIRD] = GUARD_RATES;
+const volume = (total: number, free: number, replicas = total - free): Volume => ({
+  id: 0,
+  total,
+  free,
+  sizes: new Map([["t-0", replicas]]),
+});
+
+describe("when the disk guard throttles producers", () => {
+  const rate = (one: Volume, now?: number) => producerRate([volume(500 * GIB, 400 * GIB), one], 5, now);
+
+  it("below the percentage on any broker, and harder as the rest runs out", () => {
+    assert.deepEqual(
+      [26, 24, 12, 6].map((free) => rate(volume(500 * GIB, free * GIB))),
+      [undefined, FIRST, SECOND, THIRD],
+    );
+  });
+
+  it("until half as much again is free", () => {
+    assert.deepEqual(
+      [37, 38].map((free) => rate(volume(500 * GIB, free * GIB), FIRST)),
+      [FIRST, undefined],
+    );
+    assert.ok(needsSizes(volume(500 * GIB, 37 * GIB), 5));
+  });
+
+  it("not on a large disk that others have filled, unless hardly anything is left", () => {
+    const shared = (free: number) => rate(volume(250 * GIB, free, GIB));
+    assert.deepEqual([shared(80 * GIB), shared(2 * GIB), shared(100 * MIB)], [undefined, undefined, FIRST]);
+  });
+
+  it("not on a small volume that has room", () => {
+    const rates = [volume(400 * MIB, 101 * MIB), volume(GIB, 130 * MIB), volume(400 * MIB, 99 * MIB)].map((one) =>
+      rate(one),
+    );
+    assert.deepEqual(rates, [undefined, undefined, FIRST]);
+  });
+
+  it("as before where no broker reports a volume", () => {
+    assert.deepEqual([producerRate([], 5, undefined), producerRate([], 5, SECOND)], [undefined, SECOND]);
+  });
+
+  it("looks more often where little is free", () => {
+    assert.deepEqual(
+      [pause([volume(20 * GIB, 10 * GIB)], 5, false), pause([volume(400 * MIB, 200 * MIB)], 5, false)],
+      [10_000, 500],
+    );
+  });
+});
+
+describe("quotas of the disk guard", () => {
+  const entry = (names: Record<string, string | null>, values: Record<string, number>): QuotaEntry => ({
+    entity: Object.entries(names).map(([entityType, entityName]) => ({ entityType, entityName })),
+    values: Object.entries(values).map(([key, value]) => ({ key, value })),
+  });
+  const DECLARED = [
+    entry({ user: "fast" }, { producer_byte_rate: 1e7 }),
+    entry({ user: "slow" }, { producer_byte_rate: FIRST }),
+    entry({ user: "reader" }, { consumer_byte_rate: 1e7 }),
+    entry({ "client-id": "batch", user: "fast" }, { producer_byte_rate: 1e8 }),
+  ];
+  const set = (found: readonly QuotaEntry[], rate: number): QuotaEntry[] =>
+    quotaChanges(found, rate).map(({ entity }) => ({ entity, values: [{ key: "producer_byte_rate", value: rate }] }));
+  const names = (entries: readonly Pick<QuotaEntry, "entity">[]) =>
+    entries.map(({ entity }) => entity.map(({ entityName }) => entityName ?? "*").join("/"));
+
+  it("stand beside declared ones, and raise nobody's", () => {
+    assert.deepEqual(names(set(DECLARED, FIRST)), ["*", "*/*", "fast/*"]);
+    assert.deepEqual(exempt(DECLARED), ["fast/batch"]);
+  });
+
+  it("are found again by a guard that knows nothing, and are all that it removes", () => {
+    const found = [...DECLARED, ...set(DECLARED, FIRST)];
+    assert.deepEqual([guardRate(DECLARED), guardRate(found), quotaChanges(found, FIRST)], [undefined, FIRST, []]);
+    assert.deepEqual(withoutGuardQuotas(found), DECLARED);
+    assert.deepEqual(
+      quotaChanges(found, undefined),
+      set(DECLARED, FIRST).map(({ entity }) => ({ entity, rate: undefined })),
+    );
+  });
+
+  it("never replace a default that somebody has set", () => {
+    const found = [entry({ user: null }, { producer_byte_rate: 5e6 })];
+    assert.deepEqual([names(set(found, FIRST)), quotaChanges(found, undefined)], [["*/*"], []]);
+  });
+
+  it("leave other quotas of the same entity visible", () => {
+    const both = entry({ user: null }, { producer_byte_rate: THIRD, request_percentage: 50 });
+    assert.deepEqual(withoutGuardQuotas([both]), [entry({ user: null }, { request_percentage: 50 })]);
+  });
+});
+
+describe("expansion of a volume that fills", () => {
+  const size = (total: number, requested: string, capacity: string, max: number) => {
+    const claim = {
+      spec: { resources: { requests: { storage: requested } } },
+      status: { capacity: { storage: capacity } },
+    };
+    return expandedSize(volume(total * GIB, GIB), claim, max * GIB);
+  };
+
+  it("is by half, up to the maximum", () => {
+    assert.deepEqual(
+      [1_000, 120, 100].map((max) => size(98, "100Gi", "100Gi", max)),
+      [150 * GIB, 120 * GIB, undefined],
+    );
+  });
+
+  it("waits for the one before, and for its file system", () => {
+    assert.deepEqual([size(98, "150Gi", "100Gi", 999), size(98, "150Gi", "150Gi", 999)], [undefined, undefined]);
+  });
+
+  it("is not asked for a folder on a larger disk, which plans count by its declared size", () => {
+    assert.equal(size(250, "20Gi", "20Gi", 999), undefined);
+    assert.deepEqual(capacityOf(volume(250 * GIB, 80 * GIB, GIB), 20 * GIB), { capacity: 20 * GIB, other: 0 });
+    assert.deepEqual(capacityOf(volume(250 * GIB, 80 * GIB, 160 * GIB), 20 * GIB), {
+      capacity: 250 * GIB,
+      other: 10 * GIB,
+    });
+  });
+});
+
+describe("the forecast of a volume", () => {
+  const limit = (config: Record<string, string>) =>
+    sizeLimit(
+      { size: 5, write: 10 },
+      new Map(Object.entries({ "retention.ms": "100000", "segment.bytes": "50", ...config })),
+    );
+
+  it("knows what retention leaves of a replica", () => {
+    assert.deepEqual(
+      [limit({}), limit({ "retention.bytes": "200" }), limit({ "retention.ms": "-1" })],
+      [1_050, 250, Infinity],
+    );
+    assert.equal(limit({ "cleanup.policy": "compact" }), 5);
+    assert.equal(
+      limit({ "remote.storage.enable": "true", "local.retention.ms": "1000", "local.retention.bytes": "-2" }),
+      60,
+    );
+  });
+
+  it("is never where retention comes first, and later where some replicas stop growing", () => {
+    const [bounded, endless] = [100, Infinity].map((most) => ({ size: 0, write: 10, limit: most }));
+    assert.ok(bounded && endless);
+    const seconds = [[bounded], [endless], [endless, bounded], [endless, endless]].map((all) =>
+      secondsUntilFull(1_000, all),
+    );
+    assert.deepEqual(seconds, [Infinity, 100, 90, 50]);
+  });
+});
