@@ -4,7 +4,7 @@
  */
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { missingKey } from "../../components/backup/location.ts";
-import { receiverSecrets } from "../../components/monitoring/alerts/alert.ts";
+import { receiverSecrets } from "../../components/monitoring/alerts/receivers.ts";
 import type { Settings } from "../../components/settings.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import type { EngineOptions } from "../engine/engine.ts";
