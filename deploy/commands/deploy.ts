@@ -24,6 +24,7 @@ import { liveProgress } from "../plan/liveProgress.ts";
 import { doneText, outputsText, planText } from "../plan/progress.ts";
 import { cutsClientsOff } from "../plan/reading.ts";
 import { count, runProgram, say } from "./arguments.ts";
+import { addBalanceCommand } from "./balance.ts";
 import { exitCode, exitCodeHelp, REFUSED, STOPPED, UNCONFIRMED, UNHEALTHY } from "./exitCodes.ts";
 import { addKafkaCommands } from "./kafkaCommands.ts";
 import * as next from "./next.ts";
@@ -294,6 +295,7 @@ command("cancel", "Release the state lock that a killed operation left behind.",
 });
 
 addKafkaCommands(program);
+addBalanceCommand(program, confirm);
 
 await runProgram(program, (error) => {
   if (error instanceof Unconfirmed) return UNCONFIRMED;
