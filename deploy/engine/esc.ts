@@ -70,7 +70,9 @@ async function open(name: string, { workDir = PROJECT_ROOT, env: own }: EngineOp
 
 function section(values: unknown, key: string): [string, string][] {
   const entries = Object.entries(isTree(values) && isTree(values[key]) ? values[key] : {});
-  return entries.flatMap(([name, value]) => (typeof value === "object" ? [] : [[name, String(value as string)]]));
+  return entries.flatMap(([name, value]) =>
+    typeof value === "object" ? [] : [[name, typeof value === "string" ? value : JSON.stringify(value)]],
+  );
 }
 
 function temporaryFile(text: string): string {

@@ -50,7 +50,7 @@ export function checkProposed(stack: string, workDir: string, reviewed: string):
 
 /** All of a stack file that is more than a description of the platform, by key. */
 function accessOf(dir: string, file: string): Tree {
-  const project = String(valueAt(readYamlFile(dir, "Pulumi.yaml").content as Tree, ["name"]));
+  const project = String(valueAt(readYamlFile(dir, "Pulumi.yaml").content, ["name"]));
   const { content } = readYamlFile(dir, file);
   const top = isTree(content) ? content : {};
   const isSetting = (key: string) => !key.includes(":") || key.startsWith(`${project}:`);
@@ -60,12 +60,12 @@ function accessOf(dir: string, file: string): Tree {
   const opaque = [["teams"], ["schemaRegistry"], ["schemaRegistry", "schemas"]]
     .map((path) => [formatPath(path), valueAt(input, path)] as const)
     .filter(([, value]) => typeof value === "string");
-  return Object.fromEntries([
+  return Object.fromEntries<unknown>([
     ...Object.entries(top).filter(([key]) => ENGINE_KEYS.has(key.toLowerCase())),
     ...config.filter(([key]) => !isSetting(key) || /(?:^|:)kubernetes$/.test(key)),
     ["teams.folder", valueAt(input, ["teams", "folder"]) ?? DEFAULTS.teams?.folder],
     ...opaque,
-  ]) as Tree;
+  ]);
 }
 
 /** Neither value is shown: one may be a kubeconfig. */

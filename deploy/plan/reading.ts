@@ -30,9 +30,13 @@ export function planParts(plan: OperationResult, closing: readonly Connection[] 
     closing === "unknown"
       ? [`A listener closes, and its clients could not be listed. See them by: deploy connections ${plan.stack}`]
       : closing.map(({ from, port }) => `${from}, port ${port}`);
+  // Nothing else says so: a first `up` has no former settings to compare with, and a wrong backend looks the same.
+  const isNew = plan.steps.some(({ op, type }) => op === "create" && type === "pulumi:pulumi:Stack");
+  const first = isNew ? [`Its state is empty: all ${resources.length} resources are created`] : [];
   const parts: PlanPart[] = [
     { kind: "danger", title: "Data that is lost", lines: lost },
     { kind: "danger", title: "Clients that are cut off", lines: clients },
+    { kind: "change", title: "New stack", lines: first },
     { kind: "change", title: "Pods", lines: plan.restartPlan },
     { kind: "change", title: "Topics", lines: plan.topicPlan },
     { kind: "change", title: "Users", lines: plan.userPlan ?? [] },

@@ -41,7 +41,7 @@ export function changeOf(fields: Fields, stacks: readonly string[]): Change {
   function optional(key: string, pattern: RegExp, expected: string): string | undefined {
     const value = fields[key];
     if (value === undefined) return undefined;
-    const text = typeof value === "object" ? "" : String(value as string).trim();
+    const text = typeof value === "string" ? value.trim() : JSON.stringify(value);
     return pattern.test(text) ? text : refuse(key, expected);
   }
   const stray = Object.keys(fields).find((key) => !KEYS.includes(key));

@@ -22,18 +22,18 @@ import { until } from "../support/kube.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";
 import { SMALL } from "../support/stackUnderTest.ts";
 
-const STACK = "service";
+const STACK = "shop";
 const FILE = `Pulumi.${STACK}.yaml`;
 const PASSPHRASE = "passphrase-of-the-stack";
 
-function stackFile(heap: string): string {
+function stackFile(heap: string, topics: object = {}): string {
   const settings = {
     preset: "none",
     environment: "dev",
     namespace: { name: `test-${STACK}` },
-    kafka: { ...SMALL.kafka, replicas: 1, heap },
+    kafka: { ...SMALL.kafka, replicas: 1, heap, storage: { data: "7Gi" } },
     security: { mode: "scram" },
-    topics: { drift: { schedule: null }, items: { orders: { partitions: 3 } } },
+    topics: { drift: { schedule: null }, items: { orders: { partitions: 3 }, ...topics } },
   };
   const config = Object.entries(settings).map(([key, value]) => [`kafka-platform:${key}`, value] as const);
   return stringify({ config: Object.fromEntries(config) });
@@ -112,6 +112,7 @@ describe("the deploy service, in a browser", function () {
   async function photograph(name: string): Promise<void> {
     const pictures = process.env["SCREENSHOTS"];
     if (pictures === undefined) return;
+    await until("all buttons work", 30, () => browser.evaluate<boolean>('!document.querySelector(":disabled")'));
     for (const scheme of ["light", "dark"] as const)
       await browser.photograph(join(pictures, `${name}-${scheme}.png`), scheme);
   }
@@ -143,7 +144,7 @@ describe("the deploy service, in a browser", function () {
     await browser.type("title", "A platform for orders");
     await browser.submit("Preview");
     await shows(/Needs approval Somebody else has to approve your change/);
-    assert.match(await browser.text(), /orders: new, 3 partitions/);
+    assert.match(await browser.text(), /New stack\s+Its state is empty: all \d+ resources are created/);
     await visit("bob", "/proposals/1");
     await browser.submit("Approve");
     await browser.submit("Apply");
@@ -156,14 +157,14 @@ describe("the deploy service, in a browser", function () {
   });
 
   it("the plan of a pull request says what restarts and why", async () => {
-    repository.pullRequest(7, { [FILE]: stackFile("300m") });
+    repository.pullRequest(7, { [FILE]: stackFile("300m", { refunds: { partitions: 3 } }) });
     await visit("alice", "/");
-    await browser.type("title", "More heap for the brokers");
+    await browser.type("title", "A topic for refunds, and more heap");
     await browser.type("pullRequest", "7");
     await browser.submit("Preview");
     await visit("bob", "/proposals/2");
     await shows(/^Needs approval/);
-    await shows(/restart.*kafka\.heap: "256m" → "300m"/s, "#plan");
+    assert.match(await browser.text(), /restart.*kafka\.heap: "256m" → "300m"/s);
     await photograph("plan");
   });
 

@@ -40,20 +40,20 @@ export class ServiceUnderTest {
   /** A plan depends on the stack file, and on how many updates have begun. */
   readonly #library: typeof deploy = {
     ...deploy,
-    review: (stack, options = {}) => {
-      this.previews.push(options);
+    review: (stack, options) => {
+      this.previews.push({ ...options });
       const state = this.ups.filter((up) => up.stack === stack).length;
-      const fingerprint = shortDigest([readFileSync(options.configFile ?? "", "utf8"), state]);
+      const fingerprint = shortDigest([readFileSync(options?.configFile ?? "", "utf8"), state]);
       const usual = { stack, outcome: "changes", parts: [], fingerprint, losesData: false, steps: 2 } as const;
       return Promise.resolve({ ...usual, ...this.review });
     },
-    up: (stack, options = {}) =>
+    up: (stack, options) =>
       new Promise((resolve, reject) => {
         const end = (error?: Error) => {
           if (error) reject(error);
           else resolve({} as deploy.UpResult);
         };
-        options.signal?.addEventListener("abort", () => {
+        options?.signal?.addEventListener("abort", () => {
           end(new deploy.CancelledError(stack));
         });
         this.ups.push({ ...options, stack, end });
