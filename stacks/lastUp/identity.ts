@@ -14,7 +14,6 @@ import type { Providers } from "../provider.ts";
 import { isKnown } from "./engineCalls.ts";
 import { IDENTITY, type LastUp, type RolloutRecord } from "./read.ts";
 import { type Look, lookInCluster, type Remains } from "./volumesLook.ts";
-import { writeFormer } from "./write.ts";
 
 const ID = drawnId(CLUSTER);
 const SETTING = "coordination.clusterId";
@@ -99,18 +98,21 @@ export function firstVoters(
 
 /**
  * Keeps what is in use for a state after this one.
- * @param made what the platform gives
+ * @param made what the platform gives, and the Stash of what was drawn before
  * @returns the cluster id, held back until that is done: outputs say of which cluster the Secret is. Where `--target` leaves the Secret
  * out, it is that of the last `up`.
  */
 export function keepIdentity(
   settings: Settings,
-  { former, isStale }: Identity,
+  { isStale }: Identity,
   { random, kubernetes }: Providers,
-  made: { readonly namespace: pulumi.Input<string>; readonly clusterId: pulumi.Output<string> },
+  made: {
+    readonly namespace: pulumi.Input<string>;
+    readonly clusterId: pulumi.Output<string>;
+    readonly stash: pulumi.Stash;
+  },
   last: LastUp,
 ): pulumi.Output<string> {
-  const stash = writeFormer(former);
   const drawn = [...random.used].map(([name, value]) => [name, value.apply(base64)] as const);
   const kind = isDynamic(settings) ? { [KIND]: base64("dynamic") } : {};
   const data = { ...Object.fromEntries(drawn), ...kind };
@@ -123,7 +125,7 @@ export function keepIdentity(
       type: "Opaque",
       data: pulumi.secret(data),
     },
-    { provider: kubernetes, dependsOn: stash, retainOnDelete: true },
+    { provider: kubernetes, dependsOn: made.stash, retainOnDelete: true },
   );
   // A preview does not know the id of what is still to be made.
   const isMade = isKnown(secret.id);

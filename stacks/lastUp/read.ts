@@ -6,7 +6,7 @@
  * |---|---|
  * | Stash `steps` | what an `up` begins, written before any node is touched |
  * | Stash `applied` | the settings of the last `up` that did all that they ask for, and the pods that it made |
- * | Stash `identity-former` | what was drawn by a state before this one |
+ * | Stash `identity-former` | what was drawn by a state before this one; brokers that a first `up` found, see runningPlatform.ts |
  * | outputs `appliedShape`, `podTemplates`, `stepsFinished` | the same as `applied`, for people, and all that the first two releases have |
  * | outputs `restartPlan`, `topicPlan`, `userPlan`, `volumePlan` | what the last change did |
  */

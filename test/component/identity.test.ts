@@ -293,3 +293,25 @@ describe("the look into the namespace", () => {
     stop();
   });
 });
+
+describe("a first up where brokers run", function () {
+  this.timeout(240_000);
+  const stack: SettingsInput = { preset: "none" };
+  const beside = async (name: string, options: Parameters<typeof world>[1] = {}) => {
+    const { kafkaPlatform } = await import("../../index.ts");
+    const brokers = () => Promise.resolve([{ name, uid: "1" }]);
+    return world(() => kafkaPlatform(stack, nothing, undefined, brokers), { stack: "dev", ...options });
+  };
+  afterEach(() => Reflect.deleteProperty(process.env, "PULUMI_K8S_UPSERT_EXISTING_OBJECTS"));
+
+  it("is refused with the ways on, also where they have another name", async () => {
+    await assert.rejects(beside("kafka"), /\[platform-runs-already\].*StatefulSet kafka runs.*The state is gone/);
+    await assert.rejects(beside("other", { preview: true }), /StatefulSet other runs.*another namespace\.name$/m);
+  });
+
+  it("goes on where it is told to take them over; a later up doesn't ask", async () => {
+    await beside("kafka", { lastOutputs: (await run({ stack })).outputs });
+    process.env["PULUMI_K8S_UPSERT_EXISTING_OBJECTS"] = "true";
+    await beside("kafka");
+  });
+});
