@@ -1,9 +1,7 @@
 /** What `npm start` says at its end: where Kafka is, how to talk to it, how to take it down. */
 
-import { adminFile } from "../../components/brokers/config/adminProperties.ts";
 import { SERVICES } from "../../components/shared/services.ts";
 import { isDynamic } from "../../kafka/quorum.ts";
-import { imagePaths, requireVersion } from "../../kafka/versions.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { hasVoters, isDedicated } from "../../stacks/lastUp/rules/rule.ts";
 import type { Platform } from "../cluster/roundTrip.ts";
@@ -19,12 +17,7 @@ export function connectionGuide(
   const target = own ? "--local" : targetOf(access);
   const { kubeconfig, context } = access;
   const kubectl = `${context === undefined ? "kubectl" : `kubectl --context ${context}`} -n ${namespace}`;
-  const { bin, suffix } = imagePaths(settings.kafka.distribution);
-  const tool = (name: string, option = "--command-config") =>
-    `  ${kubectl} exec -it ${brokerSet}-0 -c kafka -- ${bin}/${name}${suffix} --bootstrap-server ${bootstrap} ${option} ${adminFile("CLIENT")}`;
-  const { consoleCommandConfig } = requireVersion(settings.kafka.version);
-  const consoleTool = (name: "producer" | "consumer") =>
-    tool(`kafka-console-${name}`, consoleCommandConfig ? undefined : `--${name}.config`);
+  const tool = `  npm run -s deploy -- tool ${stack} ${target}`;
   const ports = localhostPorts(settings.externalAccess, settings.kafka.replicas);
   const lines = [
     "Kafka is up. In the cluster, clients connect to:",
@@ -34,9 +27,9 @@ export function connectionGuide(
     "From this terminal:",
     own ? '  eval "$(npm run -s local -- env)"' : `  export KUBECONFIG=${kubeconfig}`,
     `  ${kubectl} get pods`,
-    `${tool("kafka-topics")} --list`,
-    `${consoleTool("producer")} --topic ${topic}`,
-    `${consoleTool("consumer")} --topic ${topic} --from-beginning`,
+    `${tool} kafka-topics.sh --list`,
+    `${tool} kafka-console-producer.sh --topic ${topic}`,
+    `${tool} kafka-console-consumer.sh --topic ${topic} --from-beginning`,
     ...(ports.length > 0
       ? [
           "",

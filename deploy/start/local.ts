@@ -20,10 +20,9 @@ import { objectsOf } from "../../stacks/contents.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { decodeYaml, parseYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
-import { loadSettings, SettingsError } from "../../stacks/settings/load.ts";
-import { mergeTrees } from "../../stacks/settings/merge.ts";
-import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
+import { SettingsError } from "../../stacks/settings/load.ts";
 import { type EngineOptions, settingsFile } from "../engine/engine.ts";
+import { stackSettings } from "../stackSettings.ts";
 import { largeParts, leftOutHere, leftOutText, withoutParts } from "./leftOut.ts";
 import { withLocalhost } from "./localhost.ts";
 
@@ -135,10 +134,8 @@ export function laterParts(stack: string): string[] {
 export function settingsOf(stack: string, later: readonly string[] = []): Settings | undefined {
   try {
     const without = [...later, ...missingHere(stack, { origin: "embedded" })];
-    const off = Object.fromEntries(without.map((part) => [part, { enabled: false }]));
-    const input = mergeTrees(stackFileInput(PROJECT_ROOT, basename(stack), settingsFile(stack)), off);
-    const today = new Date().toISOString().slice(0, 10);
-    return loadSettings(input, { today, teamFiles: teamFilesOf(PROJECT_ROOT, stack) }).settings;
+    const set = without.map((part) => [`${part}.enabled`, false] as const);
+    return stackSettings(stack, { file: settingsFile(stack), set }).settings;
   } catch (error) {
     if (error instanceof SettingsError) return undefined;
     throw error;

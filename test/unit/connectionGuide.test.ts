@@ -31,15 +31,13 @@ describe("what npm start says at its end", () => {
 
   it("writes to a topic that the stack has", () => {
     const said = guide(false, { preset: "none", topics: { items: { orders: {}, payments: {} } } });
-    assert.match(said, /console-producer\S* .* --topic orders$/m);
-    assert.match(guide(false, { preset: "selfmonitor" }), /console-producer\S* .* --topic user\.events$/m);
+    assert.match(said, /console-producer\.sh --topic orders$/m);
+    assert.match(guide(false, { preset: "selfmonitor" }), /console-producer\.sh --topic user\.events$/m);
   });
 
-  it("gives console tools their login as the release takes it, from where the image has them", () => {
-    assert.match(guide(false), /\/opt\/kafka\/bin\/kafka-console-consumer\.sh .* --command-config \S+ --topic/);
-    const former = guide(false, { kafka: { version: "4.1.2", distribution: "confluent" } });
-    assert.match(former, /\/usr\/bin\/kafka-console-consumer .* --consumer\.config \S+ --topic/);
-    assert.match(former, /\/usr\/bin\/kafka-console-producer .* --producer\.config \S+ --topic/);
+  it("runs Kafka's tools on the same cluster", () => {
+    const target = "--kubeconfig /home/me/.kube/config --context staging";
+    assert.ok(guide(false).includes(`npm run -s deploy -- tool staging ${target} kafka-topics.sh --list`));
   });
 
   it("leads programs on this machine to each broker, where these advertise localhost", () => {
