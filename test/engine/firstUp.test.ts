@@ -1,0 +1,53 @@
+/** By what a first `up` tells its own brokers from those of another state: the real engine's Stash. No cluster is asked. */
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { LocalWorkspace, PulumiCommand } from "@pulumi/pulumi/automation/index.js";
+import { ensureEngine } from "../../local/index.ts";
+import { beginState, type RunningBrokers } from "../../stacks/lastUp/runningPlatform.ts";
+import { load } from "../support/settings.ts";
+
+describe("a state without outputs, and brokers in its namespace", function () {
+  this.timeout(300_000);
+  const folder = mkdtempSync(join(tmpdir(), "kafka-platform-first-up-"));
+  const path = process.env["PATH"];
+  after(() => {
+    process.env["PATH"] = path;
+    rmSync(folder, { recursive: true });
+  });
+
+  const REFUSED = /platform-runs-already/;
+  const { settings } = load({ preset: "none" });
+  let running: RunningBrokers[] = [];
+  async function open(stackName: string) {
+    const { env } = await ensureEngine({ progress: () => undefined });
+    process.env["PATH"] = env["PATH"] ?? path;
+    const program = async () => void (await beginState({}, settings, {}, () => Promise.resolve(running)));
+    const envVars = { ...env, PULUMI_BACKEND_URL: `file://${folder}`, PULUMI_CONFIG_PASSPHRASE: "test" };
+    const options = { envVars, workDir: folder, pulumiCommand: await PulumiCommand.get() };
+    return LocalWorkspace.createStack({ projectName: "first-up", stackName, program }, options);
+  }
+
+  it("goes on where they came after the state", async () => {
+    const stack = await open("interrupted");
+    running = [];
+    await stack.up();
+    running = [{ name: "kafka", uid: "own" }];
+    await stack.preview();
+    await stack.up();
+    await stack.up({ expectNoChanges: true });
+  });
+
+  it("is refused where they were there before it, also after an up that was refused", async () => {
+    const stack = await open("lost");
+    running = [{ name: "kafka", uid: "others" }];
+    await assert.rejects(stack.preview(), REFUSED);
+    await assert.rejects(stack.up(), REFUSED);
+    await assert.rejects(stack.preview(), REFUSED);
+    await assert.rejects(stack.up(), REFUSED);
+    // They were taken down, and an interrupted up of this state has made new ones.
+    running = [{ name: "kafka", uid: "own" }];
+    await stack.up();
+  });
+});
