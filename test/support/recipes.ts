@@ -1,7 +1,8 @@
 /** What runbooks tell people to type, run as it stands: the commands of a page's section, against a running platform. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { cacheFolder } from "../../local/cache.ts";
 import { kubectl } from "../../local/embedded.ts";
@@ -53,8 +54,9 @@ export async function runRecipes(
   kinds: readonly Kind[] = ["sh", "endless"],
 ): Promise<Ran[]> {
   const functions = recipes(page, "").filter(({ kind }) => kind === "sh");
-  // Pages assume the stack prod and the namespace kafka. `deploy -- tool` reads a stack's namespace from its file in the checkout.
-  const stackFile = join(ROOT, `Pulumi.${namespace}.yaml`);
+  // Pages assume the stack prod and the namespace kafka. `deploy -- tool` takes a stack file's path too, and needs only the namespace.
+  const folder = mkdtempSync(join(tmpdir(), "recipes-"));
+  const stackFile = join(folder, "Pulumi.recipes.yaml");
   writeFileSync(stackFile, `config:\n  kafka-platform:namespace: { name: ${namespace} }\n`);
   const ran: Ran[] = [];
   try {
@@ -62,14 +64,14 @@ export async function runRecipes(
       const script = [...functions.map((one) => one.text), text]
         .join("\n")
         .replaceAll("-n kafka ", `-n ${namespace} `)
-        .replaceAll(" tool prod ", ` tool ${namespace} `);
+        .replaceAll(" tool prod ", ` tool ${stackFile} `);
       const { code, output } = await runShell(script, kind === "endless" ? WATCHED_SECONDS : SECONDS);
       // Ended from here, as its user would.
       ran.push({ recipe: text, code: kind === "endless" ? (code ?? 0) : code, output });
       if (ran.at(-1)?.code !== 0) break;
     }
   } finally {
-    rmSync(stackFile);
+    rmSync(folder, { recursive: true });
   }
   return ran;
 }

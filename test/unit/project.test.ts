@@ -148,7 +148,9 @@ const OTHER_PAGES = [
   "README.md",
   "CHANGELOG.md",
   "CONTRIBUTING.md",
+  "agent/README.md",
   "bench/results.md",
+  "examples/deploy-service/README.md",
   "examples/README.md",
   "test/reliability.md",
 ];
