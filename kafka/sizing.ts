@@ -87,10 +87,5 @@ export function diskNeed({ load, retention, replicationFactor, brokers, sizeBoun
   return rate === 0 ? 0 : Math.min(byTime, bySize);
 }
 
-/** How long a disk lasts at the stated load before retention frees anything, in milliseconds; may be infinite. */
-export function timeToFull(disk: number, load: WriteLoad, replicationFactor: number, brokers: number): number {
-  return (disk / writeRate(load, replicationFactor, brokers)) * 1000;
-}
-
 /** What the log cleaner takes of a broker's heap: its key, and Kafka's default in bytes. */
 export const CLEANER_BUFFER = { key: "log.cleaner.dedupe.buffer.size", bytes: 128 * 2 ** 20 } as const;

@@ -10,7 +10,7 @@ import {
 } from "../../components/shared/availability.ts";
 import { labels, selector } from "../../components/shared/labels.ts";
 import { majority } from "../../kafka/quorum.ts";
-import { defaultHeap, diskNeed, memoryBudget, memoryLimit, timeToFull, writeRate } from "../../kafka/sizing.ts";
+import { defaultHeap, diskNeed, memoryBudget, memoryLimit, writeRate } from "../../kafka/sizing.ts";
 import { heapBytes } from "../../kafka/values/units.ts";
 
 const GI = 2 ** 30;
@@ -62,11 +62,6 @@ describe("disk", () => {
     assert.equal(diskNeed({ ...lah, retention: 7 * DAY, sizeBound: 1e12 }), 1e12);
     assert.equal(diskNeed({ ...lah, retention: -1 }), Number.POSITIVE_INFINITY);
     assert.equal(diskNeed({ ...lah, retention: -1, load: { messagesPerSecond: 0, recordBytes: 1000 } }), 0);
-  });
-
-  it("says how long a disk lasts", () => {
-    assert.equal(timeToFull(500e9, lah.load, 3, 3), 5_000_000);
-    assert.equal(timeToFull(500e9, { messagesPerSecond: 0, recordBytes: 1 }, 3, 3), Number.POSITIVE_INFINITY);
   });
 });
 

@@ -33,7 +33,7 @@ describe("optional components", () => {
   });
 
   it("count as off in a stack that was written by hand before they existed", () => {
-    const { ui: _, ...older } = ALL_PARTS_STACK.settings();
+    const older = Object.fromEntries(Object.entries(ALL_PARTS_STACK.settings()).filter(([key]) => key !== "ui"));
     const apps = partPods(older as Settings).map(({ app }) => app);
     assert.deepEqual([apps.includes("kafka-ui"), apps.includes("ksqldb")], [false, true]);
   });
