@@ -4,7 +4,7 @@
  */
 import type { ConnectSettings, DeclaredConnector } from "./settings.ts";
 
-interface SinkStack {
+export interface SinkStack {
   readonly connect: Pick<ConnectSettings, "enabled" | "connectors">;
 }
 

@@ -7,8 +7,6 @@ import type { Labels } from "../../shared/labels.ts";
 import type { PartStack } from "../../shared/part.ts";
 import type { Notify } from "./receivers.ts";
 
-export { receiverSecrets } from "./receivers.ts";
-
 /** What a stack says of one alert. */
 export interface AlertChange {
   readonly threshold?: number | undefined;
