@@ -1,6 +1,7 @@
 /** Teams with every default filled in, and what they say of their topics. */
 
 import type { ParsedSettings } from "../schema.ts";
+import type { DeepReadonly } from "../shared/settings/section.ts";
 import type { TopicDescription } from "./request/items.ts";
 import type { Team } from "./request/owner.ts";
 
@@ -30,7 +31,7 @@ export interface TeamsSettings {
 
 /** Undefined where there are none: a stack without teams has no setting of them. */
 export function resolveTeams(
-  { defaults, grace, items }: ParsedSettings["teams"],
+  { defaults, grace, items }: DeepReadonly<ParsedSettings["teams"]>,
   { topics }: Declared = NOTHING_DECLARED,
 ): TeamsSettings | undefined {
   if (Object.keys(items).length === 0) return undefined;

@@ -31,8 +31,8 @@ export const brokersInCluster: FindBrokers = async ({ kubernetes, namespace: { n
   const labels = Object.entries(ownPods(selector("kafka")));
   const labelSelector = labels.map((label) => label.join("=")).join();
   const { items } = await apps.listNamespacedStatefulSet({ namespace, labelSelector });
-  return items.flatMap(({ metadata: { name = "", uid = "", deletionTimestamp } = {} }) =>
-    deletionTimestamp === undefined ? [{ name, uid }] : [],
+  return items.flatMap(({ metadata }) =>
+    metadata?.deletionTimestamp === undefined ? [{ name: metadata?.name ?? "", uid: metadata?.uid ?? "" }] : [],
   );
 };
 

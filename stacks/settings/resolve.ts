@@ -16,9 +16,9 @@ import { schemaText } from "./files/schemaFiles.ts";
 /** The settings as the program uses them. @param declared what of them teams have declared */
 export function resolve(parsed: ParsedSettings, declared: Declared = NOTHING_DECLARED): Settings {
   const kafka = resolveKafka(parsed);
-  const { teams: _stated, ...others } = resolveSections(parsed);
+  const { teams: stated, ...others } = resolveSections(parsed);
   const { clients, security, topics } = parsed;
-  const teams = resolveTeams(parsed.teams, declared);
+  const teams = resolveTeams(stated, declared);
   const owners = ownersOf(Object.values(teams?.items ?? {}));
   const ownerOf = (topic: string) => teams?.items[owners(topic)?.name ?? ""];
   const theirs = Object.values(teams?.items ?? {}).flatMap(({ namespaces }) => namespaces);

@@ -23,7 +23,9 @@ describe("a state without outputs, and brokers in its namespace", function () {
   async function open(stackName: string) {
     const { env } = await ensureEngine({ progress: () => undefined });
     process.env["PATH"] = env["PATH"] ?? path;
-    const program = async () => void (await beginState({}, settings, {}, () => Promise.resolve(running)));
+    const program = async () => {
+      await beginState({}, settings, {}, () => Promise.resolve(running));
+    };
     const envVars = { ...env, PULUMI_BACKEND_URL: `file://${folder}`, PULUMI_CONFIG_PASSPHRASE: "test" };
     const options = { envVars, workDir: folder, pulumiCommand: await PulumiCommand.get() };
     return LocalWorkspace.createStack({ projectName: "first-up", stackName, program }, options);

@@ -61,10 +61,12 @@ describe("the list of topics", () => {
     );
     const topics = [...settings.topics.items, ...many];
     const objects = cataloguesObjects({ labels: {}, prefix: "kafka", catalogues: [], asking: [], topics });
-    const texts = objects.flatMap((one) => (one.kind === "ConfigMap" ? Object.values(one.body.data ?? {}) : []));
+    const texts = objects.flatMap((one) =>
+      one.kind === "ConfigMap" ? Object.values(one.body.data as Record<string, string>) : [],
+    );
     assert.equal(catalogueNames("kafka", [], topics).length, 3);
-    assert.ok(texts.every((text) => typeof text === "string" && text.length < 1_000_000));
-    const read = texts.map((text) => JSON.parse(text as string) as AnyCatalogue);
+    assert.ok(texts.every((text) => text.length < 1_000_000));
+    const read = texts.map((text) => JSON.parse(text) as AnyCatalogue);
     for (const catalogues of [read, [SHOP, ...read]])
       assert.match(topicsPage(topicList(SEEN, catalogues)), /events<.*<td>Clicks<.*the platform<\/td><td>#web</);
     assert.deepEqual(teamFamilies(SEEN, [SHOP, ...read]), teamFamilies(SEEN, [SHOP]));
