@@ -2,7 +2,9 @@
 import { type Command, Option } from "commander";
 import type { Settings } from "../../components/settings.ts";
 import { ensureOwnCluster } from "../../local/index.ts";
+import { apiServer } from "../../stacks/apiServer/client.ts";
 import { type ClusterAccess, clusterAccess, loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
+import { podsOfApp } from "../cluster/cluster.ts";
 import { say } from "./arguments.ts";
 import { namedSettings } from "./settingsFlags.ts";
 
@@ -24,9 +26,7 @@ export const withClusterFlags = (command: Command): Command =>
   command
     .option("--kubeconfig <path>", "default: the stack file's, else $KUBECONFIG, else ~/.kube/config")
     .option("--context <name>", "context of that kubeconfig; default: the stack file's, else the current one")
-    .addOption(
-      new Option("--local", "the cluster of `npm start` on this machine").conflicts(["kubeconfig", "context"]),
-    );
+    .addOption(new Option("--local", "the cluster of `npm start` on this machine").conflicts("kubeconfig"));
 
 export const withPlatformFlags = (command: Command): Command =>
   withClusterFlags(
@@ -55,7 +55,28 @@ export async function stackCluster(
   // An ESC environment may have the stack's $KUBECONFIG: without it the command would act on another cluster.
   if (!flags.local && flags.kubeconfig === undefined)
     await (await import("../engine/esc.ts")).importEscVariables(stack);
-  return { settings, access: await accessOf(flags, settings.kubernetes) };
+  const access = await accessOf(flags, settings.kubernetes);
+  if (flags.context === undefined) await refuseOtherEnvironment(stack, settings, access);
+  return { settings, access };
+}
+
+/** Stack files need not name a context, and those of dev and prod may name the same namespace. */
+async function refuseOtherEnvironment(stack: string, settings: Settings, access: ClusterAccess): Promise<void> {
+  const { core, kubeconfig } = apiServer(access);
+  const namespace = settings.namespace.name;
+  const expected = settings.environment;
+  const pods = await podsOfApp(core, namespace, "kafka");
+  const found = pods.flatMap(({ metadata }) => metadata?.labels?.["kafka-platform/environment"] ?? []);
+  if (found.length === 0 || found.includes(expected)) return;
+  throw new Error(
+    `Found brokers of environment ${found[0]} in context ${kubeconfig.getCurrentContext()}, namespace ${namespace}, expected ${expected} for stack "${stack}". ` +
+      "Nothing was done. Name the stack's cluster by --context or --local, or by kubernetes.context in its file.",
+  );
+}
+
+/** Says where a command acts before it does: the current context may be another one than its user thinks. */
+export function announce(access: ClusterAccess, namespace: string, pod?: string): void {
+  say(`Context ${loadKubeconfig(access).getCurrentContext()}, namespace ${namespace}${pod ? `, pod ${pod}` : ""}.`);
 }
 
 export interface Platform {
@@ -63,11 +84,10 @@ export interface Platform {
   readonly namespace: string;
 }
 
-/** Says where the command acts before it does: the current context may be another one than its user thinks. */
 export async function announcedPlatform(flags: PlatformFlags): Promise<Platform> {
   const ofStack = flags.stack === undefined ? undefined : await stackCluster(flags.stack, flags);
   const access = ofStack?.access ?? (await accessOf(flags));
   const namespace = ofStack?.settings.namespace.name ?? flags.namespace;
-  say(`Context ${loadKubeconfig(access).getCurrentContext()}, namespace ${namespace}.`);
+  announce(access, namespace);
   return { access, namespace };
 }

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { type NodeChoice, runTool, toolHost } from "../cluster/kafkaTool.ts";
 import { type TopicUse, toolOn, topicUse } from "../cluster/topicUse.ts";
 import { table } from "./arguments.ts";
-import { type ClusterFlags, stackCluster, withClusterFlags } from "./clusterFlags.ts";
+import { announce, type ClusterFlags, stackCluster, withClusterFlags } from "./clusterFlags.ts";
 import { STOPPED } from "./exitCodes.ts";
 import { whenOrphaned } from "./orphaned.ts";
 
@@ -46,6 +46,7 @@ async function passThrough(
 ): Promise<void> {
   const { access, settings } = await stackCluster(stack, flags);
   const host = await toolHost(access, settings, flags);
+  announce(access, host.namespace, host.pod);
   const stopped = new AbortController();
   const stop = (): void => {
     stopped.abort();

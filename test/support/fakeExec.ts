@@ -7,6 +7,7 @@ import { createRequire } from "node:module";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { labels } from "../../components/shared/labels.ts";
 import { NODE_PATHS } from "../../kafka/paths.ts";
 
 interface Socket {
@@ -22,6 +23,7 @@ const { WebSocketServer } = createRequire(import.meta.url)("ws") as {
   WebSocketServer: new (options: object) => Sockets;
 };
 
+const LABELS = labels("kafka", { system: "selfmonitor", environment: "dev" });
 const [STDIN, STDOUT, STDERR, STATUS, CLOSE] = [0, 1, 2, 3, 255];
 
 export interface FakeExec {
@@ -33,7 +35,7 @@ export interface FakeExec {
   close(): void;
 }
 
-/** @param pods names of ready pods by their `app` label */
+/** @param pods names of ready pods by their `app` label; they are those of the stack dev */
 export async function startExec(pods: Readonly<Record<string, readonly string[]>>): Promise<FakeExec> {
   const folder = mkdtempSync(join(tmpdir(), "exec-"));
   const execs: string[] = [];
@@ -41,7 +43,7 @@ export async function startExec(pods: Readonly<Record<string, readonly string[]>
     const selector = new URL(request.url ?? "", "http://api").searchParams.get("labelSelector") ?? "";
     const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
     const items = (pods[/^app=([^,]+)/.exec(selector)?.[1] ?? ""] ?? []).map((name) => ({
-      metadata: { name },
+      metadata: { name, labels: LABELS },
       status,
     }));
     response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify({ items }));

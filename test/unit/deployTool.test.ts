@@ -8,6 +8,7 @@ import { text } from "node:stream/consumers";
 import type { V1Pod } from "@kubernetes/client-node";
 import { chosenPod, type NodeChoice, toolHost } from "../../deploy/cluster/kafkaTool.ts";
 import { toolOn } from "../../deploy/cluster/topicUse.ts";
+import { stackCluster } from "../../deploy/commands/clusterFlags.ts";
 import { stackSettings } from "../../deploy/stackSettings.ts";
 import { type FakeExec, startExec } from "../support/fakeExec.ts";
 
@@ -42,9 +43,22 @@ describe("deploy: tool", function () {
     program("kafka-topics.sh", 'shift 4; printf "%s|" "$@"; cat; echo warning >&2; exit 7');
     const child = command("kafka-topics.sh", "--topic", "a b", "--pod", "kafka-1", "-1", "$HOME", "--help");
     child.stdin.end("héllo");
+    const place = `Context fake, namespace ${settings.namespace.name}, pod kafka-1.`;
     const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
-    assert.deepEqual([stdout, stderr, child.exitCode], ["--topic|a b|-1|$HOME|--help|héllo", "warning\n", 7]);
+    assert.deepEqual([stdout, stderr, child.exitCode], ["--topic|a b|-1|$HOME|--help|héllo", `${place}\nwarning\n`, 7]);
     assert.deepEqual(api.execs, [`/api/v1/namespaces/${settings.namespace.name}/pods/kafka-1/exec`]);
+  });
+
+  it("refuses the brokers of another environment, unless their context is named", async () => {
+    const { kubeconfig } = api;
+    await assert.rejects(
+      stackCluster("prod", { kubeconfig }),
+      /Found brokers of environment dev in context fake, namespace \S+, expected prod for stack "prod"/,
+    );
+    assert.deepEqual((await stackCluster("prod", { kubeconfig, context: "fake" })).access, {
+      kubeconfig,
+      context: "fake",
+    });
   });
 
   it("ends the tool in the pod on Ctrl-C", async () => {
