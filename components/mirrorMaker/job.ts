@@ -41,7 +41,7 @@ async function eachFlow(flags: FlowFlags, { connected, out }: RoleContext, body:
 
 export const statusRole = commandRole<FlowFlags & { readonly note: boolean }>({
   name: "dr-status",
-  description: "Say how far each copied topic is behind; exit code 2 unless all are whole",
+  description: "Say how far each copied topic is behind; exit code 2 unless all are in sync",
   flags: (command) =>
     flowFlags(command).option(
       "--note",

@@ -257,7 +257,7 @@ describe("agent connectors", () => {
     const config = { ...connect.connectors.get("a")?.config, [SWITCHED]: "true" };
     connect.connectors.set("a", { state: "STOPPED", config });
     assert.equal(await run(connector("a", { config: { "connector.class": "Mirror", topics: "stock" } })), EXIT.ok);
-    assert.match(said, /clients have changed over, left stopped: a/);
+    assert.match(said, /left stopped after a switchover or failover: a/);
     const found = connect.connectors.get("a");
     assert.deepEqual([found?.state, found?.config["topics"], found?.config[SWITCHED]], ["STOPPED", "stock", "true"]);
   });

@@ -53,7 +53,7 @@ export async function reconcileConnectors(
 
   const switched = declared.filter(({ name }) => isSwitched(found.get(name))).map(({ name }) => name);
   for (const name of switched)
-    out.line(`clients have changed over, left stopped: ${name}; \`dr back\` starts it again`);
+    out.line(`left stopped after a switchover or failover: ${name}; \`dr back\` starts it again`);
   const running = declared
     .filter(({ name, state }) => state === "running" && !switched.includes(name))
     .map(({ name }) => name);
