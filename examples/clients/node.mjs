@@ -14,6 +14,11 @@ import {
 const [folder, topic, groupId] = process.argv.slice(2);
 const file = (name) => readFileSync(join(folder, name), "utf8");
 
+// The client retries for a long time where it reaches the first address but not the one that the broker advertises.
+setTimeout(() => {
+  throw new Error("not written and read back within 60 s: are all advertised addresses reachable?");
+}, 60_000).unref();
+
 const connection = {
   clientId: "node-example",
   bootstrapBrokers: file("bootstrap.servers").split(","),
