@@ -1,7 +1,7 @@
 /** The stacks, their changes with the open ones first, and the form for a new one. */
 import type { Person } from "./callers.ts";
 import { ago, badge, type Html, html, layout } from "./html.ts";
-import { isOpen, type Proposal } from "./proposal.ts";
+import { changedAt, isOpen, lastApplied, type Proposal } from "./proposal.ts";
 
 const HISTORY = 100;
 
@@ -28,16 +28,15 @@ export function homePage(all: readonly Proposal[], stacks: readonly string[], pe
 
 function stackCard(stack: string, all: readonly Proposal[]): Html {
   const own = all.filter((one) => one.stack === stack);
-  const endOf = (one: Proposal) => one.history.at(-1)?.at ?? 0;
-  const [last] = own.filter(({ state }) => state === "applied").sort((a, b) => endOf(b) - endOf(a));
+  const last = lastApplied(own);
   const running = own.find(({ state }) => state === "applying");
   return html`<div class="card"><h3>${stack} ${running && badge(running)}</h3>
-<p class="soft">${last ? html`<a href="/proposals/${last.id}">#${last.id}</a> applied ${ago(endOf(last))}` : "Nothing applied from here"}</p></div>`;
+<p class="soft">${last ? html`<a href="/proposals/${last.id}">#${last.id}</a> applied ${ago(changedAt(last))}` : "Nothing applied from here"}</p></div>`;
 }
 
 function list(proposals: readonly Proposal[], empty: string): Html {
   const row = (one: Proposal) => html`<a href="/proposals/${one.id}"><span><b>${one.title}</b>
-<small>#${one.id} · ${one.stack} · ${one.by} · ${ago(one.history.at(-1)?.at)}</small></span>${badge(one)}</a>`;
+<small>#${one.id} · ${one.stack} · ${one.by} · ${ago(changedAt(one))}</small></span>${badge(one)}</a>`;
   return proposals.length > 0
     ? html`<div class="card rows">${proposals.map(row)}</div>`
     : html`<p class="soft">${empty}</p>`;

@@ -59,7 +59,7 @@ export function duration(ms: number): string {
   return hours < 48 ? `${hours} h` : `${Math.round(hours / 24)} days`;
 }
 
-export function ago(at = 0): Html {
+export function ago(at: number): Html {
   const [time, ms] = [new Date(at).toISOString(), Date.now() - at];
   const text = ms < 100_000 ? "just now" : `${duration(ms)} ago`;
   return html`<time datetime="${time}" title="${time}">${text}</time>`;

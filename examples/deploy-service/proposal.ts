@@ -44,13 +44,23 @@ export interface Proposal extends Omit<Change, "text"> {
   approval?: Approval | undefined;
   progress?: Progress | undefined;
   error?: string | undefined;
-  /** Whether the last attempt found the stack locked. */
-  isLocked?: boolean;
+  /** When the last attempt found the stack locked. */
+  lockedAt?: number | undefined;
   readonly history: { readonly at: number; readonly who: string; readonly what: string }[];
 }
 
 export const isBusy = ({ state }: Proposal): boolean => state === "planning" || state === "applying";
 export const isOpen = (one: Proposal): boolean => isBusy(one) || ["waiting", "approved", "failed"].includes(one.state);
+
+export const changedAt = ({ history }: Proposal): number => history.at(-1)?.at ?? 0;
+
+/** The engine releases whichever lock is there. Later than this, it may be another one than the page shows, of a running update. */
+export const UNLOCK_MINUTES = 5;
+export const mayUnlock = ({ lockedAt = 0 }: Proposal): boolean => Date.now() - lockedAt < UNLOCK_MINUTES * 60_000;
+
+/** Of these, the one whose update ended last. */
+export const lastApplied = (proposals: readonly Proposal[]): Proposal | undefined =>
+  proposals.filter(({ state }) => state === "applied").sort((a, b) => changedAt(b) - changedAt(a))[0];
 
 /** Neither who proposed a change nor who wrote it may approve it. */
 export const isOwn = ({ by, source }: Proposal, name: string): boolean =>

@@ -2,7 +2,7 @@
 import type { PlanPart } from "kafka-platform/deploy";
 import type { Person } from "./callers.ts";
 import { ago, badge, duration, type Html, html, layout } from "./html.ts";
-import { isOwn, type Proposal } from "./proposal.ts";
+import { isOwn, mayUnlock, type Proposal } from "./proposal.ts";
 
 const LAST_LINES = 8;
 
@@ -65,7 +65,8 @@ function running({ state, progress, review }: Proposal): Html | false {
 <ul class="steps">${steps}</ul><pre class="soft">${last.join("\n")}</pre>`;
 }
 
-function actions({ id, state, isLocked = false }: Proposal, { mayApprove }: Person): (Html | false)[] {
+function actions(one: Proposal, { mayApprove }: Person): (Html | false)[] {
+  const { id, state } = one;
   const button = (verb: string, text: string, kind = "") =>
     html`<form method="post" action="/proposals/${id}/${verb}"><button class="${kind}">${text}</button></form>`;
   const isIdle = ["waiting", "approved", "failed"].includes(state);
@@ -73,7 +74,7 @@ function actions({ id, state, isLocked = false }: Proposal, { mayApprove }: Pers
     state === "approved" && button("apply", "Apply", "primary"),
     state === "applying" && button("stop", "Stop"),
     state === "failed" && button("again", "Preview again", "primary"),
-    isIdle && isLocked && mayApprove && button("unlock", "That process is dead: release its lock", "risky"),
+    isIdle && mayUnlock(one) && mayApprove && button("unlock", "That process is dead: release its lock", "risky"),
     isIdle && button("close", "Close without applying", "quiet"),
   ];
 }

@@ -3,7 +3,17 @@ import { join } from "node:path";
 import type * as deploy from "kafka-platform/deploy";
 import type { Person } from "./callers.ts";
 import type { Config } from "./config.ts";
-import { type Change, isOpen, isOwn, type Proposal, Refusal, type State } from "./proposal.ts";
+import {
+  type Change,
+  isOpen,
+  isOwn,
+  lastApplied,
+  mayUnlock,
+  type Proposal,
+  Refusal,
+  type State,
+  UNLOCK_MINUTES,
+} from "./proposal.ts";
 import { Store } from "./store.ts";
 import { Workspaces } from "./workspaces.ts";
 
@@ -107,7 +117,7 @@ export class Proposals {
     this.#requireIdle(one.stack);
     const stop = new AbortController();
     this.#stops.set(id, stop);
-    Object.assign(one, { error: undefined, isLocked: false, progress: this.#library.NOT_BEGUN });
+    Object.assign(one, { error: undefined, lockedAt: undefined, progress: this.#library.NOT_BEGUN });
     this.#turn(one, "applying", name, "started the update");
     this.#enqueue(one.stack, () => this.#up(one, AbortSignal.any([stop.signal, this.#ending.signal])));
   }
@@ -130,8 +140,9 @@ export class Proposals {
     const one = this.get(id, "waiting", "approved", "failed");
     this.#requireApprover(person);
     this.#requireIdle(one.stack);
-    if (one.isLocked !== true) throw new Refusal(409, `Proposal #${id} has not found the stack locked.`);
-    one.isLocked = false;
+    const since = `in the last ${UNLOCK_MINUTES} minutes. Apply it to see who holds the lock now.`;
+    if (!mayUnlock(one)) throw new Refusal(409, `Proposal #${id} has not found the stack locked ${since}`);
+    one.lockedAt = undefined;
     const release = async () => {
       try {
         await this.#library.cancel(one.stack, this.#workspaces.options(one));
@@ -147,7 +158,7 @@ export class Proposals {
   }
 
   #plan(one: Proposal, who: string, what: string): void {
-    Object.assign(one, { review: undefined, progress: undefined, error: undefined, isLocked: false });
+    Object.assign(one, { review: undefined, progress: undefined, error: undefined, lockedAt: undefined });
     this.#turn(one, "planning", who, what);
     this.#enqueue(one.stack, async () => {
       // It may have been replaced, and the next start resumes what this process leaves.
@@ -165,7 +176,8 @@ export class Proposals {
   async #review(one: Proposal): Promise<deploy.Review> {
     const { stack } = one;
     try {
-      one.source = await this.#workspaces.write(one);
+      const applied = lastApplied(this.#of(stack, "applied").filter(({ isTyped }) => !isTyped));
+      one.source = await this.#workspaces.write(one, applied?.source?.commit);
     } catch (error) {
       if (!(error instanceof this.#library.RefusedByRuleError)) throw error;
       const parts = this.#library.problemParts(error.problems);
@@ -210,7 +222,7 @@ export class Proposals {
       if (error instanceof StackLockedError) {
         // Nothing was touched, so the approval holds.
         const held = ["Another operation holds the stack's lock.", ...error.holders].join("\n");
-        Object.assign(one, { isLocked: true, error: held, progress: undefined });
+        Object.assign(one, { lockedAt: Date.now(), error: held, progress: undefined });
         this.#turn(one, "approved", SERVICE, "found the stack locked");
         return;
       }

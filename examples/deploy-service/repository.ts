@@ -31,12 +31,16 @@ export class Repository {
     return { reviewed, proposed: ref === undefined ? reviewed : await this.#fetch(ref) };
   }
 
-  /** Who wrote the commit, what it merges, and what leads to it from the reviewed branch. Who merged it is no author. */
-  async authors(commit: string, reviewed: string): Promise<string[]> {
-    const log = (range: string) =>
-      this.#git("log", "--ignore-missing", "--no-merges", "--format=%ae", commit, `^${range}`);
-    const lines = `${String(await log(`${commit}^`))}${String(await log(reviewed))}`.split("\n");
-    return [...new Set(lines)].filter((line) => line !== "");
+  /**
+   * Who wrote the commits that `commit` has and `base` has not. Who merged them is no author.
+   * @param paths only commits that change these; default all
+   */
+  async authors(commit: string, base: string, paths: readonly string[] = []): Promise<string[]> {
+    const range = [commit, `^${base}`, "--", ...paths];
+    const log = await this.#git("log", "--ignore-missing", "--no-merges", "--format=%ae", ...range);
+    return String(log)
+      .split("\n")
+      .filter((line) => line !== "");
   }
 
   /** Writes the commit's files that `isWanted` names below a folder. @returns their paths */

@@ -43,9 +43,10 @@ export class Workspaces {
 
   /**
    * Writes the project anew, from the repository as it is now.
+   * @param applied the commit that the service has last applied to the stack
    * @throws RefusedByRuleError where the stack file would point the preview at other credentials or files
    */
-  async write(one: Proposal): Promise<NonNullable<Proposal["source"]>> {
+  async write(one: Proposal, applied: string | undefined): Promise<NonNullable<Proposal["source"]>> {
     const { workDir, configFile } = this.options(one);
     const repository = this.#repository;
     const { reviewed, proposed } = await repository.fetch(one);
@@ -68,7 +69,13 @@ export class Workspaces {
     const teams = posix.join(teamsFolder, "/");
     const isRead = (path: string) => schemas.includes(path) || (path.startsWith(teams) && /\.ya?ml$/.test(path));
     await repository.copy(proposed, isRead, workDir);
-    return { commit: proposed, authors: one.isTyped ? [] : await repository.authors(proposed, reviewed) };
+
+    const bases = one.isTyped ? [] : [`${proposed}^`, reviewed];
+    const authors = await Promise.all(bases.map((base) => repository.authors(proposed, base)));
+    // The plan also holds what was merged earlier and not applied yet.
+    const paths = [`Pulumi.${one.stack}.yaml`, teams, ...schemas];
+    if (applied !== undefined) authors.push(await repository.authors(proposed, applied, paths));
+    return { commit: proposed, authors: [...new Set(authors.flat())] };
   }
 
   remove(id: number): void {

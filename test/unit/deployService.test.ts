@@ -68,6 +68,17 @@ describe("the deploy service", () => {
       assert.match(await service.page("bob", "/proposals/1"), /\/approve/);
     });
 
+    it("takes none from who wrote settings that were merged earlier and are not applied yet", async () => {
+      (await service.apply(await service.propose("alice"))).end();
+      await service.settled(1);
+      service.repository.commit({ "Pulumi.prod.yaml": heap("3g") }, "dana");
+      service.repository.commit({ "notes.md": "a" }, "bob");
+      service.repository.commit({ "notes.md": "b" }, "erik");
+      const one = await service.propose("alice");
+      await refused(service.approve("dana", one), 403, /Somebody else/);
+      assert.equal((await service.approve("bob", one)).status, 303);
+    });
+
     it("takes none for a plan that the approver has not seen", async () => {
       const [first, second] = [await service.propose("alice"), await service.propose("alice", { text: heap("3g") })];
       (await service.apply(first)).end();
@@ -155,6 +166,10 @@ describe("the deploy service", () => {
       assert.equal((await service.settled(1)).state, "approved");
       assert.match(await service.page("bob", "/proposals/1"), /pid 7.*\/unlock/s);
       await refused(service.post("carol", "/proposals/1/unlock"), 403, /Only members/);
+      const later = Date.now() + 6 * 60_000;
+      const clock = mock.method(Date, "now", () => later);
+      await refused(service.post("bob", "/proposals/1/unlock"), 409, /in the last 5 minutes/);
+      clock.mock.restore();
       await service.post("bob", "/proposals/1/unlock");
       assert.deepEqual(service.cancelled, ["prod"]);
     });
