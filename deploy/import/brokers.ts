@@ -34,7 +34,7 @@ export async function readBrokers(
     return await read(cluster, brokers, MODES[security.protocol]);
   } catch (error) {
     const why = explain(error);
-    const remedy = ONLY_PODS.test(why) ? ". Only pods find that name: docs/moving-in.md says how to connect" : "";
+    const remedy = ONLY_PODS.test(why) ? ". Only pods find that name: docs/migrate.md says how to connect" : "";
     throw new Error(`brokers at ${brokers.join(",")}: ${why}${remedy}`, { cause: error });
   } finally {
     await cluster.close();

@@ -1,5 +1,5 @@
 /** `npm start` has no `--refresh`, and a refresh of every start would take longer than the rest of it. */
-import { ResourceFailedError } from "../engine/errors.ts";
+import { DeployError } from "../engine/errors.ts";
 
 /** The API server's words, such as `jobs.batch "x" not found`. The kubelet names a kind in the singular, and no refresh makes a namespace. */
 const DELETED_OBJECT = /\b(?!namespaces )[a-z]+s(?:\.[\w.-]+)? "[^"]+" not found/;
@@ -15,8 +15,8 @@ export async function refreshingIfNeeded<T>(
   try {
     return await up(false);
   } catch (error) {
-    if (!(error instanceof ResourceFailedError && error.resources.some(({ message }) => DELETED_OBJECT.test(message))))
-      throw error;
+    // The preview may fail of it, or the `up`.
+    if (!(error instanceof DeployError && DELETED_OBJECT.test(error.message))) throw error;
     say("the state has an object that the cluster lacks: once more, with a refresh");
     return up(true);
   }

@@ -71,7 +71,7 @@ function refusal({ namespace, names }: Settings, { name }: RunningBrokers): Prob
     expected: "a namespace without a platform, as this is the stack's first up",
     remedy:
       name === names.brokers
-        ? `use the backend and stack that have its state; ${another}; where the state is lost, see "The state is gone" in docs/runbooks/lost-logins.md`
+        ? `use the backend and stack that have its state; ${another}; where the state is lost, see "The state is gone" in docs/runbooks/lost-secrets.md`
         : another,
   };
 }

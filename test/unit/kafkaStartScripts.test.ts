@@ -16,6 +16,13 @@ describe("init script", () => {
   it("becomes the command that it is given, once the node is prepared and not before", () => {
     const handedOver = (clusterId: string) =>
       run({ CLUSTER_ID: clusterId }, {}, ["sh", "-c", 'echo "$PPID $0 $1"', "server", "its file"]);
+    assert.match(
+      handedOver(CLUSTER).stdout,
+      new RegExp(`^(?!${process.pid} )\\d+ server its file$`, "m"),
+      "one of three combined nodes",
+    );
+    const template = at("config/server.properties");
+    writeFileSync(template, readFileSync(template, "utf8").replace("=broker,controller", "=controller"));
     const { stdout, status } = handedOver(CLUSTER);
     assert.equal(status, 0);
     assert.equal(

@@ -1,7 +1,9 @@
 # shellcheck shell=sh
 ## A broker ends its controlled shutdown only when the active controller agrees, and waits five minutes for that
 ## (`BrokerServer.shutdown`). When all combined nodes stop at once, the first ones take the quorum with them, and the last one would
-## wait until the kubelet kills it. Nothing in a container can kill its process 1, so this shell stays process 1 beside such a server.
+## wait that long, or until the kubelet kills it. It is killed sooner, at the price of a log recovery where it might have stopped cleanly
+## later: with a terminationGrace of over five minutes, or where the other pods take long to come back.
+## Nothing in a container can kill its process 1, so this shell stays process 1 beside such a server.
 : "${properties:?}"
 
 # Kills a stopping server once the sidecar says that no controller is left to agree to its shutdown.
