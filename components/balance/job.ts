@@ -1,4 +1,5 @@
 /** The roles that keep brokers even and their disks from filling. */
+import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { EXIT } from "../shared/runtime/exit.ts";
 import { orderedRole } from "../shared/runtime/role.ts";
@@ -17,7 +18,7 @@ export const balanceRole = orderedRole<BalanceOrder>({
       if (signal.aborted) return "the pod was stopped";
       if (order.jobs === null) return undefined;
       const answer = await ownApi(env).send<{ items: Job[] }>("GET", { api: "apis/batch/v1", plural: "jobs" });
-      return reasonToGiveWay(accepted(answer, "Jobs").items, order.jobs, env["HOSTNAME"] ?? "", Date.now());
+      return reasonToGiveWay(accepted(answer, "Jobs").items, order.jobs, order.replicas, hostname());
     };
     return connected((cluster) => balance(cluster, order, { deadline, giveWay }, out));
   },

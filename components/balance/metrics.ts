@@ -2,7 +2,6 @@
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { explain } from "../../kafka/client/retry.ts";
 import { describeTopics } from "../../kafka/client/topicConfigs.ts";
-import type { Family, Sample } from "../monitoring/exporter/text.ts";
 import { observeCluster, partitionName } from "../rollout/reassign/state.ts";
 import { RETENTION_KEYS, secondsUntilFull, sizeLimit } from "./forecast.ts";
 import { goalsOf } from "./goals.ts";
@@ -10,6 +9,8 @@ import { readQuotas } from "./guard/guard.ts";
 import { guardRate } from "./guard/quotas.ts";
 import { type Load, observeLoad } from "./observe.ts";
 import { loadsOf } from "./planner/plan.ts";
+
+type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
 
 /** The forecast asks for offsets of every partition, and changes slowly. */
 const FORECAST_EVERY_MS = 600_000;
@@ -44,7 +45,7 @@ export class DiskMetrics {
     const state = await observeCluster(cluster);
     const up = new Set(state.brokers.map(({ id }) => id));
     if (!state.partitions.every(({ target }) => target.every((id) => up.has(id)))) return;
-    const load = await observeLoad(cluster, state, [], Number.POSITIVE_INFINITY);
+    const load = await observeLoad(cluster, state, new Map(), Number.POSITIVE_INFINITY);
     this.#untilFull = await untilFull(cluster, load);
     const loads = loadsOf(load.brokers, load.partitions, goalsOf(0, true));
     this.#overAverage = loads.map(({ id, ofLimit }) => [
@@ -53,7 +54,7 @@ export class DiskMetrics {
     ]);
   }
 
-  families(): Family[] {
+  families(): { name: string; help: string; samples: Sample[] }[] {
     return [
       {
         name: "kafka_disk_guard_producer_byte_rate",

@@ -23,20 +23,15 @@ export interface Load {
   readonly partitions: readonly Partition[];
 }
 
-/** A consumer group, as far as it adds to what brokers send. */
-export interface Reader {
-  readonly members: number | undefined;
-  readonly committed: readonly { readonly topic: string; readonly partition: number }[];
-}
-
 /**
+ * @param readers consumer groups by partition
  * @param declared bytes that the stack asks for on each data volume
  * @throws TransientError where a broker reports no volume
  */
 export async function observeLoad(
   cluster: Cluster,
   state: ClusterState,
-  groups: readonly Reader[],
+  readers: ReadonlyMap<string, number>,
   declared: number,
 ): Promise<Load> {
   const found = await Promise.all(
@@ -50,16 +45,13 @@ export async function observeLoad(
   const starts = await offsetsAt(cluster, state, EARLIEST_LOCAL);
   const recent = await offsetsAt(cluster, state, BigInt(Date.now() - SPAN_MS));
   const ends = await offsetsAt(cluster, state, LATEST);
-  // A group that has members reads each record once, sooner or later.
-  const read = groups.filter(({ members = 0 }) => members > 0).flatMap(({ committed }) => committed);
-  const readers = groupBy(read, ({ topic, partition }) => partitionName(topic, partition));
   const partitions = state.partitions.map(({ topic, partition, target }): Partition => {
     const name = partitionName(topic, partition);
     const size = Math.max(0, ...volumes.map(({ sizes }) => sizes.get(name) ?? 0));
     const [start = 0, end = 0] = [starts.get(name), ends.get(name)];
     // Compacted partitions have gaps between their offsets, so their rates come out too low.
     const write = end > start ? ((end - (recent.get(name) ?? end)) * size) / (end - start) / (SPAN_MS / 1000) : 0;
-    return { topic, partition, replicas: target, size, write, read: write * (readers.get(name)?.length ?? 0) };
+    return { topic, partition, replicas: target, size, write, read: write * (readers.get(name) ?? 0) };
   });
   return { brokers: found.map(({ broker }) => broker).sort((a, b) => a.id - b.id), volumes, partitions };
 }

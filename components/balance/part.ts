@@ -1,6 +1,7 @@
 /** Even brokers and disks that don't fill: `deploy balance` and the disk guard. Their settings are below `kafka`. */
 import { quantityBytes } from "../../kafka/values/units.ts";
 import type { Part } from "../shared/part.ts";
+import { ALERTS } from "./alerts.ts";
 import { type BalanceStack, GUARD_APP } from "./stack.ts";
 
 export const balance = {
@@ -26,6 +27,7 @@ export const balance = {
           : [],
     },
   ],
+  alerts: ALERTS,
   // The Jobs that balance are pods of the agent.
   pods: () => [{ app: GUARD_APP, ports: [] }],
 } satisfies Part<BalanceStack>;

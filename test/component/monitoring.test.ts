@@ -30,7 +30,7 @@ describe("KafkaMonitoring", () => {
     );
     const files = at(one("ConfigMap", "users-files"), "data") as Record<string, string>;
     const rights = [...(files["kafka-platform-exporter"] ?? "").matchAll(/allow (\w+) on/g)].map(([, right]) => right);
-    assert.deepEqual(rights, ["Describe", "Describe", "Describe"]);
+    assert.deepEqual(rights.sort(), ["Describe", "Describe", "Describe", "DescribeConfigs", "DescribeConfigs"]);
     assert.deepEqual(orderOf(exportRole, exporter).excludeGroup, []);
     assert.equal(outputs["exporter"], "http://kafka-exporter.kafka.svc.cluster.local:9308/metrics");
   });

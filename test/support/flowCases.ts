@@ -17,7 +17,7 @@ const ENCRYPTED_ENSEMBLE = {
 const BROKERS = { "kafka:9091": ["kafka"], "kafka:9080": ["kafka"] };
 /** Where monitoring is on: nodes and the exporter tell Prometheus, and nobody else. */
 const MONITORED = { "kafka:7071": ["prometheus"], "kafka-exporter:9308": ["prometheus"] };
-const OWN = ["kafka", "kafka-exporter", "jobs"];
+const OWN = ["kafka", "kafka-disk-guard", "kafka-exporter", "jobs"];
 /** SelfMonitor and VoiceCore have parts beside it. */
 const PARTS = ["kafka-connect", "schema-registry"];
 const ofParts = (...clients: readonly string[]) => ({
@@ -175,7 +175,7 @@ export const CASES: readonly FlowCase[] = [
     rows: "R-NET-07",
     input: { preset: "amazon-api", environment: "prod", ...on },
     // Every pod of that namespace is a client.
-    reach: { ...ENSEMBLE, ...BROKERS, "kafka:9092": ["kafka", "zookeeper", "jobs", "neighbour"] },
+    reach: { ...ENSEMBLE, ...BROKERS, "kafka:9092": ["kafka", "kafka-disk-guard", "zookeeper", "jobs", "neighbour"] },
     shared: true,
   },
 ];

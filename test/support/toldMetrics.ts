@@ -1,6 +1,7 @@
 /** Which metrics a stack's Prometheus has: rules and panels on any other one would be silent for ever. */
 
 import { readFileSync } from "node:fs";
+import { DiskMetrics } from "../../components/balance/metrics.ts";
 import { MIRROR_METRICS, WORKER_METRICS } from "../../components/connect/config/workerMetrics.ts";
 import type { AlertStack } from "../../components/monitoring/alerts/alert.ts";
 import type { Recorded } from "../../components/monitoring/alerts/recorded.ts";
@@ -45,6 +46,7 @@ export function toldNames(stack: AlertStack, recorded: readonly Recorded[]): (na
     ...families(nothing, new EndHistory()).map(({ name }) => name),
     provenRestores(undefined).name,
     ...teamFamilies(nothing, []).map(({ name }) => name),
+    ...new DiskMetrics(() => undefined).families().map(({ name }) => name),
     ...recorded.map(({ record }) => record),
   ]);
   const [, list = ""] = metricsGroup(stack).entries.find(([key]) => key === ALLOW_LIST) ?? [];

@@ -292,7 +292,7 @@ describe("the times of proven restores", () => {
           () => undefined,
           Date.now,
           undefined,
-          () => provenRestores(folder),
+          () => [provenRestores(folder)],
         ).text();
       assert.doesNotMatch(told(), /proven/);
       writeFileSync(join(folder, "user.events"), "2027-01-31T03:47:04.000Z");

@@ -79,31 +79,23 @@ describe("when a balance gives way", () => {
     assert.equal(unhealthy(stateOf({ replicas: [0, 1], isr: [0], moving: true }), 3), undefined);
   });
 
-  const at = (minute: number) => new Date(minute * 60_000).toISOString();
-  const job = (name: string, minute: number, type?: string): Job => ({
-    metadata: { name, creationTimestamp: at(minute) },
-    status: {
-      ...(type === "Complete" && { completionTime: at(minute) }),
-      conditions: type ? [{ type, status: "True" }] : [],
-    },
+  const job = (name: string, minute: number, type?: string, replicas = 3): Job => ({
+    metadata: { name, creationTimestamp: new Date(minute * 60_000).toISOString() },
+    spec: { template: { spec: { containers: [{ command: ["node", "agent.mjs", JSON.stringify({ replicas })] }] } } },
+    status: { conditions: type ? [{ type, status: "True" }] : [] },
   });
   const reason = (...jobs: Job[]) =>
-    reasonToGiveWay(
-      [job("b-own", 50), ...jobs],
-      { preflight: "p", settle: "s", balance: "b" },
-      "b-own-x1",
-      60 * 60_000,
-    );
+    reasonToGiveWay([job("b-own", 50), ...jobs], { preflight: "p", settle: "s", balance: "b" }, 3, "b-own-x1");
 
-  it("to an up, from its first Job to its last", () => {
+  it("to the Jobs of an up while they run", () => {
     assert.match(reason(job("p-1", 55)) ?? "", /`up` is under way \(Job p-1\)/);
-    assert.match(reason(job("s-0", 1, "Complete"), job("p-1", 55, "Complete")) ?? "", /Job p-1/);
     assert.match(reason(job("p-1", 55, "Complete"), job("s-1", 56)) ?? "", /Job s-1/);
-    assert.equal(reason(job("p-1", 55, "Complete"), job("s-1", 56, "Complete")), undefined);
+    assert.equal(reason(job("p-1", 55, "Complete"), job("s-1", 56, "Failed")), undefined);
   });
 
-  it("not for ever to an up that has failed", () => {
-    assert.deepEqual([reason(job("p-1", 55, "Failed")), reason(job("p-1", 5, "Complete"))], [undefined, undefined]);
+  it("to an up that has drained a broker, and not to one that was refused", () => {
+    assert.match(reason(job("p-1", 55, "Complete", 2)) ?? "", /Job p-1/);
+    assert.equal(reason(job("p-1", 55, "Failed", 2)), undefined);
   });
 
   it("to an older balance, and not to a younger one", () => {

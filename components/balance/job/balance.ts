@@ -3,7 +3,6 @@ import type { Cluster } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { count } from "../../../kafka/values/words.ts";
-import { observe } from "../../monitoring/exporter/observe.ts";
 import { observeCluster } from "../../rollout/reassign/state.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
@@ -13,6 +12,7 @@ import type { BalanceOrder } from "../order.ts";
 import type { Plan } from "../planner/model.ts";
 import { planBalance } from "../planner/plan.ts";
 import { executePlan, type Moved, type MoverOptions, unhealthy } from "./mover.ts";
+import { readersOf } from "./readers.ts";
 import { planLines } from "./table.ts";
 
 /** The document of `--json`. */
@@ -45,7 +45,7 @@ export async function balance(
     return end(EXIT.refused, { outcome: "refused", reason }, `refused: ${reason}; try again once that is over`);
 
   const { brokers, partitions } = await retryUntil("sizes and offsets", briefly, async () =>
-    observeLoad(cluster, state, (await observe(cluster)).groups, order.volumeBytes),
+    observeLoad(cluster, state, await readersOf(cluster, state), order.volumeBytes),
   );
   const full = planBalance(brokers, partitions, goalsOf(within, action === "scheduled"));
   const isLeft = action === "finish" || (action === "scheduled" && !isWorthBalancing(full, within));

@@ -70,7 +70,8 @@ export async function executePlan(
   };
   await ask(async () => throttleRunning(cluster, await observeCluster(cluster), options.throttle));
   let [healthyAt, busyAt, saidAt] = [Date.now(), Date.now(), Date.now()];
-  for (; Date.now() < retry.deadline; await sleep(LOOK_MS)) {
+  for (let pause = 0; Date.now() < retry.deadline; pause = LOOK_MS) {
+    await sleep(pause);
     const state = await ask(() => observeCluster(cluster));
     const now = Date.now();
     queue.update(state, now);

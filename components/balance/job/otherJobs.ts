@@ -1,25 +1,33 @@
 /** Whether an `up` or another balance needs the cluster: two that move replicas at once could put one on a broker that is about to go. */
+import type { PreflightOrder } from "../../rollout/job.ts";
 import type { BalanceOrder } from "../order.ts";
 
 /** What is read of a Job. */
 export interface Job {
   readonly metadata: { readonly name: string; readonly creationTimestamp: string; readonly deletionTimestamp?: string };
-  readonly status?: {
-    readonly completionTime?: string;
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
+  readonly spec: {
+    readonly template: { readonly spec: { readonly containers: readonly { readonly command?: readonly string[] }[] } };
   };
+  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
 }
 
-/** An `up` that has not reached its last Job so long after its first has failed, or rolls brokers, which the mover sees for itself. */
-const BETWEEN_MS = 30 * 60_000;
+/** The first of each pair comes as soon as its pod has ended. */
+const [SUCCEEDED, FAILED] = [
+  ["SuccessCriteriaMet", "Complete"],
+  ["FailureTarget", "Failed"],
+];
 
-/** The first two come as soon as its pod has ended. */
-const ENDED = ["SuccessCriteriaMet", "FailureTarget", "Complete", "Failed"];
+const has = ({ status }: Job, types: readonly string[]): boolean =>
+  (status?.conditions ?? []).some((one) => one.status === "True" && types.includes(one.type));
+const isActive = (job: Job): boolean =>
+  job.metadata.deletionTimestamp === undefined && !has(job, [...SUCCEEDED, ...FAILED]);
+const age = ({ metadata }: Job): string => `${metadata.creationTimestamp} ${metadata.name}`;
 
-const isActive = ({ metadata, status }: Job): boolean =>
-  metadata.deletionTimestamp === undefined &&
-  !status?.conditions?.some((one) => one.status === "True" && ENDED.includes(one.type));
-const made = ({ metadata }: Job): number => Date.parse(metadata.creationTimestamp);
+/** Brokers that the `up` of a preflight Job leads to. */
+function brokersAfter({ spec }: Job): number | undefined {
+  const order = spec.template.spec.containers[0]?.command?.find((arg) => arg.startsWith("{"));
+  return (JSON.parse(order ?? "{}") as Partial<PreflightOrder>).replicas;
+}
 
 /**
  * @param pod name of the pod that asks, which begins with that of its Job
@@ -28,18 +36,18 @@ const made = ({ metadata }: Job): number => Date.parse(metadata.creationTimestam
 export function reasonToGiveWay(
   jobs: readonly Job[],
   names: NonNullable<BalanceOrder["jobs"]>,
+  replicas: number,
   pod: string,
-  now: number,
-) {
+): string | undefined {
   const named = (name: string) => jobs.filter(({ metadata }) => metadata.name.startsWith(`${name}-`));
-  const [preflights, settles, balances] = [named(names.preflight), named(names.settle), named(names.balance)];
-  const isUnsettled = (job: Job) =>
-    now - Date.parse(job.status?.completionTime ?? "") < BETWEEN_MS && !settles.some((one) => made(one) >= made(job));
-  const up = [...preflights, ...settles].find(isActive) ?? preflights.find(isUnsettled);
+  // Brokers that were drained still run for a while, with no Job at work. The `up` gives the CronJob their new number afterwards.
+  const hasDrained = (job: Job) => has(job, SUCCEEDED) && (brokersAfter(job) ?? replicas) < replicas;
+  const up =
+    [...named(names.preflight), ...named(names.settle)].find(isActive) ?? named(names.preflight).find(hasDrained);
   if (up) return `an \`up\` is under way (Job ${up.metadata.name})`;
-  const [first] = balances
+  const [first] = named(names.balance)
     .filter(isActive)
-    .sort((a, b) => made(a) - made(b) || a.metadata.name.localeCompare(b.metadata.name));
+    .sort((a, b) => (age(a) < age(b) ? -1 : 1));
   return first && !pod.startsWith(`${first.metadata.name}-`)
     ? `Job ${first.metadata.name} balances already`
     : undefined;

@@ -52,6 +52,7 @@ export const DASHBOARDS = {
       Traffic: ["messages", "bytes"],
       Requests: ["requestTimes", "queues"],
       Log: ["retained", "disk"],
+      "Disks and balance": ["diskFull", "overAverage", "guardRate"],
     },
   },
   lag: {

@@ -185,6 +185,27 @@ export const PANELS = {
     },
     alerts: ["KafkaDiskUsageHigh", "KafkaDiskUsageCritical"],
   },
+  diskFull: {
+    title: "Time until a disk is full",
+    about: "By the last hour's writes and the retention of topics; 30 days stands for never.",
+    unit: "s",
+    queries: { [by("broker", of("kafka_broker_disk_full_seconds"), "min")]: "broker {{broker}}" },
+    alerts: ["KafkaDiskFullBeforeRetention"],
+  },
+  overAverage: {
+    title: "Load over the average",
+    about: "Disk usage or writes of each busy broker. `deploy balance` evens them out.",
+    unit: "percent",
+    queries: { [by("broker", of("kafka_broker_over_average_percent"), "max")]: "broker {{broker}}" },
+    alerts: ["KafkaBrokersUneven"],
+  },
+  guardRate: {
+    title: "Quota of the disk guard",
+    about: "What each producer may write while a disk is nearly full; 0 while nobody is throttled.",
+    unit: "Bps",
+    queries: { [`max(${of("kafka_disk_guard_producer_byte_rate")})`]: "quota" },
+    alerts: ["KafkaProducersThrottled"],
+  },
   network: {
     title: "Bytes in and out, by broker",
     about: "Bytes a second of clients, in and out of each broker.",

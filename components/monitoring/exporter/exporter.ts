@@ -17,7 +17,7 @@ export class Exporter {
   readonly #say: (line: string) => void;
   readonly #now: () => number;
   readonly #leftOut: (group: string) => boolean;
-  readonly #further: () => Family;
+  readonly #further: () => readonly Family[];
   readonly #catalogues: () => readonly AnyCatalogue[];
   #seen: { readonly observation: Observation; readonly seconds: number } | undefined;
   /** Why the last look failed. */
@@ -28,7 +28,7 @@ export class Exporter {
     say: (line: string) => void,
     now: () => number = Date.now,
     leftOut: (group: string) => boolean = () => false,
-    further: () => Family = () => provenRestores(undefined),
+    further: () => readonly Family[] = () => [provenRestores(undefined)],
     catalogues: () => readonly AnyCatalogue[] = () => [],
   ) {
     this.#catalogues = catalogues;
@@ -68,7 +68,7 @@ export class Exporter {
     const up = this.#failure === undefined && this.ready ? 1 : 0;
     const own: Family[] = [
       { name: "kafka_exporter_up", help: "Whether the last look at the cluster succeeded.", samples: [[{}, up]] },
-      this.#further(),
+      ...this.#further(),
     ];
     const seen = this.#seen;
     if (!seen || this.#now() - seen.observation.at > this.#keep) return exposition(own);

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import { DiskMetrics } from "../../balance/metrics.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { readCatalogues } from "./catalogues.ts";
 import { EXPORTER } from "./endpoint.ts";
@@ -42,7 +43,8 @@ export async function serve(
   const say = (line: string): void => {
     out.line(`${new Date().toISOString()} ${line}`);
   };
-  const further = () => provenRestores(options.provenRestores);
+  const disks = new DiskMetrics(say);
+  const further = () => [provenRestores(options.provenRestores), ...disks.families()];
   const catalogues = () => readCatalogues(options.catalogues, say);
   const exporter = new Exporter(timeout, say, Date.now, excluded(options.excludeGroup), further, catalogues);
   const server = exporterServer(exporter).listen(port);
@@ -53,6 +55,7 @@ export async function serve(
       await connected(async (cluster) => {
         while (!stopped.aborted && login() === used) {
           const answered = await exporter.look(cluster);
+          if (answered) await disks.look(cluster);
           const pause = answered ? interval : Math.min(interval, TRY_AGAIN);
           await sleep(pause, undefined, { signal: stopped }).catch(() => undefined);
         }

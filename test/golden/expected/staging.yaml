@@ -47,6 +47,324 @@ resources:
   kafka:index:KafkaAgent::agent:
     dependsOn:
       - namespace
+  kafka:index:KafkaBalance$kubernetes:apps/v1:Deployment::balance-guard:
+    parent: balance
+    provider: kubernetes
+    dependsOn:
+      - balance-account
+      - balance-binding
+      - balance-role
+      - namespace
+    inputs:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: kafka-disk-guard
+        namespace: kafka
+        annotations:
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-disk-guard
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-disk-guard
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: kafka-disk-guard
+        strategy:
+          type: Recreate
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-disk-guard
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-disk-guard
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: staging
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            affinity:
+              podAntiAffinity:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - podAffinityTerm:
+                      labelSelector:
+                        matchLabels:
+                          app: kafka-disk-guard
+                      topologyKey: kubernetes.io/hostname
+                    weight: 100
+            automountServiceAccountToken: false
+            containers:
+              - name: guard
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - guard
+                  - '{"free":5,"expand":null}'
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: NODE_OPTIONS
+                    value: --max-old-space-size=64 --max-semi-space-size=1
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 160Mi
+                  requests:
+                    cpu: 10m
+                    ephemeral-storage: 128Mi
+                    memory: 96Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Always
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-balance
+            terminationGracePeriodSeconds: 5
+            topologySpreadConstraints:
+              - labelSelector:
+                  matchLabels:
+                    app: kafka-disk-guard
+                maxSkew: 1
+                nodeTaintsPolicy: Honor
+                topologyKey: topology.kubernetes.io/zone
+                whenUnsatisfiable: ScheduleAnyway
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
+  kafka:index:KafkaBalance$kubernetes:batch/v1:CronJob::balance-schedule:
+    parent: balance
+    provider: kubernetes
+    dependsOn:
+      - balance-account
+      - balance-binding
+      - balance-role
+      - namespace
+    inputs:
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata:
+        name: kafka-balance
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      spec:
+        concurrencyPolicy: Forbid
+        failedJobsHistoryLimit: 3
+        jobTemplate:
+          spec:
+            activeDeadlineSeconds: 15000
+            backoffLimit: 0
+            podFailurePolicy:
+              rules:
+                - action: Ignore
+                  onPodConditions:
+                    - status: "True"
+                      type: DisruptionTarget
+            template:
+              metadata:
+                annotations:
+                  consul.hashicorp.com/connect-inject: "false"
+                  linkerd.io/inject: disabled
+                labels:
+                  app: kafka-agent
+                  app.kubernetes.io/managed-by: pulumi
+                  app.kubernetes.io/name: kafka-agent
+                  app.kubernetes.io/part-of: kafka-platform
+                  kafka-platform/environment: staging
+                  kafka-platform/system: selfmonitor
+                  kuma.io/sidecar-injection: disabled
+                  sidecar.istio.io/inject: "false"
+              spec:
+                automountServiceAccountToken: false
+                containers:
+                  - name: balance
+                    command:
+                      - node
+                      - /opt/agent/agent.mjs
+                      - balance
+                      - '{"action":"scheduled","replicas":3,"volumeBytes":53687091200,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","balance":"kafka-balance"}}'
+                      - --timeout
+                      - 14400000ms
+                    env:
+                      - name: KAFKA_BROKERS
+                        value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                    image: docker.io/library/node:24.21.0-bookworm-slim
+                    resources:
+                      limits:
+                        memory: 256Mi
+                      requests:
+                        cpu: 100m
+                        ephemeral-storage: 128Mi
+                        memory: 128Mi
+                    securityContext:
+                      allowPrivilegeEscalation: false
+                      capabilities:
+                        drop:
+                          - ALL
+                      readOnlyRootFilesystem: true
+                    terminationMessagePolicy: FallbackToLogsOnError
+                    volumeMounts:
+                      - name: program
+                        mountPath: /opt/agent
+                        readOnly: true
+                      - name: api
+                        mountPath: /run/secrets/kafka-platform/api
+                        readOnly: true
+                      - name: tmp
+                        mountPath: /tmp
+                enableServiceLinks: false
+                nodeSelector:
+                  kubernetes.io/os: linux
+                restartPolicy: Never
+                securityContext:
+                  fsGroup: 1000
+                  fsGroupChangePolicy: OnRootMismatch
+                  runAsGroup: 1000
+                  runAsNonRoot: true
+                  runAsUser: 1000
+                  seccompProfile:
+                    type: RuntimeDefault
+                serviceAccountName: kafka-balance
+                volumes:
+                  - name: program
+                    configMap:
+                      name: kafka-agent-00000000
+                  - name: api
+                    projected:
+                      sources:
+                        - serviceAccountToken:
+                            expirationSeconds: 3600
+                            path: token
+                        - configMap:
+                            name: kube-root-ca.crt
+                            items:
+                              - key: ca.crt
+                                path: ca.crt
+                        - downwardAPI:
+                            items:
+                              - fieldRef:
+                                  fieldPath: metadata.namespace
+                                path: namespace
+                  - name: tmp
+                    emptyDir:
+                      sizeLimit: 64Mi
+        schedule: 0 0 31 2 *
+        startingDeadlineSeconds: 3600
+        successfulJobsHistoryLimit: 1
+        suspend: true
+        timeZone: Etc/UTC
+  kafka:index:KafkaBalance$kubernetes:core/v1:ServiceAccount::balance-account:
+    parent: balance
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-balance
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      automountServiceAccountToken: false
+  kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:Role::balance-role:
+    parent: balance
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-balance
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      rules:
+        - apiGroups:
+            - batch
+          resources:
+            - jobs
+          verbs:
+            - list
+  kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::balance-binding:
+    parent: balance
+    provider: kubernetes
+    dependsOn:
+      - balance-role
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-balance
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      roleRef:
+        kind: Role
+        name: kafka-balance
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-balance
+          namespace: kafka
+  kafka:index:KafkaBalance::balance:
+    dependsOn:
+      - topics
   kafka:index:KafkaBrokers$kubernetes:apps/v1:StatefulSet::brokers-nodes:
     parent: brokers
     provider: kubernetes

@@ -1,0 +1,146 @@
+/** `deploy balance` on pods, under load: paused, killed, overtaken by an `up`, and run to its end. */
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import type { BalanceReport } from "../../components/balance/job/balance.ts";
+import { type BalanceTarget, runBalance } from "../../deploy/cluster/balance.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { layout } from "../../local/layout.ts";
+import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
+import { startBulkWriter } from "../support/bulkWriter.ts";
+import { assertUnharmed } from "../support/judge.ts";
+import { brokerSettings, topicFacts, withAdmin } from "../support/kafkaFacts.ts";
+import { until } from "../support/kube.ts";
+import { type Load, startLoad } from "../support/load.ts";
+import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { load as loadSettings } from "../support/settings.ts";
+
+const MIB = 2 ** 20;
+const PARTITIONS = 60;
+const RATE = "follower.replication.throttled.rate";
+
+describe("balance of two uneven brokers under load", function () {
+  this.timeout(600_000);
+  let platform: PlatformUnderTest;
+  let target: BalanceTarget;
+  let load: Load;
+  const lines: string[] = [];
+
+  const folder = mkdtempSync(join(tmpdir(), "balance-"));
+  const file = join(folder, "Pulumi.dev.yaml");
+
+  const command = async (...flags: string[]) => {
+    const args = ["deploy/command.mjs", "deploy", "balance", file, "--kubeconfig", layout(cacheFolder()).kubeconfig];
+    const child = spawn(process.execPath, [...args, ...flags], {
+      cwd: PROJECT_ROOT,
+      stdio: ["ignore", "pipe", "pipe"],
+    });
+    const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
+    lines.push(stdout, stderr);
+    return { code: child.exitCode, stdout, stderr };
+  };
+  /** Starts a run, and waits until it copies. */
+  const copying = async () => {
+    const from = lines.length;
+    const ended = runBalance(target, "move");
+    ended.catch(() => undefined);
+    await until("a copy begins", 120, () => Promise.resolve(lines.slice(from).some((line) => line.startsWith("~ "))));
+    return { ended };
+  };
+  const assertUnthrottled = async () => {
+    assert.deepEqual((await topicFacts(platform.client, ["bulk"]))["bulk"]?.config, {});
+    assert.equal((await brokerSettings(platform.client, 1, [RATE]))[RATE], "9223372036854775807");
+  };
+
+  before(async () => {
+    platform = await PlatformUnderTest.open("balance", {
+      kafka: { replicas: 2, rebalance: { throttle: "1Mi", onScaleUp: "leave" } },
+      controllers: {
+        mode: "dedicated",
+        replicas: 1,
+        heap: "128m",
+        resources: { requests: { cpu: "50m", memory: "400Mi" }, limits: { memory: "640Mi" } },
+        storage: { data: "1Gi" },
+      },
+    });
+    await platform.up();
+    const { settings } = loadSettings({ namespace: { name: platform.stack.namespace } });
+    target = { access: { kubeconfig: layout(cacheFolder()).kubeconfig }, settings, say: (line) => lines.push(line) };
+    writeFileSync(file, `config:\n  kafka-platform:namespace: { name: ${platform.stack.namespace} }\n`);
+    const assignments = Array.from({ length: PARTITIONS }, (_, partition) => ({ partition, brokers: [0] }));
+    await withAdmin(platform.client, (admin) =>
+      admin.createTopics({ topics: ["bulk"], partitions: -1, replicas: -1, assignments }),
+    );
+    await startBulkWriter(platform.client, "bulk", PARTITIONS, PARTITIONS * 4 * MIB).done;
+    await withAdmin(platform.client, (admin) =>
+      admin.createTopics({ topics: ["live"], partitions: -1, replicas: -1, assignments: assignments.slice(0, 4) }),
+    );
+    load = await startLoad({ ...platform.client, topic: "live", ratePerSecond: 40 });
+  });
+  afterEach(function () {
+    if (this.currentTest?.state === "failed") console.log(lines.splice(0).join("\n"));
+  });
+  after(async () => {
+    rmSync(folder, { recursive: true });
+    await platform.close();
+  });
+
+  it("shows the plan and moves nothing; the disk guard has nothing to do on a shared disk", async () => {
+    const unconfirmed = await command();
+    assert.equal(unconfirmed.code, 2);
+    assert.match(unconfirmed.stdout, /^broker +disk[^]* partitions to move: /);
+    const { code, stdout } = await command("--dry-run", "--json");
+    const { plan } = JSON.parse(stdout) as BalanceReport;
+    assert.equal(code, 4);
+    assert.ok(plan && plan.bytes > 60 * MIB && plan.bytes < 1.1 * plan.leastBytes);
+    const [guard] = await platform.pods.untilReady("kafka-disk-guard", 1);
+    const log = await platform.pods.core.readNamespacedPodLog({
+      name: guard?.metadata?.name ?? "",
+      namespace: platform.stack.namespace,
+    });
+    assert.match(log, /watching the volumes of brokers 0, 1\n$/);
+  });
+
+  it("is paused: the copies that run are finished, and no throttle stays", async () => {
+    const { ended } = await copying();
+    assert.equal((await command("--pause")).code, 0);
+    assert.equal((await ended).outcome, "paused");
+    await assertUnthrottled();
+    assert.equal((await runBalance(target, "plan")).outcome, "planned");
+  });
+
+  it("is killed, and says that the same command goes on", async () => {
+    const { ended } = await copying();
+    const pods = await platform.pods.list("kafka-agent");
+    const mover = pods.findLast(
+      ({ metadata, status }) => metadata?.name?.startsWith("kafka-balance-") && status?.phase === "Running",
+    );
+    await platform.pods.killProcess(mover?.metadata?.name ?? "");
+    await assert.rejects(ended, /the same command goes on/);
+  });
+
+  it("gives way to an up, which succeeds", async () => {
+    // Slow enough to be still at work when the `up` begins, which raises the throttle again.
+    await platform.up({ kafka: { rebalance: { throttle: "100Ki" } } });
+    const { ended } = await copying();
+    await platform.up({ kafka: { rebalance: { throttle: "20Mi" } } });
+    const { outcome, reason } = await ended;
+    assert.equal(outcome, "paused");
+    assert.match(reason ?? "", /an `up` is under way/);
+  });
+
+  it("then gets even, with every record, and a second run has nothing to do", async () => {
+    const { outcome, plan } = JSON.parse((await command("--yes", "--json")).stdout) as BalanceReport;
+    assert.equal(outcome, "done");
+    const [first = 0, second = 0] = plan?.after.map(({ disk }) => disk) ?? [];
+    assert.ok(Math.abs(first - second) < 0.11 * (first + second), `${first} and ${second}`);
+    assert.equal((await command("--dry-run")).code, 0);
+    await assertUnthrottled();
+    await load.more(50);
+    assertUnharmed(await load.stop(), 200);
+  });
+});

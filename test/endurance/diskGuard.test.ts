@@ -1,0 +1,131 @@
+/** A volume of 400 MiB that a producer fills at full speed: the disk guard asks for more, throttles, and lets go again. */
+import assert from "node:assert/strict";
+import { rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { readQuotas } from "../../components/balance/guard/guard.ts";
+import { guardRate, withoutGuardQuotas } from "../../components/balance/guard/quotas.ts";
+import { DiskMetrics } from "../../components/balance/metrics.ts";
+import { type Cluster, type ClusterOptions, openCluster } from "../../kafka/client/connection.ts";
+import { type BulkWriter, startBulkWriter } from "../support/bulkWriter.ts";
+import { until } from "../support/kube.ts";
+import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { SmallVolume } from "../support/smallVolume.ts";
+
+const MIB = 2 ** 20;
+const CLASS = "disk-guard";
+const GUARD = "kafka-disk-guard";
+
+describe("the disk guard on a small volume", function () {
+  this.timeout(600_000);
+  let platform: PlatformUnderTest;
+  let volume: SmallVolume;
+  let cluster: Cluster;
+  let writer: BulkWriter | undefined;
+  let declared: unknown;
+
+  /** Stands for what a larger volume would have more: a mounted file system cannot be resized on every machine. */
+  const ballast = () => join(volume.path, "ballast");
+  const connect = async (secret: string) => {
+    const { brokers, sasl } = await platform.login(secret, platform.stack.namespace);
+    return openCluster({ brokers, security: { sasl } } as ClusterOptions);
+  };
+  const rate = async () => guardRate(await readQuotas(cluster));
+  const write = async (bytes: number) =>
+    (writer = startBulkWriter(await platform.login("kafka-client-writer"), "bulk", 1, bytes));
+  const guardPod = async () => (await platform.pods.untilReady(GUARD, 1))[0]?.metadata?.name ?? "";
+  const restarts = async (pod: string) => (await platform.pods.get(pod)).status?.containerStatuses?.[0]?.restartCount;
+
+  before(async () => {
+    platform = await PlatformUnderTest.open("disk-guard", {
+      security: { mode: "scram" },
+      monitoring: { enabled: true, operator: false },
+      kafka: { storage: { class: CLASS, data: "400Mi", max: "500Mi" } },
+      topics: { items: { bulk: { partitions: 1 } }, drift: { schedule: "0 0 1 1 *", action: "report" } },
+      users: {
+        items: { writer: { roles: [{ role: "producer", topics: ["bulk"] }], quotas: { producerRate: "1Gi" } } },
+      },
+    });
+    volume = await SmallVolume.create(platform.stack.kubeconfig, CLASS, "400Mi");
+    await platform.up();
+    cluster = await connect("kafka-admin");
+    declared = await readQuotas(cluster);
+    writeFileSync(ballast(), Buffer.alloc(120 * MIB, 1));
+    const pod = { name: await guardPod(), namespace: platform.stack.namespace };
+    await until("the guard watches", 60, async () =>
+      (await platform.pods.core.readNamespacedPodLog(pod)).includes("watching"),
+    );
+  });
+  after(async () => {
+    writer?.stop();
+    await cluster.close();
+    await platform.close();
+    await volume.close();
+  });
+
+  it("throttles a producer at full speed, though its user has a quota of its own, and the broker never stops", async () => {
+    assert.equal(await rate(), undefined);
+    const { bytes } = await write(1_000 * MIB);
+    await until("producers are throttled", 120, rate);
+    await sleep(3_000);
+    const written = bytes();
+    await sleep(10_000);
+    assert.ok(written > 100 * MIB && bytes() - written < 2 * MIB, `${written}, then ${bytes()}`);
+    assert.equal(await restarts("kafka-0"), 0);
+    assert.deepEqual(withoutGuardQuotas(await readQuotas(cluster)), declared);
+  });
+
+  it("has asked for a larger volume, up to kafka.storage.max", async () => {
+    const claim = await platform.pods.core.readNamespacedPersistentVolumeClaim({
+      name: "data-kafka-0",
+      namespace: platform.stack.namespace,
+    });
+    assert.equal(claim.spec?.resources?.requests?.["storage"], "500Mi");
+  });
+
+  it("shows in the metrics, by what the exporter's user may ask, with a forecast", async () => {
+    const exporter = await connect("kafka-platform-exporter-login");
+    const metrics = new DiskMetrics((line) => assert.fail(line));
+    await metrics.look(exporter).finally(() => exporter.close());
+    const [quota, seconds = 0, over] = metrics.families().map(({ samples }) => samples[0]?.[1]);
+    assert.deepEqual([quota, over], [await rate(), 0]);
+    // Less is free than was written within the last hour.
+    assert.ok(seconds > 0 && seconds < 3_600, String(seconds));
+  });
+
+  it("causes no drift", async () => {
+    const { succeeded, log } = await platform.runPod(
+      "drift",
+      await platform.pods.podOfCronJob("kafka-topics-init-drift"),
+    );
+    assert.ok(succeeded, log);
+    assert.notEqual(await rate(), undefined);
+  });
+
+  it("lets producers go once there is room, also after it was killed", async () => {
+    const pod = await guardPod();
+    assert.equal(await restarts(pod), 0);
+    await platform.pods.killProcess(pod);
+    rmSync(ballast());
+    await until("no quota of the guard", 90, async () => (await rate()) === undefined);
+    assert.deepEqual(await readQuotas(cluster), declared);
+    const before = writer?.bytes() ?? 0;
+    await until("the producer writes again", 300, () => Promise.resolve((writer?.bytes() ?? 0) > before + 20 * MIB));
+    await until("producers are throttled again", 120, rate);
+    writer?.stop();
+  });
+
+  it("leaves no quota behind when it is switched off, and the up restarts no broker", async () => {
+    const { metadata } = await platform.pods.get("kafka-0");
+    await platform.up({ kafka: { diskGuard: null, storage: { max: null } } });
+    await until("no quota of the guard", 120, async () => (await rate()) === undefined);
+    assert.deepEqual(
+      await platform.pods.list(GUARD).then((all) => all.filter((one) => one.spec?.containers[0]?.name === "guard")),
+      [],
+    );
+    assert.deepEqual(
+      [(await platform.pods.get("kafka-0")).metadata?.uid, await restarts("kafka-0")],
+      [metadata?.uid, 0],
+    );
+  });
+});
