@@ -1,7 +1,7 @@
 /** What holds the project together and no type checks: packages, versions, scripts, workflows, pages. */
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { accessSync, constants, existsSync, readdirSync, readFileSync } from "node:fs";
+import { accessSync, constants, existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import type { Tree } from "../../components/shared/settings/path.ts";
@@ -170,6 +170,18 @@ describe("pages", () => {
         assert.ok(heading === undefined || headings(text(file)).includes(heading), `${page}: ${target}#${heading}`);
       }
     }
+  });
+
+  it("exist where the source names them, as messages do", () => {
+    const sources = globSync("{agent,bench,components,deploy,kafka,local,stacks}/**/*.{ts,sh}", { cwd: root });
+    const named = sources.flatMap((file) =>
+      [...text(file).matchAll(/(?<![\w/])docs\/[\w/-]+\.md/g)].map(([page]) => ({ file, page })),
+    );
+    assert.ok(named.length > 10);
+    assert.deepEqual(
+      named.filter(({ page }) => !existsSync(join(root, page))),
+      [],
+    );
   });
 
   it("keep the headings that alerts of released stacks link to", () => {
