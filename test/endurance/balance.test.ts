@@ -22,6 +22,7 @@ import { load as loadSettings } from "../support/settings.ts";
 const MIB = 2 ** 20;
 const PARTITIONS = 60;
 const RATE = "follower.replication.throttled.rate";
+const UNLIMITED = "9223372036854775807";
 
 describe("balance of two uneven brokers under load", function () {
   this.timeout(600_000);
@@ -53,7 +54,9 @@ describe("balance of two uneven brokers under load", function () {
   };
   const assertUnthrottled = async () => {
     assert.deepEqual((await topicFacts(platform.client, ["bulk"]))["bulk"]?.config, {});
-    assert.equal((await brokerSettings(platform.client, 1, [RATE]))[RATE], "9223372036854775807");
+    // Where it is not set, some releases leave it out.
+    const { [RATE]: rate = UNLIMITED } = await brokerSettings(platform.client, 1, [RATE]);
+    assert.equal(rate, UNLIMITED);
   };
 
   before(async () => {

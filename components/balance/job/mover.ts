@@ -99,7 +99,8 @@ export async function executePlan(
     }
     if (now - saidAt < SAY_MS) continue;
     saidAt = now;
-    retry.say(problem ?? `moved ${queue.moved}/${count(moves.length, "partition")}, ${humanBytes(queue.copied)}`);
+    const progress = `moved ${queue.moved}/${count(moves.length, "partition")}, ${humanBytes(queue.copied)}`;
+    retry.say(problem ?? (queue.size > 0 ? progress : "waiting for the reassignments that run"));
   }
   return end("paused", "kafka.rebalance.timeout is over");
 }

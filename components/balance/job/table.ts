@@ -6,8 +6,8 @@ import type { BrokerLoad, Plan } from "../planner/model.ts";
 const COLUMNS: readonly (readonly [title: string, text: (load: BrokerLoad) => string])[] = [
   ["broker", ({ id }) => String(id)],
   ["disk", ({ disk }) => `${(100 * disk).toFixed(1)} %`],
-  ["written", ({ write }) => `${humanBytes(write)}/s`],
-  ["sent", ({ sent }) => `${humanBytes(sent)}/s`],
+  ["written", ({ write }) => `${humanBytes(Math.round(write))}/s`],
+  ["sent", ({ sent }) => `${humanBytes(Math.round(sent))}/s`],
   ["leaders", ({ leaders }) => String(leaders)],
 ];
 
