@@ -58,7 +58,7 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
     /volume node affinity conflict|didn't match PersistentVolume's node affinity/,
     "Its volume is on another node, which is away or takes no pods: bring that node back. Where it is lost, " +
-      "docs/runbooks/kafka-operations.md, “A lost host”, says how the pod gets a new volume.",
+      "docs/runbooks/troubleshooting.md, “A lost host”, says how the pod gets a new volume.",
   ],
   [
     /unbound immediate PersistentVolumeClaims|no persistent volumes available/,
@@ -79,12 +79,12 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /because it is protected/,
-    "It holds data: docs/runbooks/kafka-operations.md, “Taking a stack down”, says how it goes, and what `pulumi state unprotect` leaves behind.",
+    "It holds data: docs/runbooks/uninstall.md says how it goes, and what `pulumi state unprotect` leaves behind.",
   ],
   [
     /has cluster\.id '([\w-]+)', expected '[\w-]+': the volume belongs to another cluster/,
     "The volumes are of a cluster that was there before. To use it again, with its records, set coordination.clusterId=$1 and run `up` again; " +
-      "where clients logged in, docs/runbooks/kafka-operations.md, “Bringing it back”, says what comes first. To begin anew, delete the claims.",
+      "where clients logged in, docs/runbooks/uninstall.md, “Reinstall on existing volumes”, says what comes first. To begin anew, delete the claims.",
   ],
   [
     /\.data\.cluster-id$/m,

@@ -105,7 +105,7 @@ describe("deploy: from a failure to a typed error", () => {
       remediesFor('no matches for kind "Certificate" in version "cert-manager.io/v1"').join(),
       /^cert-manager is not installed: .*certificates\.certManager=install\.$/,
     );
-    assert.match(remediesFor("cannot be deleted\nbecause it is protected. To unprotect").join(), /Taking a stack down/);
+    assert.match(remediesFor("cannot be deleted\nbecause it is protected. To unprotect").join(), /uninstall\.md/);
     assert.match(remediesFor('creating: cronjobs.batch "kafka-renewals" not found').join(), /^Somebody has deleted it/);
     assert.match(remediesFor('error: namespaces "kafka" not found').join(), /^The namespace is not there: [^.]+\.$/);
     assert.match(remediesFor("resource 'kafka' does not exist").join(), /^The namespace is not there/);

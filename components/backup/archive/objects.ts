@@ -1,6 +1,6 @@
 /**
  * Records in the bucket: objects of a partition's batches, each named by the offsets that it stands for. A listing is the whole index;
- * nothing else says how far an archive is. docs/backup.md describes it for people.
+ * nothing else says how far an archive is. docs/backup-format.md describes it for people.
  */
 import type { Store } from "../metadata/store.ts";
 

@@ -1,6 +1,6 @@
 /**
  * A backup as it lies in the bucket: a folder named by its time, with one file a kind of metadata (JSON, a line an entry) and a
- * manifest that is written last. What has no manifest is no backup. docs/backup.md describes it for people.
+ * manifest that is written last. What has no manifest is no backup. docs/backup-format.md describes it for people.
  */
 import { createHash, randomBytes } from "node:crypto";
 

@@ -10,7 +10,7 @@ import type { RegistryContents } from "./contents.ts";
 
 /** How to go on where a registry has other schemas under these ids. */
 export const BEGIN_ANEW =
-  'docs/backup.md says under "After the loss of a whole cluster" how the registry begins anew with those of the backup';
+  'docs/backup.md says under "Schema ids changed after a restore" how the registry begins anew with those of the backup';
 
 /** @throws TransientError while somebody brings schemas in: what there is then is not all */
 export async function allSchemas(registry: RegistryContents, retry: RetryOptions): Promise<SchemaEntry[]> {
