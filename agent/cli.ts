@@ -131,7 +131,7 @@ function contextOf(flags: CommonFlags, env: NodeJS.ProcessEnv, out: Output): Rol
 async function failure(error: unknown, out: Output): Promise<ExitCode> {
   const { explain } = await import("../kafka/client/retry.ts");
   const message = error instanceof UsageError ? error.message : explain(error);
-  out.bad(`failed: ${message}`);
+  out.error(`failed: ${message}`);
   out.document({ outcome: "failed", message });
   return error instanceof UsageError ? EXIT.usage : EXIT.failed;
 }

@@ -302,7 +302,7 @@ export async function changingKafkas() {
     retry,
     workers: { api: workers.api, retry },
     copiers: { from: "User:mover", to: "User:mirror" },
-    out: { line: say, bad: say, progress: () => undefined, document: () => undefined, terminationMessage: [] },
+    out: { line: say, error: say, progress: () => undefined, document: () => undefined, terminationMessage: [] },
   };
   return { old, here, workers, scene, said };
 }

@@ -75,7 +75,7 @@ describe("backups in a bucket", () => {
     }
     const lines: string[] = [];
     const line = (said: string) => lines.push(said);
-    await listTo(store, { line, bad: line, progress: line, document: () => undefined, terminationMessage: [] });
+    await listTo(store, { line, error: line, progress: line, document: () => undefined, terminationMessage: [] });
     assert.equal(lines.length, lives.length, "some are missing");
     const former = lines.filter((one) => one.endsWith(FORMER_CLUSTER)).map((one) => one.split("  ")[0]);
     assert.deepEqual(former, [id(4)]);

@@ -55,7 +55,7 @@ export async function archive(cluster: Cluster, store: Store, options: ArchiveOp
     const one = await archiveTopic(cluster, store, topic, options);
     const size = one.records === 0 ? "nothing new" : `${count(one.records, "record")}, ${humanBytes(one.bytes)}`;
     if (one.records > 0 || one.problems.length === 0) out.line(`${topic}  ${size}`);
-    for (const problem of one.problems) out.bad(`${topic}  ${problem}`);
+    for (const problem of one.problems) out.error(`${topic}  ${problem}`);
     topics.push(one);
   }
   out.document({ topics } satisfies ArchiveReport);

@@ -76,7 +76,7 @@ export async function restoreRecords(
   const groups = generation && to === topic ? await positionsIn(store, topic, generation, span) : [];
   const end = (outcome: RestoreRecordsReport["outcome"], line: string) => {
     const isWell = outcome !== "refused" && outcome !== "failed";
-    (isWell ? out.line : out.bad)(line);
+    (isWell ? out.line : out.error)(line);
     out.document({ outcome, records, bytes, groups } satisfies RestoreRecordsReport);
     return isWell ? EXIT.ok : EXIT[outcome];
   };
@@ -127,7 +127,7 @@ export async function restoreRecords(
   if (!filled || lengthOf(filled) !== records)
     throw new Error(`found ${filled ? lengthOf(filled) : "no"} records in ${to}, expected ${records}`);
   const refused = await commit(cluster, groups, retry);
-  for (const line of refused) out.bad(`x ${line}`);
+  for (const line of refused) out.error(`x ${line}`);
   if (refused.length > 0) return end("failed", `failed: all records are in ${to}, but not all groups have their place`);
   return end("restored", `restored: ${size} into ${to}`);
 }

@@ -59,7 +59,7 @@ export async function drill(cluster: Cluster, store: Store, options: DrillOption
       out.line(`${topic}  restored as archived: ${size}; ${one.compared} of them are the same in the topic`);
       await tell(topic, new Date()).catch((error: unknown) => problems.push(explain(error)));
     } else if (problems.length === 0) out.line(`${topic}  nothing is archived yet`);
-    for (const problem of problems) out.bad(`${topic}  ${problem}`);
+    for (const problem of problems) out.error(`${topic}  ${problem}`);
     topics.push({ ...one, problems });
   }
   out.document({ topics } satisfies DrillReport);

@@ -60,10 +60,10 @@ export async function restore(
   for (const line of plan.left) out.line(`! ${line}`);
   const changes = count(sizeOf(plan), "change");
   const end = (outcome: RestoreReport["outcome"], line: string, failures: readonly Failure[] = []) => {
-    for (const { topic, message } of failures) out.bad(`x ${topic}  ${message}`);
-    (outcome === "failed" ? out.bad : out.line)(line);
-    for (const line of plan.refused) out.bad(`refused: schemas: ${line}`);
-    if (plan.refused.length > 0) out.bad(`records could not be read by these ids; ${BEGIN_ANEW}`);
+    for (const { topic, message } of failures) out.error(`x ${topic}  ${message}`);
+    (outcome === "failed" ? out.error : out.line)(line);
+    for (const line of plan.refused) out.error(`refused: schemas: ${line}`);
+    if (plan.refused.length > 0) out.error(`records could not be read by these ids; ${BEGIN_ANEW}`);
     out.document({ outcome, plan, failures } satisfies RestoreReport);
     if (outcome === "failed") return EXIT.failed;
     return plan.refused.length > 0 ? EXIT.refused : EXIT.ok;

@@ -34,7 +34,7 @@ export async function balance(
   // Nobody waits for hours to hear that the cluster does not answer.
   const briefly = { ...retry, deadline: Math.min(deadline, Date.now() + 120_000) };
   const end = (code: ExitCode, report: BalanceReport, line?: string) => {
-    if (line !== undefined) (code === EXIT.ok ? out.line : out.bad)(line);
+    if (line !== undefined) (code === EXIT.ok ? out.line : out.error)(line);
     out.document(report);
     return code;
   };

@@ -90,7 +90,7 @@ const worst = (codes: readonly ExitCode[]): ExitCode =>
   [EXITS.missed, EXITS["inconclusive"]].find((code) => codes.includes(code)) ?? EXIT.ok;
 
 function tell({ compression, answer, why, writing, reading }: Report, out: Output): void {
-  (answer === "missed" ? out.bad : out.line)(`${answer}  ${compression}: ${why}`);
+  (answer === "missed" ? out.error : out.line)(`${answer}  ${compression}: ${why}`);
   for (const [name, { p50, p99, p999, max, late }] of [
     ["written", writing] as const,
     ["read back", reading] as const,

@@ -34,7 +34,7 @@ export async function reconcileConnectors(
   for (const change of changes) {
     if (change.kind !== "create" && change.kind !== "update") continue;
     const problems = await settingProblems(api, change.name, change.config, retry);
-    for (const problem of problems) out.bad(`refused: ${change.name}: ${problem}`);
+    for (const problem of problems) out.error(`refused: ${change.name}: ${problem}`);
     refused += problems.length;
   }
   if (refused > 0) return EXIT.refused;
@@ -102,7 +102,7 @@ async function allRun(api: ConnectApi, names: readonly string[], retry: RetryOpt
       const reason = await withoutSecrets(api, found.get(name)?.config ?? {}, failure);
       const tried = restarts.get(name) ?? 0;
       if (tried === RESTARTS || Date.now() > retry.deadline) {
-        out.bad(`failed: ${name}: ${reason}`);
+        out.error(`failed: ${name}: ${reason}`);
         return EXIT.failed;
       }
       restarts.set(name, tried + 1);
@@ -110,7 +110,7 @@ async function allRun(api: ConnectApi, names: readonly string[], retry: RetryOpt
       await retryUntil(`the restart of ${name}`, retry, () => api.restart(name));
     }
     if (Date.now() > retry.deadline) {
-      out.bad(`failed: not running in time: ${waiting.join(", ")}`);
+      out.error(`failed: not running in time: ${waiting.join(", ")}`);
       return EXIT.failed;
     }
     await sleep(LOOK_EVERY_MS);

@@ -6,10 +6,10 @@
 
 import { inParallel } from "../../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
+import { count } from "../../../kafka/values/words.ts";
 import type { Connector } from "../../connect/config/connector.ts";
 import type { SourceOffset } from "../../connect/job/rest.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
-import { count } from "../../topics/job/format.ts";
 import { exactly, joined } from "../filters.ts";
 import { AT_A_TIME, arrival, some } from "./arrival.ts";
 import { changeOver, obstacles, removeDenyAcls, resources } from "./changeOver.ts";
@@ -61,12 +61,12 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
   const { yes, within } = options;
   const { flow, from: old, to: here, workers, retry, out } = scene;
   if (!(await answers(old))) {
-    out.bad(`refused: ${flow.from} doesn't answer`);
+    out.error(`refused: ${flow.from} doesn't answer`);
     return EXIT.refused;
   }
   const found = await connectorsNow(workers);
   if (!hasSwitched(flow, found)) {
-    out.bad(
+    out.error(
       `refused: the switchover from ${flow.from} is not complete: \`dr switch\` moves the other topics; \`dr switch --undo\` opens those again that nobody has written to at ${flow.to}`,
     );
     return EXIT.refused;
@@ -81,7 +81,7 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
   const isOther = running && running.config["topics.exclude"] !== connector.config["topics.exclude"];
   const refused = await obstacles(change);
   if (isOther) refused.push("a run before has begun with other topics: give --topics as it was then");
-  for (const line of refused) out.bad(`refused: ${line}`);
+  for (const line of refused) out.error(`refused: ${line}`);
   if (refused.length > 0) return EXIT.refused;
   if (!yes) {
     out.line("nothing was changed. Again with --yes does it");

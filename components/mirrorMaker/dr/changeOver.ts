@@ -4,8 +4,8 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { explain } from "../../../kafka/client/retry.ts";
+import { count } from "../../../kafka/values/words.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { count } from "../../topics/job/format.ts";
 import { type Ends, some, untilCopied } from "./arrival.ts";
 import {
   type AclBinding,
@@ -92,7 +92,7 @@ export async function changeOver(change: ChangeOver, out: Output): Promise<Chang
         `${explain(error)}. Writers are still denied at ${names.from}, as the DENY ACLs could not be removed: ${explain(second)}. Run the same command again`,
       );
     });
-    out.bad(`failed: ${explain(error)}. Writers may go on at ${names.from}, ${since()} after they were stopped`);
+    out.error(`failed: ${explain(error)}. Writers may go on at ${names.from}, ${since()} after they were stopped`);
     return undefined;
   }
   const ms = Date.now() - began;
@@ -157,7 +157,7 @@ async function moveGroups(
   const problems = await commitTranslated(there, change, (group) =>
     fresh.some(({ name }) => name === group) ? copyEnds : undefined,
   );
-  for (const problem of problems) out.bad(`x ${problem}`);
+  for (const problem of problems) out.error(`x ${problem}`);
   if (problems.length > 0) throw new Error("not all groups have their offsets; run it again");
   const staying = own.filter(({ name }) => !readsMovedOnly(name)).map(({ name }) => name);
   out.line(`${count(own.length, "consumer group")} may go on at ${names.to}, each at its next record`);

@@ -1,8 +1,8 @@
 /** Copies that keep less than their originals: MirrorMaker passes on what a topic says itself, and not what its brokers say for it. */
 
 import { explain, retryUntil } from "../../../kafka/client/retry.ts";
+import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { humanBytes, humanDuration } from "../../../kafka/values/units.ts";
-import { describeTopics } from "../../topics/job/observe.ts";
 import type { Ends } from "./arrival.ts";
 
 const KEYS = ["cleanup.policy", "retention.ms", "retention.bytes"] as const;

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { inParallel } from "../../../kafka/client/parallel.ts";
 import { readVarint } from "../../../kafka/client/recordBatch.ts";
-import { count } from "../../topics/job/format.ts";
+import { count } from "../../../kafka/values/words.ts";
 import type { Ends } from "./arrival.ts";
 import { openLogs, type PartitionLog, type Seen } from "./partition.ts";
 import { firstOf, placeNear, placeOf } from "./search.ts";

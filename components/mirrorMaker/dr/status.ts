@@ -1,7 +1,7 @@
 /** How far each copy is, topic by topic. */
 
 import { inParallel } from "../../../kafka/client/parallel.ts";
-import { count } from "../../topics/job/format.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { AT_A_TIME, arrival, type Ends, notedOf } from "./arrival.ts";
 import type { Flow, Stay } from "./flow.ts";
 import { openLogs } from "./partition.ts";

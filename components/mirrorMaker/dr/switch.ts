@@ -1,8 +1,8 @@
 /** The role `dr-switch`: the switchover (planned) or failover (the other cluster is lost) to the stack's own cluster, and its undo. */
 
 import { inParallel } from "../../../kafka/client/parallel.ts";
+import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
-import { count } from "../../topics/job/format.ts";
 import { exactly } from "../filters.ts";
 import { AT_A_TIME, some } from "./arrival.ts";
 import { changeOver, obstacles, removeDenyAcls, resources } from "./changeOver.ts";
@@ -48,7 +48,7 @@ export async function switchOver(scene: Scene, { topics: chosen, yes, within }: 
     return EXIT.ok;
   }
   if (!(await answers(from))) {
-    out.bad(
+    out.error(
       `refused: ${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` fails over with what was copied`,
     );
     return EXIT.refused;
@@ -87,7 +87,7 @@ export async function switchOver(scene: Scene, { topics: chosen, yes, within }: 
   const follow = names.length === 1 ? "follows" : "follow";
   out.line(`  3. ${count(names.length, "consumer group")} ${follow}: ${some(names) || "none"}`);
   for (const stay of staying) out.line(stayLine(flow, stay));
-  for (const line of refused) out.bad(`refused: ${line}`);
+  for (const line of refused) out.error(`refused: ${line}`);
   if (refused.length > 0) return EXIT.refused;
   if (!yes) {
     out.line(AGAIN);
@@ -168,7 +168,7 @@ export async function takeBack(scene: Scene, { topics: chosen, yes }: SwitchOpti
       if (isWritten) written.push(log.what);
     }
   if (written.length > 0) {
-    out.bad(
+    out.error(
       `refused: ${flow.to} has records that ${flow.from} lacks, in ${some(written)}; after the switchover of all topics, a failback (\`dr back\`) takes them along`,
     );
     return EXIT.refused;
@@ -207,7 +207,7 @@ export async function takeBack(scene: Scene, { topics: chosen, yes }: SwitchOpti
 export async function switchFromLost(scene: Scene, { yes }: SwitchOptions): Promise<ExitCode> {
   const { flow, from, to, workers, copiers, retry, out } = scene;
   if (await answers(from)) {
-    out.bad(`refused: ${flow.from} answers, so nothing has to be lost: leave out --source-lost`);
+    out.error(`refused: ${flow.from} answers, so nothing has to be lost: leave out --source-lost`);
     return EXIT.refused;
   }
   const topics = await copiedTopics(to, flow, retry());

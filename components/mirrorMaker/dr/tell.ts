@@ -1,6 +1,7 @@
 /** The roles that change nothing: `dr-status` and `dr-rehearse`. */
+
+import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
-import { count } from "../../topics/job/format.ts";
 import { connectorsNow, copyProblem, hasSwitched } from "./copying.ts";
 import { renewEnded } from "./ended.ts";
 import { lessKept } from "./keeping.ts";
@@ -23,7 +24,7 @@ export async function tellStatus(
     return EXIT.ok;
   }
   if (!(await answers(from))) {
-    out.bad(`${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` says what is missing`);
+    out.error(`${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` says what is missing`);
     return EXIT.failed;
   }
   const topics = await copiedTopics(from, flow, retry(), chosen);
@@ -34,11 +35,11 @@ export async function tellStatus(
   }
   if (note) return EXIT.ok;
   const problem = copyProblem(flow, found);
-  if (problem !== undefined) out.bad(`x ${problem}`);
+  if (problem !== undefined) out.error(`x ${problem}`);
   const rows = await statusOf(endsOf(scene, topics));
-  for (const row of rows) (isInSync(row) ? out.line : out.bad)(statusLine(row));
+  for (const row of rows) (isInSync(row) ? out.line : out.error)(statusLine(row));
   const staying = chosen === undefined && flow.to === here && flow.prefix === "" ? await stayingTopics(scene) : [];
-  for (const stay of staying) (stay.isUnmeant ? out.bad : out.line)(stayLine(flow, stay));
+  for (const stay of staying) (stay.isUnmeant ? out.error : out.line)(stayLine(flow, stay));
   for (const line of await lessKept(endsOf(scene, topics), flow)) out.line(line);
   // A login that only copies may lack the right to see it.
   const moved = flow.to === here && flow.prefix === "" ? await deniedTopics(scene, topics).catch(() => []) : [];
@@ -61,7 +62,7 @@ export async function tellRehearsal(
   const { flow, from, retry, out } = scene;
   const topics = await copiedTopics(from, flow, retry(), chosen);
   const found = await rehearsed(endsOf(scene, topics), records);
-  for (const one of found) (one.problem === undefined ? out.line : out.bad)(comparedLine(one));
+  for (const one of found) (one.problem === undefined ? out.line : out.error)(comparedLine(one));
   const wrong = found.filter(({ problem }) => problem !== undefined);
   const sum = found.reduce((total, one) => total + one.records, 0);
   out.line(

@@ -69,8 +69,8 @@ export async function preflight(cluster: Cluster, options: PreflightOptions, out
   const { leavingVoter = null } = options;
   const end = (outcome: PreflightReport["outcome"], line: string, problems: readonly string[] = [], moved = 0) => {
     const refused = outcome === "refused";
-    for (const problem of problems) (refused ? out.bad : out.line)(`x ${problem}`);
-    (refused ? out.bad : out.line)(line);
+    for (const problem of problems) (refused ? out.error : out.line)(`x ${problem}`);
+    (refused ? out.error : out.line)(line);
     out.document({ outcome, problems, moved } satisfies PreflightReport);
     return refused ? EXIT.refused : EXIT.ok;
   };

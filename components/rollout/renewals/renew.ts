@@ -82,8 +82,8 @@ function ended(
   out.document({ ...report, ...(problem === undefined ? {} : { problem }) } satisfies RenewReport);
   if (problem !== undefined) {
     const due = older.filter((node) => node.due <= Date.now());
-    for (const { name, certificate } of due) out.bad(`x ${name} holds an older one than the newest ${certificate}`);
-    out.bad(`failed: ${restarted.length} of ${count(nodes, "node")} restarted; ${problem}`);
+    for (const { name, certificate } of due) out.error(`x ${name} holds an older one than the newest ${certificate}`);
+    out.error(`failed: ${restarted.length} of ${count(nodes, "node")} restarted; ${problem}`);
     return EXIT.failed;
   }
   const done = restarted.length > 0 ? `${count(restarted.length, "node")} of ${nodes} restarted` : "nothing to restart";

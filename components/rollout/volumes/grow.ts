@@ -54,10 +54,10 @@ export async function grow(
     }
   };
   const problems = (await Promise.all(wanted.map(one))).filter((problem) => problem !== undefined);
-  for (const problem of problems) out.bad(`x ${problem}`);
+  for (const problem of problems) out.error(`x ${problem}`);
   const outcome = problems.length > 0 ? "failed" : grown.length > 0 ? "grown" : "unchanged";
   const sum = `${count(wanted.length, "claim")}, ${grown.length} expansion requested`;
-  if (outcome === "failed") out.bad(`failed: ${problems.length} of ${sum}`);
+  if (outcome === "failed") out.error(`failed: ${problems.length} of ${sum}`);
   else out.line(`PersistentVolumeClaims as declared: ${sum}`);
   out.document({ outcome, grown, problems } satisfies GrowReport);
   return outcome === "failed" ? EXIT.failed : EXIT.ok;

@@ -27,8 +27,8 @@ export async function beginWithBackup(
     const isOpen = error instanceof TransientError;
     if (isOpen || (await retryUntil("the schema registry", retry, () => registry.isBegun()))) throw error;
     // So it is at the first `up` of all, where the keys come later.
-    out.bad(`schemas get new ids, as no backup can be read: ${explain(error)}`);
-    out.bad(`where records of a lost cluster are to come back, ${BEGIN_ANEW}`);
+    out.error(`schemas get new ids, as no backup can be read: ${explain(error)}`);
+    out.error(`where records of a lost cluster are to come back, ${BEGIN_ANEW}`);
     return;
   }
   try {

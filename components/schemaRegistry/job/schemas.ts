@@ -33,7 +33,7 @@ export async function reconcileSchemas(api: RegistryApi, asked: SchemasAsked, ou
       missing.push([subject, schema]);
       if (newest === undefined || (await retrying(subject, () => api.fits(subject, schema)))) continue;
       refused += 1;
-      out.bad(
+      out.error(
         `refused: ${subject}: the declared schema does not go with those that are registered, up to version ${newest}`,
       );
     } else if (newest !== undefined && version < newest) {
@@ -48,10 +48,10 @@ export async function reconcileSchemas(api: RegistryApi, asked: SchemasAsked, ou
     out.document({ outcome: "refused", ...report });
     return EXIT.refused;
   }
-  const tell = asked.check ? out.bad : out.line;
+  const tell = asked.check ? out.error : out.line;
   for (const line of drift) tell(`drift: ${line}`);
   if (asked.check) {
-    for (const [subject] of missing) out.bad(`drift: ${subject}: the declared schema is not registered`);
+    for (const [subject] of missing) out.error(`drift: ${subject}: the declared schema is not registered`);
     const differs = missing.length + drift.length > 0;
     out.document({ outcome: differs ? "drift" : "done", ...report });
     return differs ? EXIT.drift : EXIT.ok;

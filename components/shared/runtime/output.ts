@@ -8,7 +8,7 @@ export interface Output {
   /** The machine-readable result; printed with `--json` only. */
   readonly document: (value: unknown) => void;
   /** A line that says what is wrong; kept for the last words of a failed run. */
-  readonly bad: (text: string) => void;
+  readonly error: (text: string) => void;
   readonly terminationMessage: readonly string[];
 }
 
@@ -20,7 +20,7 @@ export function openOutput(json: boolean, write: Streams = { out: process.stdout
   return {
     line: say,
     progress: say,
-    bad: (text) => {
+    error: (text) => {
       terminationMessage.push(text);
       say(text);
     },

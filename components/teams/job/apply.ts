@@ -119,15 +119,15 @@ async function reconciled(
   { brokerEndpoint, clusterId, unattended, say }: ApplyOptions,
 ): Promise<ReconcileReport & { readonly reason: string }> {
   let report: ReconcileReport | undefined;
-  const bad: string[] = [];
+  const errors: string[] = [];
   const out: Output = {
     line: () => undefined,
     progress: () => undefined,
-    bad: (line) => bad.push(line),
+    error: (line) => errors.push(line),
     document: (value) => {
       report = value as ReconcileReport;
     },
-    terminationMessage: bad,
+    terminationMessage: errors,
   };
   const access = { users, passwords, kept: new Set(accounts.kept), owned: accounts.owned, brokerEndpoint };
   const desired = { topics, access, brokerConfig: undefined, metadataVersion: undefined };
@@ -137,5 +137,5 @@ async function reconciled(
   if (report === undefined) throw new Error("the run ended without a report");
   if (report.outcome === "applied")
     for (const action of report.plan.actions) say(`${team.name}: ${formatAction(action)}`);
-  return { ...report, reason: bad.at(-1) ?? report.outcome };
+  return { ...report, reason: errors.at(-1) ?? report.outcome };
 }

@@ -5,8 +5,8 @@
 
 import { type Acl, aclText } from "../../../kafka/access/acl.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import type { Failure } from "../../../kafka/client/outcome.ts";
 import type { RetryOptions } from "../../../kafka/client/retry.ts";
-import type { Failure } from "../../topics/job/apply.ts";
 import { applyAccess } from "../../users/job/apply.ts";
 import { aclsByPrincipal, USER } from "../../users/job/observe.ts";
 import type { TeamRequest } from "../request/request.ts";

@@ -18,8 +18,6 @@ import { count } from "../../../kafka/values/words.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { Plan, TopicAction } from "./plan.ts";
 
-export type { Failure };
-
 /** Half of what a KRaft controller takes in one request, so that records which it adds itself find room too. */
 const RECORDS_PER_REQUEST = 5_000;
 /** Topics of one request where each is a record or two: short enough for a progress line now and then. */

@@ -9,8 +9,6 @@ import type { AccessAction } from "../../users/job/plan.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { Action, FeatureChange, Plan } from "./plan.ts";
 
-export { count };
-
 /** Names of unmanaged topics that the text shows; `--json` lists all. */
 const SHOWN = 20;
 

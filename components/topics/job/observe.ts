@@ -5,8 +5,6 @@ import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { type ClusterState, observeCluster } from "../../rollout/reassign/state.ts";
 import type { ActualTopic } from "./plan.ts";
 
-export { describeTopics };
-
 export interface Observation {
   readonly brokers: ClusterState["brokers"];
   /** By name, Kafka's own topics included; `config` is read for declared topics only. */

@@ -120,9 +120,9 @@ export async function reconcile(
       users: access === undefined ? undefined : await changesOfAccess(cluster, access),
     }));
   const end = (outcome: ReconcileReport["outcome"], plan: Plan, line: string, failures: readonly Failure[] = []) => {
-    for (const { topic, message } of failures) out.bad(`x ${topic}  ${message}`);
+    for (const { topic, message } of failures) out.error(`x ${topic}  ${message}`);
     const milliseconds = Date.now() - start;
-    const say = CODES[outcome] === EXIT.ok ? out.line : out.bad;
+    const say = CODES[outcome] === EXIT.ok ? out.line : out.error;
     say(`${line} (${milliseconds} ms)`);
     out.document({ outcome, plan, failures, milliseconds } satisfies ReconcileReport);
     return CODES[outcome];
@@ -148,13 +148,13 @@ export async function reconcile(
     const whole = withAccess(withCluster(planned, features, configs), users);
     const { scheduled, left } = options.unattended ? share(whole.actions) : { scheduled: whole.actions, left: [] };
     const plan = { ...whole, actions: scheduled };
-    for (const action of left) out.bad(`${formatAction(action)}; left to the Job of an \`up\``);
+    for (const action of left) out.error(`${formatAction(action)}; left to the Job of an \`up\``);
     const done = (outcome: "applied" | "unchanged", line: string) =>
       left.length === 0
         ? end(outcome, plan, line)
         : end("drift", plan, `drift: ${count(left.length, "change")} left to the Job of an \`up\`; ${line}`);
     for (const action of plan.actions) {
-      const say = action.kind === "refuse" || options.check ? out.bad : out.line;
+      const say = action.kind === "refuse" || options.check ? out.error : out.line;
       say(formatAction(action));
     }
     for (const line of formatSummary(plan)) out.line(line);

@@ -42,7 +42,7 @@ export async function verify(
   for (const check of all) {
     const result = await answer(check, context);
     results.push(result);
-    const say = result.state === "FAIL" ? out.bad : out.line;
+    const say = result.state === "FAIL" ? out.error : out.line;
     say(formatResult(result));
   }
   const failed = results.filter((result) => result.state === "FAIL").length;
