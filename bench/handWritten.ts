@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bundlePrograms } from "../agent/bundle.ts";
 import type { Settings } from "../components/settings.ts";
-import { record } from "../deploy/render/record.ts";
-import type { RecordedResource } from "../deploy/render/registration.ts";
 import { platform } from "../stacks/platform.ts";
 import { providers } from "../stacks/provider.ts";
+import { record } from "../test/support/record.ts";
+import type { RecordedResource } from "../test/support/registration.ts";
 
 /** Longer texts are files beside a program. */
 const INLINE = 2_000;

@@ -4,7 +4,7 @@ import type { TopicNotes } from "../../kafka/topicSettings.ts";
 import { TAKEN_BACK } from "../clients/teamLogins.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { shardTopics } from "../topics/shards.ts";
+import { shardTopics } from "../shared/shards.ts";
 import { type Catalogue, catalogueFile, catalogueName, type StackCatalogue } from "./request/catalogue.ts";
 
 export interface KafkaCataloguesArgs {

@@ -14,10 +14,10 @@ import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import { JOB_OVERHEAD_MS, movingTimeout, type Rebalance, throttleOf } from "../shared/jobs/rebalance.ts";
 import type { PlatformObject } from "../shared/objects.ts";
+import { shardTopics } from "../shared/shards.ts";
 import type { UserSources } from "../users/objects.ts";
 import { BROKER_CONFIG_FILE, renderBrokerConfig } from "./brokerConfigFile.ts";
 import { type ReconcileOrder, reconcileRole } from "./job.ts";
-import { shardTopics } from "./shards.ts";
 
 export interface KafkaTopicsArgs {
   readonly namespace: pulumi.Input<string>;

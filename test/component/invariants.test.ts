@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { partPods } from "../../components/parts.ts";
 import { type Labels, ownPods } from "../../components/shared/labels.ts";
-import type { Recording } from "../../deploy/render/record.ts";
 import { invariant, kinds, nameOf } from "../support/invariants.ts";
 import { matches } from "../support/networkPolicy.ts";
+import type { Recording } from "../support/record.ts";
 import { ALL_STACKS, GOLDEN_STACKS, recordedStack } from "../support/stacks.ts";
 import { at, expectPlain, expectSecret, kindOf, type RecordedResource } from "../support/world.ts";
 

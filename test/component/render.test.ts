@@ -9,9 +9,10 @@ import * as pulumi from "@pulumi/pulumi";
 import { parse } from "yaml";
 import { refusingPlaceholder } from "../../deploy/render/clusterId.ts";
 import { writeManifests } from "../../deploy/render/folder.ts";
-import { manifests, manifestText, REDACTED } from "../../deploy/render/manifests.ts";
+import { manifestText, REDACTED } from "../../deploy/render/manifests.ts";
 import { dataDirectories, NODE_PATHS } from "../../kafka/paths.ts";
 import { pathsIn } from "../support/nodePaths.ts";
+import { manifests } from "../support/recordedManifests.ts";
 import { GOLDEN_STACKS, renderedManifests } from "../support/stacks.ts";
 import { world } from "../support/world.ts";
 

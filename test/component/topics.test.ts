@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { labels } from "../../components/shared/labels.ts";
+import { shardTopics } from "../../components/shared/shards.ts";
 import { KafkaTopics, type KafkaTopicsArgs } from "../../components/topics/component.ts";
 import { reconcileRole } from "../../components/topics/job.ts";
-import { shardTopics } from "../../components/topics/shards.ts";
 import { identity, runtime, topic } from "../support/fixtures.ts";
 import { orderOf } from "../support/orders.ts";
 import { at, type RecordedResource, valueOf, world } from "../support/world.ts";

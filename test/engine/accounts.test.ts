@@ -1,12 +1,12 @@
 /** What the accounts of a stack may do, by a real API server's word: the rendered Roles and bindings without any pod. */
 import assert from "node:assert/strict";
 import { KubeConfig, KubernetesObjectApi, PatchStrategy } from "@kubernetes/client-node";
-import { manifests } from "../../deploy/render/manifests.ts";
-import { record } from "../../deploy/render/record.ts";
 import { ensureCluster } from "../../local/index.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
 import { type Asked, mayAccount } from "../support/accounts.ts";
+import { record } from "../support/record.ts";
+import { manifests } from "../support/recordedManifests.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 

@@ -1,8 +1,8 @@
 /** The bucket and the role of backups by the real AWS provider. There is no test where a machine lacks it (test/support/terraform.ts). */
 import assert from "node:assert/strict";
-import { record } from "../../deploy/render/record.ts";
 import { platform } from "../../stacks/platform.ts";
 import { providers } from "../../stacks/provider.ts";
+import { record } from "../support/record.ts";
 import { load } from "../support/settings.ts";
 import { PROGRAMS } from "../support/stacks.ts";
 import { type Aws, canApplyToAws, startAws } from "../support/terraform.ts";

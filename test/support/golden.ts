@@ -1,9 +1,10 @@
 /** A recording as text that a reviewer can read: what each resource is, hangs on and asks for, without noise. */
 import { createHash } from "node:crypto";
 import { stringify } from "yaml";
-import { ordered, redact } from "../../deploy/render/manifests.ts";
-import type { Recording } from "../../deploy/render/record.ts";
-import { type RecordedOptions, type RecordedResource, unknown } from "../../deploy/render/registration.ts";
+import { ordered } from "../../deploy/render/manifests.ts";
+import type { Recording } from "./record.ts";
+import { redact } from "./recordedManifests.ts";
+import { type RecordedOptions, type RecordedResource, unknown } from "./registration.ts";
 
 /** Longer text is shown by its digest: a script that changes is reviewed where it is written. */
 const LONGEST = 4000;

@@ -1,14 +1,15 @@
 /** The stacks that are looked at whole: the three of this project, and each preset's production. */
 
 import type { Settings } from "../../components/settings.ts";
-import { type Manifest, manifests } from "../../deploy/render/manifests.ts";
-import { type Recording, type RecordOptions, record } from "../../deploy/render/record.ts";
+import type { Manifest } from "../../deploy/render/manifests.ts";
 import { type PlatformOutputs, platform } from "../../stacks/platform.ts";
 import { PRESETS, type PresetName } from "../../stacks/presets/index.ts";
 import { providers } from "../../stacks/provider.ts";
 import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
 import { ALL_PARTS } from "./allParts.ts";
+import { type Recording, type RecordOptions, record } from "./record.ts";
+import { manifests } from "./recordedManifests.ts";
 
 export interface NamedStack {
   readonly title: string;

@@ -8,9 +8,9 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { freePorts } from "../../bench/brokers.ts";
-import type { RecordedResource } from "../../deploy/render/registration.ts";
 import { run } from "../../local/run.ts";
 import { until } from "./kube.ts";
+import type { RecordedResource } from "./registration.ts";
 
 interface Block {
   readonly attributes?: Readonly<Record<string, unknown>>;

@@ -5,11 +5,11 @@
 import "../../deploy/engine/lightSdk.ts";
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
-import { type RecordOptions, record } from "../../deploy/render/record.ts";
-import type { RecordedResource } from "../../deploy/render/registration.ts";
+import { type RecordOptions, record } from "./record.ts";
+import type { RecordedResource } from "./registration.ts";
 
-export type { RecordedResource } from "../../deploy/render/registration.ts";
-export { unknown } from "../../deploy/render/registration.ts";
+export type { RecordedResource } from "./registration.ts";
+export { unknown } from "./registration.ts";
 
 export interface World<T> {
   readonly result: T;

@@ -1,15 +1,15 @@
 /**
  * Runs the real program without engine, cluster or network, and records what it would register: inputs, secretness and
- * the resource options that Pulumi's own mocks hide. `render`, the golden files and the component tests stand on it.
+ * the resource options that Pulumi's own mocks hide. The golden files and the component tests stand on it.
  *
  * It closes what makes mock runs lie: an exception inside an `apply` (the resource would silently be missing) and a
  * resource that was constructed but never registered both reject the recording.
  */
-import "../engine/lightSdk.ts";
+import "../../deploy/engine/lightSdk.ts";
 import * as pulumi from "@pulumi/pulumi";
 import { READ_OUTPUTS, READ_RESOURCES, type StateResources } from "../../stacks/lastUp/engineCalls.ts";
 import { type RolloutRecord, STEPS_STASH } from "../../stacks/lastUp/read.ts";
-import { mockState, type ProviderCall } from "./mocks.ts";
+import { mockState, type ProviderCall } from "./providerMocks.ts";
 import { type RecordedResource, readRegistration, readRequest, unwrap } from "./registration.ts";
 
 export interface RecordOptions {

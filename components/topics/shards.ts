@@ -1,1 +1,0 @@
-export { shardTopics } from "../shared/shards.ts";
