@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { secondsUntilFull, sizeLimit } from "../../components/balance/forecast.ts";
 import { expandedSize, needsSizes, pause, producerRate } from "../../components/balance/guard/decision.ts";
+import { DiskGuard } from "../../components/balance/guard/guard.ts";
 import {
   exempt,
   GUARD_RATES,
@@ -11,6 +12,7 @@ import {
 } from "../../components/balance/guard/quotas.ts";
 import { capacityOf } from "../../components/balance/observe.ts";
 import type { Volume } from "../../components/balance/volumes.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
 const [FIRST, SECOND, THIRD] = GUARD_RATES;
@@ -53,6 +55,37 @@ describe("when the disk guard throttles producers", () => {
 
   it("as before where no broker reports a volume", () => {
     assert.deepEqual([producerRate([], 5, undefined), producerRate([], 5, SECOND)], [undefined, SECOND]);
+  });
+
+  it("for five minutes after a full broker has gone, and no longer", async () => {
+    let up = [0, 1];
+    let entries: QuotaEntry[] = [];
+    type Change = { entities: QuotaEntry["entity"]; ops: { key: string; value: number; remove: boolean }[] };
+    const call = ({ port }: { port?: number }, name: string, changes: Change[]) => {
+      if (name === "AlterClientQuotas")
+        entries = changes.flatMap(({ entities, ops }) => (ops[0]?.remove ? [] : [{ entity: entities, values: ops }]));
+      const directory = {
+        errorCode: 0,
+        totalBytes: BigInt(GIB),
+        usableBytes: BigInt((port === 1 ? 100 : 900) * MIB),
+        topics: [],
+      };
+      const brokers = up.map((id) => ({ nodeId: id, host: "localhost", port: id }));
+      return Promise.resolve({
+        errorCode: 0,
+        brokers,
+        results: [directory],
+        entries: name === "AlterClientQuotas" ? [] : entries,
+      });
+    };
+    const guard = new DiskGuard({ free: 5, expand: null }, undefined, () => undefined);
+    const rateAt = async (minute: number) => {
+      await guard.look({ call } as unknown as Cluster, minute * 60_000);
+      return guardRate(entries);
+    };
+    assert.equal(await rateAt(0), FIRST);
+    up = [0];
+    assert.deepEqual([await rateAt(4), await rateAt(6)], [FIRST, undefined]);
   });
 
   it("looks more often where little is free", () => {

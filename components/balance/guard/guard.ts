@@ -15,6 +15,8 @@ import { exempt, guardRate, type QuotaEntry, quotaChanges } from "./quotas.ts";
 /** A broker that hangs must not keep the guard from the others. */
 const ANSWER_MS = 3_000;
 const CLAIM_EVERY_MS = 30_000;
+/** Long enough for a restart. A broker that is away for longer may have been removed, and throttling does not help it. */
+const REMEMBER_MS = 300_000;
 const RETRY_MS = 5_000;
 
 export async function readQuotas(cluster: Cluster): Promise<readonly QuotaEntry[]> {
@@ -46,8 +48,8 @@ export class DiskGuard {
   readonly #order: GuardOrder;
   readonly #claims: Claims | undefined;
   readonly #say: (line: string) => void;
-  /** By broker. One that is down counts as it was last seen: it may be down because its volume is full. */
-  readonly #volumes = new Map<number, Volume>();
+  /** By broker. One that is down counts as it was last seen for a while: it may come back as full as it was. */
+  readonly #volumes = new Map<number, Volume & { readonly seenAt: number }>();
   readonly #claimAskedAt = new Map<number, number>();
 
   /** @param claims undefined where volumes are not expanded */
@@ -82,7 +84,7 @@ export class DiskGuard {
   }
 
   /** @returns milliseconds until the next look */
-  async look(cluster: Cluster): Promise<number> {
+  async look(cluster: Cluster, now = Date.now()): Promise<number> {
     const { free: percent } = this.#order;
     const { brokers } = await cluster.call("any", "Metadata", [], false, false);
     const reads = brokers.map(async ({ nodeId: id, host, port }) => {
@@ -91,9 +93,10 @@ export class DiskGuard {
         brief && percent !== null && needsSizes(brief, percent)
           ? await readVolume(cluster, { id, host, port }, true)
           : brief;
-      if (volume) this.#volumes.set(id, volume);
+      if (volume) this.#volumes.set(id, { ...volume, seenAt: now });
     });
     await Promise.race([Promise.allSettled(reads), sleep(ANSWER_MS, undefined, { ref: false })]);
+    for (const { id, seenAt } of this.#volumes.values()) if (now - seenAt > REMEMBER_MS) this.#volumes.delete(id);
     const volumes = [...this.#volumes.values()];
     // Not waited for: a slow API server must not delay the quotas.
     for (const volume of volumes.filter(isFilling)) void this.#expand(volume);
