@@ -1,6 +1,6 @@
 /** Alerts on disks that fill and on uneven brokers; metrics.ts has their numbers. */
 import type { Alert } from "../shared/alert.ts";
-import { type BalanceStack, GUARD_APP } from "./stack.ts";
+import { type BalanceStack, GUARD_APP, hasBalance } from "./stack.ts";
 
 export const ALERTS = {
   KafkaProducersThrottled: {
@@ -31,7 +31,7 @@ export const ALERTS = {
     below: true,
     for: "15m",
     severity: "warning",
-    when: ({ kafka }) => kafka.diskGuard !== null || kafka.storage.max !== null,
+    when: (stack) => hasBalance(stack) && (stack.kafka.diskGuard !== null || stack.kafka.storage.max !== null),
     expr: ({ of }, threshold) =>
       `max(${of("kube_deployment_status_replicas_available", `deployment="${GUARD_APP}"`)}) < ${threshold}`,
   },

@@ -2,12 +2,12 @@
 import { quantityBytes } from "../../kafka/values/units.ts";
 import type { Part } from "../shared/part.ts";
 import { ALERTS } from "./alerts.ts";
-import { type BalanceStack, GUARD_APP } from "./stack.ts";
+import { type BalanceStack, GUARD_APP, hasBalance } from "./stack.ts";
 
 export const balance = {
   title: "Balance and disk guard",
   resource: { type: "KafkaBalance", id: "balance" },
-  isOn: () => true,
+  isOn: hasBalance,
   rules: [
     {
       id: "storage-max-too-small",

@@ -14,6 +14,9 @@ export type BalanceStack = PartStack & {
   };
 };
 
+/** Every stack has it. A program that uses KafkaMonitoring alone has neither these settings nor their pods. */
+export const hasBalance = ({ kafka }: BalanceStack): boolean => "diskGuard" in kafka;
+
 /** Name of the CronJob and its account. Names here don't follow `names.brokers`, which may be too long for a suffix. */
 export const BALANCE = "kafka-balance";
 /** Name of the Deployment, and its label `app`. */

@@ -69,10 +69,10 @@ describe("KafkaSchemaRegistry", () => {
 
   it("lets applications register by one setting, else those alone who know its key", async () => {
     const closed = await make({ schemaRegistry: on });
-    assert.ok(orderOf(proxyRole, closed.one("Deployment")).key);
+    assert.ok(orderOf(proxyRole, closed.one("Deployment", "schema-registry-pods")).key);
     assert.equal(closed.all("Secret").filter(({ name }) => name === "schema-registry-key").length, 1);
     const open = await make({ schemaRegistry: { ...on, applicationsRegister: true } });
-    assert.equal(orderOf(proxyRole, open.one("Deployment")).key, undefined);
+    assert.equal(orderOf(proxyRole, open.one("Deployment", "schema-registry-pods")).key, undefined);
     assert.equal(open.all("Secret").filter(({ name }) => name === "schema-registry-key").length, 0);
   });
 
