@@ -147,6 +147,7 @@ const gone = (job: string, pod: string): Series => ({ [up(job, pod)]: null });
 
 export const WRONG: Readonly<Record<string, Series>> = {
   KafkaBrokerDown: { "kafka_brokers{}": at(2) },
+  KafkaVoterMissing: { [broker("kafka_server_raft_metrics_number_of_voters", "kafka-controller-0")]: at(2) },
   KafkaControllerDown: gone("kafka-controller", "kafka-controller-2"),
   KafkaNoActiveController: each(CONTROLLERS, (pod) => ({ [ACTIVE(pod)]: null })),
   KafkaMultipleActiveControllers: { [ACTIVE("kafka-controller-1")]: at(1) },

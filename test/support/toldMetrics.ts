@@ -28,6 +28,7 @@ function scraped(file: string): Set<string> {
 /** Told by others than this platform, and by whom. */
 const OF_OTHERS: Readonly<Record<string, string>> = {
   up: "Prometheus itself",
+  kafka_server_raft_metrics_number_of_voters: "nodes of Kafka 4",
   kubelet_volume_stats_available_bytes: "the kubelet, for every mounted claim",
   kubelet_volume_stats_capacity_bytes: "the kubelet, for every mounted claim",
   certmanager_certificate_expiration_timestamp_seconds: "cert-manager, which makes the certificates",

@@ -57,6 +57,18 @@ export const CLUSTER = {
     expr: (query, threshold) =>
       tooFew(query, query.stack.names.controllers, running(query, "kafka-controller"), threshold),
   },
+  KafkaVoterMissing: {
+    summary: "The metadata quorum has only {{ $value }} voters",
+    runbook: "coordination.md#more-and-fewer-controllers",
+    threshold: ({ controllers: { replicas } }) => replicas,
+    unit: "voters",
+    below: true,
+    for: "30m",
+    severity: "warning",
+    when: ({ coordination }) => phaseFacts(coordination).controllers.startsWith("kraft"),
+    // Kafka 4 has this metric; the voters of an older quorum can't change.
+    expr: ({ of }, threshold) => `max(${of("kafka_server_raft_metrics_number_of_voters")}) < ${threshold}`,
+  },
   KafkaNoActiveController: {
     summary: "The cluster has no active controller",
     runbook: "coordination.md#controller-election-failure",

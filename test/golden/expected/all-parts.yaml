@@ -5714,6 +5714,17 @@ resources:
                   environment: dev
                   severity: critical
                   system: kafka
+              - alert: KafkaVoterMissing
+                annotations:
+                  runbook_url: docs/runbooks/coordination.md#more-and-fewer-controllers
+                  summary: The metadata quorum has only {{ $value }} voters
+                expr: max(kafka_server_raft_metrics_number_of_voters{namespace="kafka"}) < 3
+                for: 30m
+                labels:
+                  namespace: kafka
+                  environment: dev
+                  severity: warning
+                  system: kafka
               - alert: KafkaNoActiveController
                 annotations:
                   runbook_url: docs/runbooks/coordination.md#controller-election-failure
