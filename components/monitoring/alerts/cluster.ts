@@ -59,7 +59,7 @@ export const CLUSTER = {
   },
   KafkaVoterMissing: {
     summary: "The metadata quorum has only {{ $value }} voters",
-    runbook: "coordination.md#more-and-fewer-controllers",
+    runbook: "coordination.md#add-or-remove-controllers",
     threshold: ({ controllers: { replicas } }) => replicas,
     unit: "voters",
     below: true,

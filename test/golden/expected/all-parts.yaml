@@ -5716,7 +5716,7 @@ resources:
                   system: kafka
               - alert: KafkaVoterMissing
                 annotations:
-                  runbook_url: docs/runbooks/coordination.md#more-and-fewer-controllers
+                  runbook_url: docs/runbooks/coordination.md#add-or-remove-controllers
                   summary: The metadata quorum has only {{ $value }} voters
                 expr: max(kafka_server_raft_metrics_number_of_voters{namespace="kafka"}) < 3
                 for: 30m
