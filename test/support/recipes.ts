@@ -54,7 +54,8 @@ export async function runRecipes(
   kinds: readonly Kind[] = ["sh", "endless"],
 ): Promise<Ran[]> {
   const functions = recipes(page, "").filter(({ kind }) => kind === "sh");
-  // Pages assume the stack prod and the namespace kafka. `deploy -- tool` takes a stack file's path too, and needs only the namespace.
+  // Pages assume the stack prod and the namespace kafka. `deploy -- tool` takes a stack file's path too, and needs only the namespace
+  // where it is given a context.
   const folder = mkdtempSync(join(tmpdir(), "recipes-"));
   const stackFile = join(folder, "Pulumi.recipes.yaml");
   writeFileSync(stackFile, `config:\n  kafka-platform:namespace: { name: ${namespace} }\n`);
@@ -64,7 +65,7 @@ export async function runRecipes(
       const script = [...functions.map((one) => one.text), text]
         .join("\n")
         .replaceAll("-n kafka ", `-n ${namespace} `)
-        .replaceAll(" tool prod ", ` tool ${stackFile} `);
+        .replaceAll(" tool prod ", ` tool --context "$(kubectl config current-context)" ${stackFile} `);
       const { code, output } = await runShell(script, kind === "endless" ? WATCHED_SECONDS : SECONDS);
       // Ended from here, as its user would.
       ran.push({ recipe: text, code: kind === "endless" ? (code ?? 0) : code, output });
