@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+import { AuthenticationError, NetworkError } from "@platformatic/kafka";
 import { secondsUntilFull, sizeLimit } from "../../components/balance/forecast.ts";
-import { expandedSize, needsSizes, pause, producerRate } from "../../components/balance/guard/decision.ts";
+import { expandedSize, needsSizes, pause, producerRate, type Usage } from "../../components/balance/guard/decision.ts";
 import { DiskGuard } from "../../components/balance/guard/guard.ts";
 import {
   exempt,
@@ -16,15 +19,16 @@ import type { Cluster } from "../../kafka/client/connection.ts";
 
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
 const [FIRST, SECOND, THIRD] = GUARD_RATES;
-const volume = (total: number, free: number, replicas = total - free): Volume => ({
+const volume = (total: number, free: number, replicas = total - free): Volume & Usage => ({
   id: 0,
   total,
   free,
+  replicas,
   sizes: new Map([["t-0", replicas]]),
 });
 
 describe("when the disk guard throttles producers", () => {
-  const rate = (one: Volume, now?: number) => producerRate([volume(500 * GIB, 400 * GIB), one], 5, now);
+  const rate = (one: Usage, now?: number) => producerRate([volume(500 * GIB, 400 * GIB), one], 5, now);
 
   it("below the percentage on any broker, and harder as the rest runs out", () => {
     assert.deepEqual(
@@ -93,6 +97,57 @@ describe("when the disk guard throttles producers", () => {
       [pause([volume(20 * GIB, 10 * GIB)], 5, false), pause([volume(400 * MIB, 200 * MIB)], 5, false)],
       [10_000, 500],
     );
+  });
+});
+
+describe("a look of the disk guard", () => {
+  /** @param directory gives a broker's free bytes of 10 GiB, and its topics */
+  const clusterOf = (count: number, directory: (id: number) => { free: number; topics?: object[] }) => {
+    const asked: string[] = [];
+    const brokers = Array.from({ length: count }, (_, id) => ({ nodeId: id, host: "localhost", port: id }));
+    const answer = ({ port = 0 }: { port?: number }, name: string, wanted: unknown) => {
+      asked.push(name);
+      if (name !== "DescribeLogDirs") return { errorCode: 0, brokers, entries: [] };
+      const { free, topics = [] } = directory(port);
+      const bytes = { totalBytes: BigInt(10 * GIB), usableBytes: BigInt(free) };
+      return { results: [{ errorCode: 0, ...bytes, topics: wanted === null ? topics : [] }] };
+    };
+    const call = (...args: Parameters<typeof answer>) => Promise.resolve().then(() => answer(...args));
+    return { asked, cluster: { call } as unknown as Cluster };
+  };
+  const newGuard = () => new DiskGuard({ free: 5, expand: null }, undefined, () => undefined);
+
+  it("is followed by the next before producers can reach the threshold, also where sizes were not asked for", async () => {
+    const { cluster } = clusterOf(1, () => ({ free: (512 + 500) * MIB }));
+    assert.equal(await newGuard().look(cluster), 2_000);
+  });
+
+  it("fails where a broker refuses its login, so that it logs in anew, but sets the quotas first", async () => {
+    const failing = (error: Error) =>
+      clusterOf(2, (id) => {
+        if (id === 1) throw error;
+        return { free: MIB };
+      });
+    await newGuard().look(failing(new NetworkError("connection refused")).cluster);
+    const { asked, cluster } = failing(new AuthenticationError("revoked"));
+    await assert.rejects(newGuard().look(cluster), /revoked/);
+    assert.ok(asked.includes("AlterClientQuotas"));
+  });
+
+  it("keeps nothing for each replica, as its heap has 64 MiB", async () => {
+    setFlagsFromString("--expose-gc");
+    const heap = () => {
+      (runInNewContext("gc") as () => void)();
+      return process.memoryUsage().heapUsed;
+    };
+    const partitions = [{ partitionIndex: 0, partitionSize: 1n }];
+    const topics = Array.from({ length: 10_000 }, (_, at) => ({ name: `topic-${at}`, partitions }));
+    const { cluster } = clusterOf(30, () => ({ free: MIB, topics }));
+    const [guard, before] = [newGuard(), heap()];
+    await guard.look(cluster);
+    const kept = heap() - before;
+    await guard.look(clusterOf(0, () => ({ free: 0 })).cluster);
+    assert.ok(kept < 5 * MIB, `${kept} bytes`);
   });
 });
 

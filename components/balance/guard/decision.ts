@@ -1,8 +1,14 @@
 /** When the disk guard throttles producers, and when it expands a volume: pure. */
 import type { Claim } from "../../rollout/volumes/claims.ts";
 import { claimBytes } from "../../rollout/volumes/claims.ts";
-import { replicaBytes, type Volume } from "../volumes.ts";
+import type { Volume } from "../volumes.ts";
 import { GUARD_RATES } from "./quotas.ts";
+
+/** What the guard keeps of a volume. The sizes of all replicas of a large cluster would not fit into its heap. */
+export interface Usage extends Omit<Volume, "sizes"> {
+  /** Bytes of all replicas; all that is used, where their sizes were not asked for. */
+  readonly replicas: number;
+}
 
 const MIB = 2 ** 20;
 /** So many times the threshold has to be free again before producers are let go. */
@@ -14,8 +20,8 @@ const FASTEST = 250 * MIB;
  * Bytes that have to stay free. The percentage is of what Kafka has or could have, so that a large disk which others have filled is no
  * reason to throttle. On a small volume that would be less than producers write between two looks.
  */
-export const threshold = (volume: Volume, percent: number): number =>
-  Math.max((percent / 100) * (replicaBytes(volume) + volume.free), Math.min(128 * MIB, volume.total / 4));
+export const threshold = (volume: Usage, percent: number): number =>
+  Math.max((percent / 100) * (volume.replicas + volume.free), Math.min(128 * MIB, volume.total / 4));
 
 /** Whether a decision depends on the sizes of a volume's replicas, which take a large answer. */
 export const needsSizes = ({ total, free }: Volume, percent: number): boolean =>
@@ -25,7 +31,7 @@ export const needsSizes = ({ total, free }: Volume, percent: number): boolean =>
  * Followers fill too, so the fullest volume decides for all brokers.
  * @param now the rate that is set; undefined, also as the result, where nobody is throttled
  */
-export function producerRate(volumes: readonly Volume[], percent: number, now: number | undefined): number | undefined {
+export function producerRate(volumes: readonly Usage[], percent: number, now: number | undefined): number | undefined {
   if (volumes.length === 0) return now;
   const left = Math.min(...volumes.map((volume) => volume.free / threshold(volume, percent)));
   if (left >= (now === undefined ? 1 : RELEASE)) return undefined;
@@ -33,20 +39,20 @@ export function producerRate(volumes: readonly Volume[], percent: number, now: n
 }
 
 /** Milliseconds until the next look: too few for producers to use up what is free above the threshold. */
-export function pause(volumes: readonly Volume[], percent: number, isThrottled: boolean): number {
+export function pause(volumes: readonly Usage[], percent: number, isThrottled: boolean): number {
   if (isThrottled || volumes.length === 0) return 5_000;
   const seconds = Math.min(...volumes.map((volume) => (volume.free - threshold(volume, percent)) / FASTEST));
   return 1000 * Math.min(10, Math.max(0.5, seconds));
 }
 
 /** Before the first alert, at 80 %. */
-export const isFilling = ({ total, free }: Volume): boolean => free < total / 4;
+export const isFilling = ({ total, free }: Usage): boolean => free < total / 4;
 
 /**
  * Bytes to request for a claim whose volume is filling: half as much again, as clouds change a volume only every few hours.
  * @returns undefined at the maximum, while an expansion is under way, and where the file system is not the claim's own
  */
-export function expandedSize({ total }: Volume, claim: Claim, max: number): number | undefined {
+export function expandedSize({ total }: Usage, claim: Claim, max: number): number | undefined {
   const requested = claimBytes(claim.spec?.resources?.requests?.storage ?? "0");
   const capacity = claimBytes(claim.status?.capacity?.storage ?? "0");
   // A file system takes up to a fifth of a small volume for itself.

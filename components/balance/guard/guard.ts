@@ -3,13 +3,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ClientQuotaKeys } from "@platformatic/kafka";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
-import { explain, explainCode, TransientError } from "../../../kafka/client/retry.ts";
+import { explain, explainCode, isTransient, TransientError } from "../../../kafka/client/retry.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { some } from "../../../kafka/values/words.ts";
 import type { Claims } from "../../rollout/volumes/kubernetes.ts";
 import type { GuardOrder } from "../order.ts";
-import { readVolume, type Volume } from "../volumes.ts";
-import { expandedSize, isFilling, needsSizes, pause, producerRate, threshold } from "./decision.ts";
+import { readVolume, replicaBytes } from "../volumes.ts";
+import { expandedSize, isFilling, needsSizes, pause, producerRate, threshold, type Usage } from "./decision.ts";
 import { exempt, guardRate, type QuotaEntry, quotaChanges } from "./quotas.ts";
 
 /** A broker that hangs must not keep the guard from the others. */
@@ -49,7 +49,7 @@ export class DiskGuard {
   readonly #claims: Claims | undefined;
   readonly #say: (line: string) => void;
   /** By broker. One that is down counts as it was last seen for a while: it may come back as full as it was. */
-  readonly #volumes = new Map<number, Volume & { readonly seenAt: number }>();
+  readonly #volumes = new Map<number, Usage & { readonly seenAt: number }>();
   readonly #claimAskedAt = new Map<number, number>();
 
   /** @param claims undefined where volumes are not expanded */
@@ -89,13 +89,16 @@ export class DiskGuard {
     const { brokers } = await cluster.call("any", "Metadata", [], false, false);
     const reads = brokers.map(async ({ nodeId: id, host, port }) => {
       const brief = await readVolume(cluster, { id, host, port }, false);
-      const volume =
-        brief && percent !== null && needsSizes(brief, percent)
-          ? await readVolume(cluster, { id, host, port }, true)
-          : brief;
-      if (volume) this.#volumes.set(id, { ...volume, seenAt: now });
+      const withSizes = brief !== undefined && percent !== null && needsSizes(brief, percent);
+      const volume = withSizes ? await readVolume(cluster, { id, host, port }, true) : brief;
+      if (!volume) return;
+      const { total, free } = volume;
+      const replicas = withSizes ? replicaBytes(volume) : total - free;
+      this.#volumes.set(id, { id, total, free, replicas, seenAt: now });
     });
-    await Promise.race([Promise.allSettled(reads), sleep(ANSWER_MS, undefined, { ref: false })]);
+    const errors: unknown[] = [];
+    const all = Promise.all(reads.map((read) => read.catch((error: unknown) => errors.push(error))));
+    await Promise.race([all, sleep(ANSWER_MS, undefined, { ref: false })]);
     for (const { id, seenAt } of this.#volumes.values()) if (now - seenAt > REMEMBER_MS) this.#volumes.delete(id);
     const volumes = [...this.#volumes.values()];
     // Not waited for: a slow API server must not delay the quotas.
@@ -106,15 +109,17 @@ export class DiskGuard {
     const rate = percent === null ? undefined : producerRate(volumes, percent, before);
     const changed = await setRate(cluster, quotas, rate);
     if (changed > 0 && rate !== before) this.#tell(volumes, quotas, rate);
+    // Open connections outlive a revoked password, so only a broker that has restarted refuses it. `run` then reads the login anew.
+    for (const error of errors) if (!isTransient(error)) throw error;
     return pause(volumes, percent ?? 0, rate !== undefined);
   }
 
-  #tell(volumes: readonly Volume[], quotas: readonly QuotaEntry[], rate: number | undefined): void {
+  #tell(volumes: readonly Usage[], quotas: readonly QuotaEntry[], rate: number | undefined): void {
     if (rate === undefined) {
       this.#say("producers are no longer throttled");
       return;
     }
-    const least = (volume: Volume) => threshold(volume, this.#order.free ?? 0);
+    const least = (volume: Usage) => threshold(volume, this.#order.free ?? 0);
     const full = volumes
       .filter((volume) => volume.free < least(volume))
       .map((one) => `broker ${one.id} has ${humanBytes(one.free)} free, expected ${humanBytes(least(one))}`);
@@ -125,7 +130,7 @@ export class DiskGuard {
     if (others.length > 0) this.#say(`not throttled, as their client ids have quotas of their own: ${some(others)}`);
   }
 
-  async #expand(volume: Volume): Promise<void> {
+  async #expand(volume: Usage): Promise<void> {
     const { expand } = this.#order;
     const name = expand?.claims[volume.id];
     if (!this.#claims || !expand || name === undefined) return;
