@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
-import { unhealthy } from "../../components/balance/job/mover.ts";
+import { NetworkError } from "@platformatic/kafka";
+import { executePlan, type MoverOptions, unhealthy } from "../../components/balance/job/mover.ts";
 import { type Job, reasonToGiveWay } from "../../components/balance/job/otherJobs.ts";
 import { MoveQueue, stepsOf } from "../../components/balance/job/queue.ts";
 import type { SizedMove } from "../../components/balance/planner/model.ts";
 import type { ClusterState, PartitionState } from "../../components/rollout/reassign/state.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 
 const move = (partition: number, from: number[], replicas: number[], bytes = 10): SizedMove => ({
   topic: "t",
@@ -36,12 +38,31 @@ const numbers = (moves: readonly SizedMove[]) => moves.map(({ partition }) => pa
 
 describe("the queue of a balance", () => {
   it("moves one replica of a partition at a time", () => {
-    assert.deepEqual(stepsOf(move(0, [0, 1], [3, 2], 20)), [move(0, [0, 1], [3, 1]), move(0, [3, 1], [3, 2])]);
+    assert.deepEqual(stepsOf(move(0, [0, 1], [3, 2], 20), []), [move(0, [0, 1], [3, 1]), move(0, [3, 1], [3, 2])]);
+  });
+
+  it("keeps a partition in all its racks after each step, as a balance may end there", () => {
+    const brokers = [0, 1, 2, 3, 4, 5].map((id) => ({ id, rack: `rack-${id % 3}` }));
+    for (const target of [
+      [4, 3, 2],
+      [5, 3, 4],
+    ]) {
+      const steps = stepsOf(move(0, [0, 1, 2], target), brokers).map(({ replicas }) => replicas);
+      assert.deepEqual(steps.at(-1), target);
+      for (const replicas of steps) assert.equal(new Set(replicas.map((id) => id % 3)).size, 3, replicas.join());
+    }
+  });
+
+  it("counts a move as begun whose answer was lost", () => {
+    const queue = new MoveQueue([move(0, [0], [1])], [], 0);
+    queue.update(stateOf({ replicas: [1, 0], target: [1], moving: true }), 20_000);
+    assert.deepEqual([numbers(queue.running), queue.skipped], [[0], []]);
   });
 
   it("has a broker in four copies at most, and begins the next when one is through", () => {
     const queue = new MoveQueue(
       [0, 1, 2, 3, 4, 5].map((partition) => move(partition, [0], [1])),
+      [],
       0,
     );
     const first = queue.next(stateOf([0], [0], [0], [0], [0], [0]), ROOM);
@@ -54,7 +75,7 @@ describe("the queue of a balance", () => {
   });
 
   it("begins no copy that has no room beside those that run, but changes leaders", () => {
-    const queue = new MoveQueue([move(0, [0], [1], 600), move(1, [0], [1], 600), move(2, [0, 1], [1, 0], 0)], 0);
+    const queue = new MoveQueue([move(0, [0], [1], 600), move(1, [0], [1], 600), move(2, [0, 1], [1, 0], 0)], [], 0);
     const state = stateOf([0], [0], [0, 1]);
     const first = queue.next(state, ROOM);
     queue.begun(first, 0);
@@ -62,13 +83,77 @@ describe("the queue of a balance", () => {
   });
 
   it("leaves alone what others have changed or deleted, but not for metadata that is a moment late", () => {
-    const queue = new MoveQueue([move(0, [0], [1]), move(1, [0], [1]), move(2, [0], [1])], 0);
+    const queue = new MoveQueue([move(0, [0], [1]), move(1, [0], [1]), move(2, [0], [1])], [], 0);
     queue.begun([move(0, [0], [1])], 0);
     const state = stateOf([0], [0, 2]);
     queue.update(state, 1_000);
     assert.deepEqual([queue.skipped, queue.next(state, ROOM)], [["t-2"], []]);
     queue.update(state, 20_000);
     assert.deepEqual([queue.skipped, queue.size, queue.moved], [["t-2", "t-0", "t-1"], 0, 0]);
+  });
+});
+
+describe("the mover, when a broker fails after its copies have begun", () => {
+  const MOVES = [0, 1].map((partition) => move(partition, [0, 1], [2, 1]));
+
+  /** @param isFenced false: broker 1 has crashed, and metadata still lists it @param isr of the partitions from then on */
+  async function afterFailure(isFenced: boolean, isr: number[][], more: Partial<MoverOptions> = {}) {
+    const { brokers } = stateOf();
+    const moving = new Set<number>();
+    const cancelled: number[] = [];
+    let hasFailed = false;
+    const answer = ({ port }: { port?: number }, name: string, ...args: unknown[]) => {
+      if (hasFailed && port === 1 && cancelled.length === 0) throw new NetworkError("connection refused");
+      if (name === "DescribeLogDirs")
+        return { results: [{ errorCode: 0, totalBytes: 1_000n, usableBytes: 1_000n, topics: [] }] };
+      if (name === "AlterPartitionReassignments") {
+        const topics = args[2] as { partitions: { partitionIndex: number; replicas: number[] | null }[] }[];
+        for (const { partitionIndex, replicas } of topics.flatMap(({ partitions }) => partitions))
+          if (replicas) moving.add(partitionIndex);
+          else if (moving.delete(partitionIndex)) cancelled.push(partitionIndex);
+        hasFailed = true;
+      }
+      const partitions =
+        name === "Metadata"
+          ? isr.map((ids, partitionIndex) => ({
+              partitionIndex,
+              replicaNodes: [0, 1],
+              leaderId: 0,
+              isrNodes: hasFailed ? ids : [0, 1],
+            }))
+          : [...moving].map((partitionIndex) => ({ partitionIndex, replicas: [2, 1, 0], removingReplicas: [0] }));
+      const up = brokers.filter(({ id }) => !(hasFailed && isFenced && id === 1));
+      const listed = up.map((one) => ({ ...one, nodeId: one.id }));
+      return { errorCode: 0, brokers: listed, topics: [{ name: "t", partitions }], responses: [], results: [] };
+    };
+    const call = (...args: Parameters<typeof answer>) => Promise.resolve().then(() => answer(...args));
+    const { outcome, reason } = await executePlan({ call } as unknown as Cluster, MOVES, {
+      retry: { deadline: Date.now() + 60_000, say: () => undefined },
+      brokers,
+      throttle: null,
+      keepFree: () => 0,
+      giveWay: () => Promise.resolve(undefined),
+      tolerance: 0,
+      ...more,
+    });
+    return { outcome, reason, cancelled };
+  }
+  const BOTH = [0, 1];
+
+  it("cancels them where the broker gives no answer, instead of waiting for it", async () => {
+    const expected = { outcome: "cancelled", reason: "connection refused", cancelled: [0, 1] };
+    assert.deepEqual(await afterFailure(false, [BOTH, BOTH]), expected);
+  });
+
+  it("still gives way to an up meanwhile", async () => {
+    const reasons = [undefined, undefined, "an up"];
+    const giveWay = () => Promise.resolve(reasons.shift());
+    const { outcome } = await afterFailure(false, [BOTH, BOTH], { giveWay, tolerance: 60_000 });
+    assert.equal(outcome, "paused");
+  });
+
+  it("cancels no copy that is in sync already, as that would shrink the ISR further", async () => {
+    assert.deepEqual((await afterFailure(true, [[0, 2], [0]])).cancelled, [1]);
   });
 });
 

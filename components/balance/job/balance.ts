@@ -60,7 +60,7 @@ export async function balance(
     outcome,
     reason: why,
     ...moved
-  } = await executePlan(cluster, moves, { retry, replicas, throttle, keepFree, giveWay });
+  } = await executePlan(cluster, moves, { retry, brokers, throttle, keepFree, giveWay });
   const sum = `${count(moved.partitions, "partition")} reassigned, ${humanBytes(moved.bytes)} copied`;
   if (why === undefined) return end(EXIT.ok, { outcome, plan, moved }, `done: ${sum}; no reassignment runs`);
   return end(

@@ -5,9 +5,17 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import {
+  explain,
+  explainCode,
+  isTransient,
+  type RetryOptions,
+  retryUntil,
+  TransientError,
+} from "../../../kafka/client/retry.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { count, some } from "../../../kafka/values/words.ts";
+import type { BrokerPlace } from "../../rollout/reassign/layout.ts";
 import { type ClusterState, observeCluster, partitionName } from "../../rollout/reassign/state.ts";
 import { throttle, throttleRunning, unthrottle } from "../../rollout/reassign/throttle.ts";
 import { electPreferred } from "../../rollout/settle/leaders.ts";
@@ -18,8 +26,8 @@ import { MoveQueue } from "./queue.ts";
 
 export interface MoverOptions {
   readonly retry: RetryOptions;
-  /** Brokers that there should be. */
-  readonly replicas: number;
+  /** Those that the plan was made for. */
+  readonly brokers: readonly BrokerPlace[];
   /** Bytes a second and broker; null for no limit. */
   readonly throttle: number | null;
   /** Bytes that no copy may take of a broker's free space. */
@@ -63,7 +71,7 @@ export async function executePlan(
 ): Promise<Moved> {
   const { retry, tolerance = TOLERANCE_MS } = options;
   const ask = <T>(attempt: () => Promise<T>) => retryUntil("an answer about reassignments", retry, attempt);
-  const queue = new MoveQueue(moves, Date.now());
+  const queue = new MoveQueue(moves, options.brokers, Date.now());
   const end = (outcome: Moved["outcome"], reason?: string): Moved => {
     if (queue.skipped.length > 0) retry.say(`left alone, as others changed them meanwhile: ${some(queue.skipped)}`);
     return { outcome, ...(reason === undefined ? {} : { reason }), partitions: queue.moved, bytes: queue.copied };
@@ -79,15 +87,15 @@ export async function executePlan(
     // Throttles stay for the copies that run; whoever comes next waits for those and removes them.
     if (other !== undefined) return end("paused", other);
 
-    const problem = unhealthy(state, options.replicas);
+    // Not retried on this state: a broker that has crashed is listed for some seconds more, and may never answer again.
+    const problem =
+      unhealthy(state, options.brokers.length) ?? (await failureOf(beginNext(cluster, state, queue, options)));
     if (problem === undefined) healthyAt = now;
     else if (now - healthyAt > tolerance) {
-      const running = queue.running.map((step) => ({ ...step, replicas: null }));
-      await ask(() => reassign(cluster, running));
+      await ask(() => cancel(cluster, queue));
       await ask(() => removeThrottles(cluster));
       return end("cancelled", problem);
     }
-    if (problem === undefined) await ask(() => beginNext(cluster, state, queue, options));
 
     if (problem !== undefined || queue.running.length > 0 || state.partitions.some(({ moving }) => moving))
       busyAt = now;
@@ -103,6 +111,17 @@ export async function executePlan(
     retry.say(problem ?? (queue.size > 0 ? progress : "waiting for the reassignments that run"));
   }
   return end("paused", "kafka.rebalance.timeout is over");
+}
+
+/** Why an attempt has failed, where a later one may succeed. */
+async function failureOf(attempt: Promise<void>): Promise<string | undefined> {
+  try {
+    await attempt;
+    return undefined;
+  } catch (error) {
+    if (!isTransient(error)) throw error;
+    return explain(error);
+  }
 }
 
 async function beginNext(
@@ -122,6 +141,11 @@ async function beginNext(
     options.retry.say(
       `~ ${partitionName(topic, partition)}  [${from.join(", ")}] → [${replicas.join(", ")}]  ${humanBytes(bytes)}`,
     );
+}
+
+async function cancel(cluster: Cluster, queue: MoveQueue): Promise<void> {
+  const steps = queue.cancellable(await observeCluster(cluster)).map((step) => ({ ...step, replicas: null }));
+  await reassign(cluster, steps);
 }
 
 async function removeThrottles(cluster: Cluster): Promise<void> {

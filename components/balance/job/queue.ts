@@ -1,4 +1,5 @@
 /** Which moves of a plan may begin now, and which are through: pure bookkeeping, fed with each look at the cluster. */
+import type { BrokerPlace } from "../../rollout/reassign/layout.ts";
 import { type ClusterState, type PartitionState, partitionName } from "../../rollout/reassign/state.ts";
 import type { SizedMove } from "../planner/model.ts";
 
@@ -18,13 +19,19 @@ interface Entry {
 const nameOf = ({ topic, partition }: Pick<SizedMove, "topic" | "partition">) => partitionName(topic, partition);
 const without = (ids: readonly number[], others: readonly number[]) => ids.filter((id) => !others.includes(id));
 
-/** One replica at a time, so that a leader never feeds several new followers of a partition. */
-export function stepsOf(move: SizedMove): SizedMove[] {
+/**
+ * One replica at a time, so that a leader never feeds several new followers of a partition. A balance may end after any step, so each
+ * is the one that keeps the most racks.
+ */
+export function stepsOf(move: SizedMove, brokers: readonly BrokerPlace[]): SizedMove[] {
   const [added, removed] = [without(move.replicas, move.from), without(move.from, move.replicas)];
   if (added.length < 2) return [move];
-  const replicas = move.from.map((id) => (id === removed[0] ? (added[0] ?? id) : id));
+  const racks = (ids: readonly number[]) => new Set(ids.map((id) => brokers.find((one) => one.id === id)?.rack ?? id));
+  const [replicas = move.replicas] = removed
+    .flatMap((from) => added.map((to) => move.from.map((id) => (id === from ? to : id))))
+    .sort((a, b) => racks(b).size - racks(a).size);
   const bytes = move.bytes / added.length;
-  return [{ ...move, replicas, bytes }, ...stepsOf({ ...move, from: replicas, bytes: move.bytes - bytes })];
+  return [{ ...move, replicas, bytes }, ...stepsOf({ ...move, from: replicas, bytes: move.bytes - bytes }, brokers)];
 }
 
 export class MoveQueue {
@@ -34,9 +41,9 @@ export class MoveQueue {
   moved = 0;
   copied = 0;
 
-  constructor(moves: readonly SizedMove[], now: number) {
+  constructor(moves: readonly SizedMove[], brokers: readonly BrokerPlace[], now: number) {
     this.#open = new Map(
-      moves.map((move) => [nameOf(move), { steps: stepsOf(move), isBegun: false, expectedAt: now }]),
+      moves.map((move) => [nameOf(move), { steps: stepsOf(move, brokers), isBegun: false, expectedAt: now }]),
     );
   }
 
@@ -47,6 +54,12 @@ export class MoveQueue {
 
   get running(): SizedMove[] {
     return [...this.#open.values()].flatMap(({ steps, isBegun }) => (isBegun ? steps.slice(0, 1) : []));
+  }
+
+  /** Running copies but those whose new replica is in sync already: cancelling takes that out of the ISR, even if it is the last. */
+  cancellable({ partitions }: ClusterState): SizedMove[] {
+    const isrs = new Map(partitions.map((one) => [nameOf(one), one.isr]));
+    return this.running.filter((step) => without(isrs.get(nameOf(step)) ?? [], step.from).length === 0);
   }
 
   update({ partitions }: ClusterState, now: number): void {
@@ -63,6 +76,8 @@ export class MoveQueue {
   #advance(entry: Entry, partition: PartitionState | undefined, now: number): boolean {
     const [step] = entry.steps;
     if (!partition || !step) return false;
+    // A request that failed may have been carried out all the same.
+    entry.isBegun ||= partition.target.join() === step.replicas.join();
     const expected = entry.isBegun ? step.replicas : step.from;
     if (partition.target.join() !== expected.join()) return now - entry.expectedAt < LAG_MS;
     entry.expectedAt = now;
