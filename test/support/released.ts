@@ -1,6 +1,6 @@
 /** The program of a released commit, in a folder of its own beside today's packages. */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -28,7 +28,10 @@ export async function released(commit: string): Promise<Released> {
       cause: error,
     });
   }
-  symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
+  // Without the cache of bundles, by which the release would run today's agent, or today's program the release's.
+  mkdirSync(join(folder, "node_modules"));
+  for (const name of readdirSync(join(ROOT, "node_modules")).filter((one) => one !== ".cache"))
+    symlinkSync(join(ROOT, "node_modules", name), join(folder, "node_modules", name));
   const url = pathToFileURL(join(folder, "deploy/index.ts")).href;
   return {
     deploy: (await import(url)) as typeof deploy,
