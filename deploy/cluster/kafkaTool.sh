@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Runs one of Kafka's tools in a node's pod, with the address and the login of a properties file there.
 # Arguments: the file, the flag for the address, the tool's login flag before Kafka 4.2, the tool, its own arguments.
 # Without a file nothing is added; with "own" for the login flag, the arguments have a login.
@@ -14,8 +15,8 @@ verb=
 case $former in
   "") ;;
   own) login= ;;
-  *) "$tool" $verb --help 2>&1 </dev/null | grep -q -e "$login" || login=$former ;;
+  *) "$tool" ${verb:+"$verb"} --help 2>&1 </dev/null | grep -q -e "$login" || login=$former ;;
 esac
 [ -z "$login" ] || set -- "$login" "$file" "$@"
 [ -z "$address" ] || set -- "$address" "$(sed -n 's/^bootstrap\.[a-z]*=//p' "$file")" "$@"
-exec "$tool" $verb "$@"
+exec "$tool" ${verb:+"$verb"} "$@"
