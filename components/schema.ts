@@ -6,6 +6,7 @@
 import "./shared/settings/notCompiled.ts";
 import * as z from "zod";
 import { PASSWORD_ROTATIONS } from "../kafka/access/platformLogins.ts";
+import { additionsSettings } from "./additions/settings.ts";
 import { agentSettings } from "./agent/settings.ts";
 import { benchmarkSettings } from "./benchmark/settings.ts";
 import {
@@ -220,6 +221,7 @@ const ALL = [
   benchmarkSettings,
   clientsSettings,
   scheduling,
+  additionsSettings,
   agentSettings,
   verifySettings,
   section({

@@ -1,5 +1,6 @@
 /** All that a stack file asks for, as plain data. */
 
+import { withAdditions } from "../components/additions/objects.ts";
 import { agentObjects } from "../components/agent/objects.ts";
 import { CLUSTER, clusterIdObjects } from "../components/brokers/clusterIdObjects.ts";
 import { nodeMetricsObjects } from "../components/brokers/metricsObjects.ts";
@@ -28,8 +29,10 @@ import { backupAheadOfChange, parts } from "./parts.ts";
 import { type Stack, stackOf } from "./stack.ts";
 import { verification } from "./verification.ts";
 
+export const platformObjects = (stack: Stack): Group[] => withAdditions(ownObjects(stack), stack.settings);
+
 /** In the order of an `up`: each comes after those that it names, as far as the stack has them. */
-export const platformObjects = (stack: Stack): Group[] =>
+const ownObjects = (stack: Stack): Group[] =>
   [
     namespace(stack),
     networkPolicies(stack),

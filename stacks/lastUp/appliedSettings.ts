@@ -114,6 +114,7 @@ function newValues(before: Tree | undefined, next: Tree, above: readonly string[
     if (former === undefined) {
       if (before !== undefined && canBeTakenBack(path)) return [];
       if (valueAt(DEFAULTS, path) === null) return [[path, null] as const];
+      if (formatPath(path) === "additions") return [[path, {}] as const];
       if (!isTree(value) || Object.keys(value).length === 0) return [[path, value] as const];
     }
     return isTree(value) ? newValues(former, value, path) : [];

@@ -51,6 +51,7 @@ function labelMaps({
   scheduling,
   clients,
   monitoring,
+  additions,
 }: Settings): { path: string[]; map: Readonly<Record<string, string>> }[] {
   return [
     { path: ["labels"], map: labels },
@@ -61,6 +62,7 @@ function labelMaps({
       path: ["clients", "namespaces", name, "labels"],
       map: client.labels ?? {},
     })),
+    ...Object.entries(additions).map(([app, own]) => ({ path: ["additions", app, "labels"], map: own.labels ?? {} })),
   ];
 }
 
@@ -88,15 +90,20 @@ export const METADATA_RULES: readonly Rule[] = [
     severity: ERROR,
     overridable: false,
     summary: "Annotation keys have a form that Kubernetes accepts.",
-    check: ({ externalAccess: { annotations } }) =>
-      Object.keys(annotations)
-        .filter((key) => !isKey(key.toLowerCase()))
-        .map((key) => ({
-          path: formatPath(["externalAccess", "annotations", key]),
-          found: JSON.stringify(key),
-          expected: 'a key such as "external-dns.alpha.kubernetes.io/hostname"',
-          remedy: "respell the key",
-        })),
+    check: ({ externalAccess, additions }) =>
+      [
+        [["externalAccess"], externalAccess] as const,
+        ...Object.entries(additions).map(([app, own]) => [["additions", app], own] as const),
+      ].flatMap(([above, { annotations = {} }]) =>
+        Object.keys(annotations)
+          .filter((key) => !isKey(key.toLowerCase()))
+          .map((key) => ({
+            path: formatPath([...above, "annotations", key]),
+            found: JSON.stringify(key),
+            expected: 'a key such as "external-dns.alpha.kubernetes.io/hostname"',
+            remedy: "respell the key",
+          })),
+      ),
   },
   {
     id: "toleration-invalid",

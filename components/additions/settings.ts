@@ -1,0 +1,63 @@
+/** What a stack adds to the platform's pods. Entries are written as in a pod's spec; the API server checks the fields not named here. */
+import * as z from "zod";
+import { type SettingsOf, section } from "../shared/settings/section.ts";
+import { image, labels, resources } from "../shared/settings/values.ts";
+
+const name = z
+  .string()
+  .regex(/^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/, { error: 'expected a name such as "log-shipper": a-z, 0-9 and -' });
+
+const fields = z.record(z.string(), z.unknown());
+
+const variable = z
+  .strictObject({
+    name: z.string().regex(/^[A-Za-z_][\w.-]*$/, { error: 'expected the name of a variable such as "TZ"' }),
+    value: z
+      .union([z.string(), z.number(), z.boolean()], { error: "expected text, a number, true or false" })
+      .transform(String)
+      .optional(),
+    valueFrom: fields.optional().meta({ description: "Source of the value, such as secretKeyRef" }),
+  })
+  .refine(({ value, valueFrom }) => (value === undefined) !== (valueFrom === undefined), {
+    error: "expected either value or valueFrom",
+  });
+
+/** Kubernetes takes a volume without a source for an emptyDir. */
+const volume = z.looseObject({ name }).refine((one) => Object.keys(one).length === 2, {
+  error: "expected a name and one source, such as configMap, secret or emptyDir",
+});
+
+const mount = z.looseObject({
+  name: name.meta({ description: "Volume, of the additions or of the platform" }),
+  mountPath: z.string().regex(/^\/[^:]*$/, { error: 'expected an absolute path such as "/etc/krb5"' }),
+});
+
+const container = z.looseObject({
+  name,
+  image,
+  resources,
+  env: z.array(variable).optional(),
+  volumeMounts: z.array(mount).optional(),
+  ports: z.array(z.looseObject({ containerPort: z.int().min(1).max(65_535) })).optional(),
+  securityContext: fields.optional().meta({ description: "Laid over that of the platform's containers, key by key" }),
+});
+
+const ofApp = z.strictObject({
+  labels: labels.optional().meta({ description: "Labels of the pods" }),
+  annotations: labels.optional().meta({ description: "Annotations of the pods" }),
+  env: z.array(variable).optional().meta({ description: "Variables of the pods' first container" }),
+  volumes: z.array(volume).optional().meta({ description: "Volumes of the pods" }),
+  volumeMounts: z.array(mount).optional().meta({ description: "Mounts of the pods' first container" }),
+  containers: z.array(container).optional().meta({ description: "Further containers; not for Jobs" }),
+});
+
+export const additionsSettings = section({
+  key: "additions",
+  description: "Additions to pods, by their label app",
+  schema: z.record(z.string(), ofApp).meta({ description: "Value of the pods' label app → what is added to them" }),
+  defaults: {},
+});
+
+export type Additions = SettingsOf<typeof additionsSettings>;
+export type PodAdditions = Additions[string];
+export type AddedContainer = NonNullable<PodAdditions["containers"]>[number];
