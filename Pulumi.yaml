@@ -127,6 +127,10 @@ config:
     type: object
     description: "Placement of pods: antiAffinity, zoneSpread, nodeSelector, tolerations, priorityClass"
     default: {}
+  additions:
+    type: object
+    description: Additions to pods, by their label app
+    default: {}
   agent:
     type: object
     description: "Jobs and sidecars inside the cluster: image, resources, sidecarResources"
