@@ -26,6 +26,7 @@ import { cutsClientsOff } from "../plan/reading.ts";
 import { count, runProgram, say } from "./arguments.ts";
 import { addBalanceCommand } from "./balance.ts";
 import { exitCode, exitCodeHelp, REFUSED, STOPPED, UNCONFIRMED, UNHEALTHY } from "./exitCodes.ts";
+import { addGroupsCommand } from "./groups.ts";
 import { addKafkaCommands } from "./kafkaCommands.ts";
 import * as next from "./next.ts";
 import { whenOrphaned } from "./orphaned.ts";
@@ -295,6 +296,7 @@ command("cancel", "Release the state lock that a killed operation left behind.",
 });
 
 addKafkaCommands(program);
+addGroupsCommand(program, confirm);
 addBalanceCommand(program, confirm);
 
 await runProgram(program, (error) => {

@@ -1,12 +1,21 @@
 /** What production asks for on its first day, on one platform of three small combined nodes. */
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { Producer, stringSerializers } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
+import { applyReset, groupLags, groupsAgent, planReset } from "../../deploy/cluster/groups.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { layout } from "../../local/layout.ts";
+import { startGroupReader } from "../support/groupReader.ts";
 import { until } from "../support/kube.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { runRecipes } from "../support/recipes.ts";
 import { load } from "../support/settings.ts";
 
 const DEFAULTS = load({}).settings;
 const BROKERS = ["kafka-0", "kafka-1", "kafka-2"];
+/** Of a kilobyte each, in one partition. */
+const RECORDS = 3000;
 
 const STACK = {
   preset: "none",
@@ -23,6 +32,9 @@ const STACK = {
   topics: {
     items: {
       orders: { partitions: 3 },
+      history: {
+        partitions: 1,
+      },
     },
   },
   additions: {
@@ -47,14 +59,40 @@ const STACK = {
 describe("a platform on its first day in production", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
+  /** Record n of `history` is dated n milliseconds after it. */
+  const written = Date.now();
 
   before(async () => {
     platform = await PlatformUnderTest.open("day-one", STACK);
     await platform.up();
+    await writeHistory();
   });
   after(async () => {
     await platform.close();
   });
+
+  async function writeHistory(): Promise<void> {
+    const bootstrapBrokers = [...platform.client.brokers];
+    const producer = new Producer({
+      clientId: "test",
+      bootstrapBrokers,
+      serializers: stringSerializers,
+      idempotent: true,
+    });
+    try {
+      for (let first = 0; first < RECORDS; first += 100) {
+        const messages = Array.from({ length: 100 }, (_, index) => ({
+          topic: "history",
+          key: String(first + index),
+          value: randomBytes(750).toString("base64"),
+          timestamp: BigInt(written + first + index),
+        }));
+        await producer.send({ messages });
+      }
+    } finally {
+      await producer.close();
+    }
+  }
 
   it("has its additions in the pods of brokers and Jobs, under the restricted standard", async () => {
     for (const pod of BROKERS) {
@@ -66,5 +104,29 @@ describe("a platform on its first day in production", function () {
     }
     const jobs = await platform.pods.list("kafka-agent");
     assert.deepEqual([...new Set(jobs.map(({ metadata }) => metadata?.labels?.["tier"]))], ["jobs"]);
+  });
+
+  it("resets a consumer group to a time once it has no members, and shows its lag", async () => {
+    const settings = { ...DEFAULTS, namespace: { ...DEFAULTS.namespace, name: platform.stack.namespace } };
+    const agent = groupsAgent({ access: { kubeconfig: layout(cacheFolder()).kubeconfig }, settings });
+    const group = "my-group";
+    const lag = async () => (await groupLags(agent, settings)).find((one) => one.group === group)?.topics[0]?.lag;
+    const plan = () => planReset(agent, { group, topics: [], to: { time: written + 500 } });
+    const reader = startGroupReader(platform.client, "history", group);
+    try {
+      await until("the group has read all", 120, async () => reader.delivered() === RECORDS && (await lag()) === 0);
+      await assert.rejects(plan(), /has members/);
+    } finally {
+      await reader.stop();
+    }
+    const planned = await until("the group has no members", 60, plan);
+    const again = RECORDS - 500;
+    assert.deepEqual(planned, [
+      { topic: "history", partition: 0, from: RECORDS, to: 500, readTwice: again, skipped: 0, lag: again },
+    ]);
+    await applyReset(agent, group, planned);
+    const [typed] = await runRecipes("kafka-operations", "Lag by team, and resets", platform.stack.namespace);
+    assert.equal(typed?.code, 0, typed?.output);
+    assert.match(typed.output, new RegExp(`my-group +Empty +0 +history +${again}$[^]*up to 500 records twice`, "m"));
   });
 });

@@ -65,7 +65,7 @@ export async function runRecipes(
       const script = [...functions.map((one) => one.text), text]
         .join("\n")
         .replaceAll("-n kafka ", `-n ${namespace} `)
-        .replaceAll(" tool prod ", ` tool --context "$(kubectl config current-context)" ${stackFile} `);
+        .replaceAll(/ (tool|groups) prod\b/g, ` $1 --context "$(kubectl config current-context)" ${stackFile}`);
       const { code, output } = await runShell(script, kind === "endless" ? WATCHED_SECONDS : SECONDS);
       // Ended from here, as its user would.
       ran.push({ recipe: text, code: kind === "endless" ? (code ?? 0) : code, output });
