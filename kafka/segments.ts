@@ -35,6 +35,10 @@ interface Brokers {
 export const segmentTimeOf = (topic: Config, brokers: Brokers): number =>
   Number(topic["segment.ms"] ?? statedRoll(brokers.config)?.time ?? segmentTime(brokers.retention));
 
+/** How large they get; Kafka's default is 1 GiB. */
+export const segmentBytesOf = (topic: Config, brokers: Brokers): number =>
+  Number(topic["segment.bytes"] ?? brokers.config["log.segment.bytes"] ?? 2 ** 30);
+
 /**
  * The `segment.ms` of a topic that says nothing of it: none where `kafka.config` decides, and none where nobody keeps records
  * for less than Kafka's default.

@@ -1,5 +1,6 @@
 /** A topic as it is stated, with everything that it inherits filled in. Of the stack file and of teams alike. */
-import { topicSegment } from "./segments.ts";
+import { segmentBytesOf, segmentTimeOf, topicSegment } from "./segments.ts";
+import { tieredConfig } from "./tieredStorage.ts";
 import { quantityBytes } from "./values/units.ts";
 
 /** What people read of a topic; Kafka gets none of it. */
@@ -32,6 +33,9 @@ export interface StatedTopic extends TopicNotes {
   readonly cleanupPolicy?: string | undefined;
   readonly compression?: string | undefined;
   readonly critical?: boolean | undefined;
+  readonly tiered?: boolean | "stopped" | undefined;
+  /** In milliseconds; default all of its retention. */
+  readonly localRetention?: number | undefined;
   readonly config?: Readonly<Record<string, string>> | undefined;
   readonly state?: "present" | "absent" | undefined;
   readonly recreate?: boolean | undefined;
@@ -60,6 +64,9 @@ export function resolveTopic(name: string, topic: StatedTopic, kafka: InheritedB
   const cleanupPolicy = topic.cleanupPolicy ?? "delete";
   // A compacted topic keeps the last record of each key for good; its time limit would only mislead.
   const retention = topic.retention ?? (cleanupPolicy === "compact" ? -1 : kafka.retention);
+  const segment = topicSegment(cleanupPolicy === "compact" ? -1 : retention, kafka);
+  const { tiered = false, localRetention = retention } = topic;
+  const segments = { segmentTime: segmentTimeOf(segment, kafka), segmentBytes: segmentBytesOf({}, kafka) };
   return {
     name,
     partitions: topic.partitions ?? kafka.defaultPartitions,
@@ -71,7 +78,8 @@ export function resolveTopic(name: string, topic: StatedTopic, kafka: InheritedB
       "compression.type": topic.compression ?? kafka.compression,
       "min.insync.replicas": String(minInSyncReplicas),
       "retention.ms": String(retention),
-      ...topicSegment(cleanupPolicy === "compact" ? -1 : retention, kafka),
+      ...segment,
+      ...(tiered === false ? {} : tieredConfig(tiered, { ...segments, retention, localRetention })),
       ...(topic.retentionBytes === undefined ? {} : { "retention.bytes": retentionBytes(topic.retentionBytes) }),
       ...(topic.critical === true ? { "unclean.leader.election.enable": "false" } : {}),
       ...topic.config,

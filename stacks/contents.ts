@@ -14,6 +14,7 @@ import type { Settings } from "../components/settings.ts";
 import { type Group, group } from "../components/shared/objects.ts";
 import { cataloguesObjects } from "../components/teams/cataloguesObjects.ts";
 import { askingTeams } from "../components/teams/part.ts";
+import { fetcherObjects } from "../components/tieredStorage/pods.ts";
 import { verifyObjects } from "../components/verify/objects.ts";
 import { teamSecret } from "../kafka/access/secrets.ts";
 import { phaseFacts } from "../kafka/coordination.ts";
@@ -41,6 +42,7 @@ const ownObjects = (stack: Stack): Group[] =>
     ...stack.access.groups,
     sidecar(stack),
     nodeMetrics(stack),
+    tieredPlugin(stack),
     agent(stack),
     // A Job checks that the cluster is healthy enough for the change. An `up` that it stops has touched no pod.
     cluster.preflight(stack),
@@ -103,6 +105,15 @@ function nodeMetrics({ settings, labels, programs: { reporter } }: Stack) {
   const { include } = settings.monitoring.nodes;
   const objects = nodeMetricsObjects({ names, labels: labels("kafka"), reporter, include });
   return objects.length > 0 ? group("KafkaNodeMetrics", "node-metrics", objects, ["namespace"]) : undefined;
+}
+
+function tieredPlugin({ settings: { tieredStorage, names }, labels, programs: { fetcher } }: Stack) {
+  const objects = fetcherObjects(tieredStorage, {
+    brokers: names.brokers,
+    labels: labels("kafka"),
+    code: fetcher.code,
+  });
+  return objects.length > 0 ? group("KafkaTieredPlugin", "tiered-plugin", objects, ["namespace"]) : undefined;
 }
 
 const agent = ({ agentArgs }: Stack) =>

@@ -4,6 +4,7 @@ import type { Distribution } from "../../kafka/versions.ts";
 import type { IssuerChoice } from "../certificates/objects.ts";
 import type { ExternalServices } from "../externalAccess/objects.ts";
 import type { NodeStorage } from "../shared/statefulSets.ts";
+import type { TieredSettings } from "../tieredStorage/settings.ts";
 import type { PropertiesInput } from "./config/serverProperties.ts";
 
 /** The shape of a cluster; plain, because it decides how many resources there are. Durations in milliseconds. */
@@ -26,6 +27,8 @@ export interface ClusterShape extends PropertiesInput {
     /** Zones by ordinal, in turn; empty: each broker has that of its node. */
     readonly zones: readonly string[];
   };
+  /** What brokers' pods need for it; its properties are in `kafka.config`. Default none. */
+  readonly tieredStorage?: TieredSettings;
   readonly externalAccess: ExternalServices;
   /** Who issues the certificates of nodes, where connections are encrypted. */
   readonly certificates: IssuerChoice;

@@ -24,6 +24,7 @@ export const REVISION = "kafka-platform/config";
 export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
   const metrics = metricsParts(args.metrics, args.sidecar.resources);
   const tokens = tokenParts(args.tokens);
+  const { tiered } = args;
   const mounts = [
     { name: "data", mountPath: NODE_PATHS.data },
     { name: "logs", mountPath: NODE_PATHS.logs },
@@ -33,6 +34,7 @@ export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
     ...secretMounts(args),
     ...metrics.mounts,
     ...tokens.mounts,
+    ...(tiered?.mounts ?? []),
   ];
   const zoneReader = args.zones === "node" ? args.zoneReader : undefined;
   return {
@@ -40,13 +42,17 @@ export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
     ...placement(args.scheduling, args.selector),
     serviceAccountName: args.name,
     terminationGracePeriodSeconds: seconds(args.terminationGrace),
-    initContainers: [...(zoneReader ? [zoneContainer(zoneReader)] : []), ...metrics.initContainers],
+    initContainers: [
+      ...(zoneReader ? [zoneContainer(zoneReader)] : []),
+      ...metrics.initContainers,
+      ...(tiered?.initContainers ?? []),
+    ],
     containers: [
       {
         ...hardenedContainer,
         name: "kafka",
         image: args.image,
-        resources: args.resources,
+        resources: tiered?.resources ?? args.resources,
         volumeMounts: mounts,
         // In one container, as each further one before the server's costs a start, and a roll, a second and more.
         command: [...forInitScript(args), ...initCommand(), ...forServer(args), ...startCommand(args.distribution)],
@@ -55,6 +61,7 @@ export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
           { name: "CLUSTER_ID", value: learned(CLUSTER_ID) },
           { name: "REVISION", valueFrom: { fieldRef: { fieldPath: `metadata.annotations['${REVISION}']` } } },
           ...environment(forEveryone(args)),
+          ...(tiered?.env ?? []),
         ],
         ports: [
           ...args.listeners.map((listener) => ({ name: portName(listener), containerPort: listener.port })),
@@ -79,6 +86,7 @@ export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
       ...(zoneReader ? [zoneVolume] : []),
       ...metrics.volumes,
       ...tokens.volumes,
+      ...(tiered?.volumes ?? []),
     ],
   };
 }

@@ -12,6 +12,7 @@ import type { NodeKind } from "../shared/availability.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { ContainerResources, Scheduling } from "../shared/pod.ts";
 import type { NodeStorage } from "../shared/statefulSets.ts";
+import type { TieredPods } from "../tieredStorage/pods.ts";
 import type { ZooKeeperAccess } from "../zookeeper/zookeeperStorage.ts";
 import type { NodeMetrics } from "./metricsObjects.ts";
 import type { SidecarRuntime } from "./sidecarObjects.ts";
@@ -65,6 +66,8 @@ export interface NodeSetArgs {
   readonly sidecar: SidecarRuntime;
   /** How Prometheus learns of the nodes; default: not at all. */
   readonly metrics?: NodeMetrics | undefined;
+  /** What tiered storage adds to the pods; default: there is none. */
+  readonly tiered?: TieredPods | undefined;
   /** ConfigMap that says who has voted. */
   readonly voters: string;
   /** Of voters whose set can change: those that the cluster begins with. */

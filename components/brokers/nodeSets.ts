@@ -9,6 +9,7 @@ import { nodeCertificate } from "../certificates/objects.ts";
 import { externalPort } from "../externalAccess/listener.ts";
 import { type Labels, selector } from "../shared/labels.ts";
 import { votersName } from "../shared/statefulSets.ts";
+import { tieredPods } from "../tieredStorage/pods.ts";
 import { zookeeperAccess } from "../zookeeper/zookeeperStorage.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
 import type { ClusterShape } from "./cluster.ts";
@@ -58,6 +59,11 @@ export function brokerNodes(args: Of<KafkaBrokersArgs>): NodeSetArgs {
     scheduling: args.scheduling,
     sidecar: args.sidecar,
     metrics: nodeMetrics(cluster, cluster.names.brokers),
+    tiered: tieredPods(cluster.tieredStorage, {
+      name: cluster.names.brokers,
+      resources: args.resources,
+      agent: args.zoneReader,
+    }),
     ...nodeSecrets(cluster, cluster.names.brokers),
     tokens: logsIn(cluster) ? keySources(cluster.security.tokens) : undefined,
     ...(externalAccess.enabled && externalAccess.type === "nodePort"

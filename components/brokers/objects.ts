@@ -64,7 +64,7 @@ function nodeSetObjects(
       labels,
       body: { data: nodeFiles(args), ...nodePrograms(args) },
     },
-    accountObject(name, labels, { imagePullSecrets }),
+    accountObject(name, labels, { imagePullSecrets, annotations: args.tiered?.accountAnnotations }),
     {
       kind: "Service",
       id: "headless",

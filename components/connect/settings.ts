@@ -35,7 +35,7 @@ const plugin = z.strictObject({
           .regex(/^https?:\/\/\S+\.(?:jar|zip|tar\.gz|tgz)$/, {
             error: "expected a URL that ends in .jar, .zip, .tar.gz or .tgz",
           })
-          .meta({ description: "Where it is fetched from, without a login, at each start of a worker" }),
+          .meta({ description: "Where it is fetched from, without a login, for each new pod" }),
         sha256: z
           .string()
           .regex(/^[0-9a-f]{64}$/, { error: "expected 64 hex digits, as sha256sum writes them" })

@@ -2,7 +2,7 @@
 import * as z from "zod";
 import { kafka } from "../brokers/settings.ts";
 import { section } from "../shared/settings/section.ts";
-import { propertyMap, retention, retentionBytes } from "../shared/settings/values.ts";
+import { duration, propertyMap, retention, retentionBytes } from "../shared/settings/values.ts";
 
 const line = z.string().min(1).max(200);
 
@@ -27,6 +27,13 @@ const topic = z.strictObject({
     .boolean()
     .optional()
     .meta({ description: "Exactly-once topic: replication is verified, no unclean election" }),
+  tiered: z
+    .union([z.boolean(), z.enum(["stopped"])], { error: 'expected true, false or "stopped"' })
+    .optional()
+    .meta({ description: "Older segments move to tieredStorage; stopped copies no more, and keeps those readable" }),
+  localRetention: duration.optional().meta({
+    description: "How long a tiered topic's records stay on the brokers; default tieredStorage.localRetention",
+  }),
   config: propertyMap.optional().meta({ description: "Further topic configs" }),
   state: z.enum(["present", "absent"]).optional().meta({ description: "absent deletes the topic and its data" }),
   recreate: z

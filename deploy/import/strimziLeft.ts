@@ -50,7 +50,7 @@ const ROWS: Readonly<Record<Kind, readonly Row[]>> = {
     ["kafka.template.pod.terminationGracePeriodSeconds", "kafka.terminationGrace is that time"],
     ["kafka.template.pod.imagePullSecrets", "namespace.imagePullSecrets has them"],
     ["kafka.template", OBJECTS],
-    ["kafka.tieredStorage", "remote.log.storage properties of kafka.config have it"],
+    ["kafka.tieredStorage", "tieredStorage has it, with a store that begins empty"],
     ["kafka.quotas", "quotas belong to users here"],
     ["kafka.replicas", POOLED],
     ["kafka.storage.", VOLUMES],

@@ -5,6 +5,7 @@ import { type ParsedSettings, resolveSections } from "../../components/schema.ts
 import type { Settings, TopicSettings } from "../../components/settings.ts";
 import { ownersOf } from "../../components/teams/request/owner.ts";
 import { type Declared, NOTHING_DECLARED, resolveTeams } from "../../components/teams/resolve.ts";
+import { withTieredStorage } from "../../components/tieredStorage/properties.ts";
 import { resolveUsers } from "../../components/users/resolve.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { defaultHeap } from "../../kafka/sizing.ts";
@@ -32,7 +33,7 @@ export function resolve(parsed: ParsedSettings, declared: Declared = NOTHING_DEC
     kafka,
     schemaRegistry: { ...others.schemaRegistry, schemas: resolveSchemas(parsed.schemaRegistry.schemas) },
     security: resolveSecurity(parsed, security),
-    topics: { ...topics, items: resolveTopics(topics, kafka) },
+    topics: { ...topics, items: resolveTopics(parsed, kafka) },
     users: { items: resolveUsers(parsed, declared.users, (topic) => ownerOf(topic)?.requests === true) },
   };
 }
@@ -71,7 +72,7 @@ function resolveKafka(parsed: ParsedSettings): Settings["kafka"] {
   return {
     ...kafka,
     version,
-    config: withCopies(kafka.config, parsed),
+    config: withTieredStorage(withCopies(kafka.config, parsed), parsed),
     metadataVersion: kafka.metadataVersion ?? defaultMetadataVersion(known),
     image: kafka.image ?? defaultImage(kafka.distribution, known),
     // Follows the request, the memory that the pod is sure of.
@@ -81,10 +82,11 @@ function resolveKafka(parsed: ParsedSettings): Settings["kafka"] {
   };
 }
 
-function resolveTopics(topics: ParsedSettings["topics"], kafka: Settings["kafka"]): TopicSettings[] {
+function resolveTopics({ topics, tieredStorage }: ParsedSettings, kafka: Settings["kafka"]): TopicSettings[] {
   const declared = Object.entries(topics.items).map(([name, topic]) => ({ name, topic }));
   const { deadLetter } = topics;
   const missing = deadLetter !== null && !declared.some(({ name }) => name === deadLetter);
   const all = missing ? [...declared, { name: deadLetter, topic: {} }] : declared;
-  return all.map(({ name, topic }) => resolveTopic(name, topic, kafka));
+  const { localRetention } = tieredStorage;
+  return all.map(({ name, topic }) => resolveTopic(name, { localRetention, ...topic }, kafka));
 }

@@ -9,8 +9,10 @@ import { layout } from "../../local/layout.ts";
 import { startGroupReader } from "../support/groupReader.ts";
 import { until } from "../support/kube.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { type PluginServer, startPluginServer } from "../support/pluginServer.ts";
 import { runRecipes } from "../support/recipes.ts";
 import { load } from "../support/settings.ts";
+import { readTopic } from "../support/topicReader.ts";
 
 const DEFAULTS = load({}).settings;
 const BROKERS = ["kafka-0", "kafka-1", "kafka-2"];
@@ -22,11 +24,14 @@ const STACK = {
   controllers: { mode: "combined" },
   kafka: {
     replicas: 3,
-    heap: "384m",
+    heap: "512m",
     storage: { data: "2Gi" },
     config: {
       "offsets.topic.num.partitions": 3,
       "transaction.state.log.num.partitions": 3,
+      "rlmm.config.remote.log.metadata.topic.num.partitions": 3,
+      "remote.log.manager.task.interval.ms": 2000,
+      "log.retention.check.interval.ms": 2000,
     },
   },
   topics: {
@@ -34,6 +39,9 @@ const STACK = {
       orders: { partitions: 3 },
       history: {
         partitions: 1,
+        tiered: true,
+        localRetention: "1s",
+        config: { "segment.bytes": 1_100_000 },
       },
     },
   },
@@ -59,15 +67,27 @@ const STACK = {
 describe("a platform on its first day in production", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
+  let plugins: PluginServer;
   /** Record n of `history` is dated n milliseconds after it. */
   const written = Date.now();
 
   before(async () => {
+    plugins = await startPluginServer("tiered");
     platform = await PlatformUnderTest.open("day-one", STACK);
-    await platform.up();
+    platform.keep({
+      tieredStorage: { claim: "store", cache: "64Mi", plugin: { archives: [plugins.archive("tiered")] } },
+    });
+    // The cluster has one node, on which any volume is one that all brokers can write to.
+    const spec = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
+    const claim = { namespace: platform.stack.namespace, body: { metadata: { name: "store" }, spec } };
+    const claimed = until("the stack's namespace", 300, () =>
+      platform.pods.core.createNamespacedPersistentVolumeClaim(claim),
+    );
+    await Promise.all([platform.up(), claimed]);
     await writeHistory();
   });
   after(async () => {
+    plugins.stop();
     await platform.close();
   });
 
@@ -104,6 +124,20 @@ describe("a platform on its first day in production", function () {
     }
     const jobs = await platform.pods.list("kafka-agent");
     assert.deepEqual([...new Set(jobs.map(({ metadata }) => metadata?.labels?.["tier"]))], ["jobs"]);
+  });
+
+  const assertHistory = async () => {
+    const keys = (await readTopic(platform.client, "history")).map(({ key }) => Number(key));
+    assert.deepEqual(keys, [...Array(RECORDS).keys()]);
+  };
+
+  it("serves the records of a tiered topic that no broker has any more", async () => {
+    for (const pod of BROKERS)
+      await until(`${pod} has deleted the first segment`, 180, async () => {
+        const { output } = await platform.pods.exec(pod, ["ls", "/var/lib/kafka/data/kafka-log0/history-0"]);
+        return /\.log$/m.test(output) && !/^0{20}\.log$/m.test(output);
+      });
+    await assertHistory();
   });
 
   it("resets a consumer group to a time once it has no members, and shows its lag", async () => {

@@ -1,4 +1,4 @@
-/** Plugins of Kafka Connect from Maven Central, served to pods as a repository in their own network would. */
+/** Plugins of Kafka Connect and of brokers from Maven Central, served to pods as a repository in their own network would. */
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -74,11 +74,30 @@ async function files(): Promise<string> {
   return file;
 }
 
+const TIERED = "1.0.0";
+
+/** Aiven's plugin for tiered storage with its backend for folders, in one top folder as its own archives have. That for S3 is not there. */
+async function tiered(): Promise<string> {
+  const name = `tiered-storage-${TIERED}`;
+  const file = join(folder, `${name}.tgz`);
+  if (existsSync(file)) return file;
+  const work = mkdtempSync(join(folder, "tiered-"));
+  const jars = ["core", "storage-filesystem"].map(
+    (part): Artifact => ["io.aiven", `tiered-storage-for-apache-kafka-${part}`, TIERED],
+  );
+  await fetchJars(jars, join(work, name), log);
+  await run("tar", ["-C", work, "-czf", `${file}.half`, name]);
+  renameSync(`${file}.half`, file);
+  rmSync(work, { recursive: true });
+  return file;
+}
+
 const PLUGINS = {
   postgres: debezium("postgres", "3.7.1.Final"),
   jdbc: debezium("jdbc", "3.6.0.Final"),
   iceberg,
   file: files,
+  tiered,
 } as const;
 export type PluginName = keyof typeof PLUGINS;
 

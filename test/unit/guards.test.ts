@@ -21,6 +21,7 @@ import { QUORUM } from "./guards/quorum.ts";
 import { SCHEMAS } from "./guards/schemas.ts";
 import { SECURITY } from "./guards/security.ts";
 import { STORAGE } from "./guards/storage.ts";
+import { TIERED_STORAGE } from "./guards/tieredStorage.ts";
 import { TOKENS } from "./guards/tokens.ts";
 import { TOPICS } from "./guards/topics.ts";
 import { USERS } from "./guards/users.ts";
@@ -36,6 +37,7 @@ const CHANGE_CASES: ChangeCases = {
   ...VERSIONS,
   ...MIGRATION,
   ...TOPICS,
+  ...TIERED_STORAGE,
   ...LISTENERS,
   ...ZONES,
   ...SCHEMAS,

@@ -10,20 +10,9 @@ import type { Property, PropertyGroup } from "../../../kafka/properties.ts";
 import { listenerSets, passwordsOf, type SecurityInput } from "../../../kafka/security/modes.ts";
 import { secretReference } from "../../../kafka/security/secretFiles.ts";
 import { tlsProperties } from "../../../kafka/security/tls.ts";
+import { isOn, TIERED } from "../../../kafka/tieredStorage.ts";
 
 type Config = Readonly<Record<string, string>>;
-
-export const TIERED = {
-  /** Of brokers. */
-  system: "remote.log.storage.system.enable",
-  plugin: "remote.log.storage.manager.class.name",
-  listener: "remote.log.metadata.manager.listener.name",
-  /** Of topics. */
-  topic: "remote.storage.enable",
-} as const;
-
-/** A boolean as Kafka reads it. */
-export const isOn = (value: string | undefined): boolean => value?.trim().toLowerCase() === "true";
 
 const MANAGER = "remote.log.metadata.manager.class.name";
 const OWN_MANAGER = "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager";

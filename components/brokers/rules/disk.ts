@@ -1,8 +1,9 @@
 /** Disk: what retention lets the topics grow to, against the volumes of the brokers, and logs against those that hold them. */
 
 import { logsIn } from "../../../kafka/security/modes.ts";
-import { segmentTimeOf } from "../../../kafka/segments.ts";
+import { segmentBytesOf, segmentTimeOf } from "../../../kafka/segments.ts";
 import { diskNeed } from "../../../kafka/sizing.ts";
+import { isTiered } from "../../../kafka/tieredStorage.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { bytes, coordinationSets, presentTopics, type Rule, WARNING } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
@@ -11,8 +12,9 @@ import { formatPath } from "../../shared/settings/path.ts";
 
 /** Above this the disk alerts go off. */
 const USABLE = 0.8;
-/** Kafka's default for log.segment.bytes: retention deletes whole segments, so each partition holds up to one more. */
-const SEGMENT_BYTES = 2 ** 30;
+
+/** Milliseconds for which the store of tiered topics may be down: brokers delete nothing that they haven't copied. */
+const OUTAGE = 6 * 3_600_000;
 
 interface Growth {
   readonly name: string;
@@ -26,13 +28,17 @@ interface Growth {
 function growth(settings: Settings): Growth[] {
   const topics = presentTopics(settings).filter(({ config }) => config["cleanup.policy"]?.includes("delete"));
   const partitions = topics.reduce((all, topic) => all + topic.partitions, 0);
-  const { load, config, retentionBytes, replicas: brokers } = settings.kafka;
+  const { load, retentionBytes, replicas: brokers } = settings.kafka;
   const inherited = retentionBytes === "unlimited" ? -1 : bytes(retentionBytes);
   return topics.map(({ name, partitions: own, replicationFactor, config: topic }) => {
-    const segment = Number(topic["segment.bytes"] ?? config["log.segment.bytes"] ?? SEGMENT_BYTES);
-    const limit = Number(topic["retention.bytes"] ?? inherited);
+    // Retention deletes whole segments, so each partition holds up to one more.
+    const segment = segmentBytesOf(topic, settings.kafka);
+    const local = (key: string) => (isTiered({ config: topic }) ? Number(topic[`local.retention.${key}`] ?? -1) : -1);
+    // The size limit of a topic that leaves the brokers by time is one of the store.
+    const limit =
+      local("ms") >= 0 || local("bytes") >= 0 ? local("bytes") : Number(topic["retention.bytes"] ?? inherited);
     const sizeBound = limit < 0 ? undefined : own * (limit + segment);
-    const retention = Number(topic["retention.ms"]);
+    const retention = local("ms") >= 0 ? local("ms") + OUTAGE : Number(topic["retention.ms"]);
     // The load is the cluster's; a topic's share of it goes by its partitions.
     const share = {
       messagesPerSecond: ((load?.messagesPerSecond ?? 0) * own) / partitions,

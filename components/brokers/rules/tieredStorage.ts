@@ -1,31 +1,29 @@
 /** Tiered storage (KIP-405): what brokers and topics need for it, and what counts only with it. */
 
+import { ALL_LOCAL, isOn, isTiered, TIERED } from "../../../kafka/tieredStorage.ts";
 import { bytes, ERROR, presentTopics, type Rule, topicPath, WARNING } from "../../rule.ts";
-import type { Settings, TopicSettings } from "../../settings.ts";
+import type { Settings } from "../../settings.ts";
 import { formatPath } from "../../shared/settings/path.ts";
 import { type Finding, show } from "../../shared/settings/problem.ts";
-import { isOn, metadataListeners, metadataTopic, TIERED } from "../config/tieredStorage.ts";
+import { metadataListeners, metadataTopic } from "../config/tieredStorage.ts";
 
 const brokerPath = (key: string): string => formatPath(["kafka", "config", key]);
 const configPath = (name: string, key: string): string => formatPath(["topics", "items", name, "config", key]);
 
 const hasSystem = ({ kafka }: Settings): boolean => isOn(kafka.config[TIERED.system]);
-const isTiered = ({ config }: TopicSettings): boolean => isOn(config[TIERED.topic]);
 
 /** What is kept on the brokers' own disks, of what is kept at all. A topic's key is the brokers' without `log.` in front. */
 const LOCAL = [
   { key: "log.local.retention.ms", of: "retention.ms", setting: "retention" },
   { key: "log.local.retention.bytes", of: "retention.bytes", setting: "retentionBytes" },
 ] as const;
-/** As long, or as much, as at all: Kafka's default. */
-const ALL = -2;
 
 /** How local retention stands to the whole of it; brokers exit over it, and topics are refused. */
 export function localOverWhole(settings: Settings): Finding[] {
   if (!hasSystem(settings)) return [];
   const { config, retention, retentionBytes } = settings.kafka;
   const whole = { retention, retentionBytes: retentionBytes === "unlimited" ? -1 : bytes(retentionBytes) };
-  const isOver = (local: number, limit: number) => limit >= 0 && local !== ALL && (local < 0 || local > limit);
+  const isOver = (local: number, limit: number) => limit >= 0 && local !== ALL_LOCAL && (local < 0 || local > limit);
   const finding = (path: string, value: string | undefined, limit: number, limited: string): Finding => ({
     path,
     found: show(value),
@@ -34,7 +32,7 @@ export function localOverWhole(settings: Settings): Finding[] {
   });
   return LOCAL.flatMap(({ key, of, setting }) => {
     const inherited = config[key];
-    if (isOver(Number(inherited ?? ALL), whole[setting]))
+    if (isOver(Number(inherited ?? ALL_LOCAL), whole[setting]))
       return [finding(brokerPath(key), inherited, whole[setting], `kafka.${setting}`)];
     const topicKey = key.slice("log.".length);
     return presentTopics(settings)
@@ -44,7 +42,7 @@ export function localOverWhole(settings: Settings): Finding[] {
         local: own[topicKey] ?? inherited,
         limit: Number(own[of] ?? whole[setting]),
       }))
-      .filter(({ local, limit }) => isOver(Number(local ?? ALL), limit))
+      .filter(({ local, limit }) => isOver(Number(local ?? ALL_LOCAL), limit))
       .map(({ name, local, limit }) => finding(configPath(name, topicKey), local, limit, topicPath(name, setting)));
   });
 }
@@ -56,12 +54,12 @@ export const TIERED_STORAGE_RULES: readonly Rule[] = [
     overridable: false,
     summary:
       "Brokers have tiered storage only with a plugin for it, and topics only where brokers do and nothing is compacted: Kafka refuses them otherwise.",
-    check: (settings) => {
+    check: (settings, { parsed }) => {
       const { config } = settings.kafka;
       const [brokers, plugin] = [brokerPath(TIERED.system), brokerPath(TIERED.plugin)];
       const using = presentTopics(settings).filter(isTiered);
       const refused = (name: string, expected: string, remedy: string) => ({
-        path: configPath(name, TIERED.topic),
+        path: parsed.topics.items[name]?.tiered ? topicPath(name, "tiered") : configPath(name, TIERED.topic),
         found: "true",
         expected,
         remedy,
@@ -73,7 +71,7 @@ export const TIERED_STORAGE_RULES: readonly Rule[] = [
         ...using
           .filter(() => !hasSystem(settings))
           .map(({ name }) =>
-            refused(name, `brokers with ${TIERED.system}=true`, `take it out, or set ${brokers} and ${plugin}`),
+            refused(name, `brokers with ${TIERED.system}=true`, "take it out, or set tieredStorage.bucket"),
           ),
         ...using
           .filter(({ config: own }) => own["cleanup.policy"]?.includes("compact"))
@@ -122,7 +120,8 @@ export const TIERED_STORAGE_RULES: readonly Rule[] = [
     overridable: true,
     summary: "Local retention is only set with tiered storage: without it Kafka ignores it.",
     check: (settings) => {
-      const states = (config: Settings["kafka"]["config"], key: string) => Number(config[key] ?? ALL) !== ALL;
+      const states = (config: Settings["kafka"]["config"], key: string) =>
+        Number(config[key] ?? ALL_LOCAL) !== ALL_LOCAL;
       return LOCAL.flatMap(({ key, setting }) => {
         const topicKey = key.slice("log.".length);
         const without = presentTopics(settings).filter((topic) => !isTiered(topic) && states(topic.config, topicKey));

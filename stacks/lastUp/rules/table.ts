@@ -9,6 +9,7 @@ import { CHANGE, type ChangeRule, ERROR } from "./rule.ts";
 import { SCHEMA_CHANGE_RULES } from "./schemas.ts";
 import { SECURITY_CHANGE_RULES } from "./security.ts";
 import { STORAGE_RULES } from "./storage.ts";
+import { TIERED_CHANGE_RULES } from "./tieredStorage.ts";
 import { TOKEN_CHANGE_RULES } from "./tokens.ts";
 import { TOPIC_CHANGE_RULES } from "./topics.ts";
 import { USER_CHANGE_RULES } from "./users.ts";
@@ -34,6 +35,7 @@ export const CHANGE_RULES: readonly ChangeRule[] = [
   ...VERSION_CHANGE_RULES,
   ...MIGRATION_RULES,
   ...TOPIC_CHANGE_RULES,
+  ...TIERED_CHANGE_RULES,
   ...USER_CHANGE_RULES,
   ...TOKEN_CHANGE_RULES,
   ...LISTENER_CHANGE_RULES,
