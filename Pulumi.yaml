@@ -115,6 +115,10 @@ config:
     type: object
     description: "Backups to S3: enabled, bucket, region, endpoint, secret, oidcProvider, kmsKey, prefix, schedule, keep, topics, archiveEvery, drill"
     default: {}
+  tieredStorage:
+    type: object
+    description: "Tiered storage, for topics with tiered: true: bucket, region, endpoint, secret, accountAnnotations, claim, prefix, localRetention, cache, plugin"
+    default: {}
   benchmark:
     type: object
     description: "Throughput target of the brokers, and how it is measured: target, recordBytes, duration, threads, acks, compression, volumeThroughput, resources"
