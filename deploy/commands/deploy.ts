@@ -29,6 +29,7 @@ import { exitCode, exitCodeHelp, REFUSED, STOPPED, UNCONFIRMED, UNHEALTHY } from
 import { addGroupsCommand } from "./groups.ts";
 import { addKafkaCommands } from "./kafkaCommands.ts";
 import * as next from "./next.ts";
+import { nextVolumes, VolumesRefusedError } from "./nextVolumes.ts";
 import { whenOrphaned } from "./orphaned.ts";
 import { parseSet, setOption } from "./settingsFlags.ts";
 import { stackTarget } from "./stackTarget.ts";
@@ -185,8 +186,22 @@ async function runDestroy(stack: string, flags: Flags): Promise<void> {
   show(result, doneText(result), flags);
 }
 
+async function runVolumes(stack: string, flags: Flags): Promise<void> {
+  if (flags.back) throw new Error("volumes: there is no step back; write the former volumes into the stack file.");
+  // Only the engine is stopped with care. Before and after it a signal ends this process, and a Job goes on.
+  const up = (base: UpOptions) =>
+    live(stack, { ...base, signal: stopSignal() }, (own) => operations.up(stack, own)).then(() => {
+      process.removeAllListeners("SIGINT").removeAllListeners("SIGTERM");
+      if (stopped !== undefined) throw new Error("Stopped.");
+    });
+  const dialogue = { say, confirm: (question: string) => confirm(question, flags) };
+  const replaced = await nextVolumes(stack, await target(stack, flags), dialogue, up);
+  show({ stack, replaced }, "The brokers have the volumes that the stack file names.", flags);
+}
+
 /** Where long changes stand, or the next step of one. */
 async function runNext(stack: string, name: string | undefined, flags: Flags): Promise<void> {
+  if (name === "volumes") return runVolumes(stack, flags);
   const { appliedShape } = await operations.outputs(stack, await target(stack, flags));
   const all = next.standing(stack, appliedShape, flags.to);
   if (name === undefined) {
@@ -254,7 +269,7 @@ command(
 command("up", "Create or update the stack.", [yes, refresh, expect, replace, approved, parallel], runUp);
 ofStack(
   "next",
-  "Show changes that take several `up`s (security mode, CA, passwords, KRaft, controllers, upgrades), or take the next step of one.",
+  "Show changes that take several `up`s (security mode, CA, passwords, KRaft, controllers, upgrades, other volumes), or take the next step of one.",
   [
     yes,
     replace,
@@ -267,7 +282,7 @@ ofStack(
     ]),
   ],
 )
-  .argument("[name]", "security, ca, passwords, user/<name>, kraft, quorum, controllers or upgrade")
+  .argument("[name]", "security, ca, passwords, user/<name>, kraft, quorum, controllers, upgrade or volumes")
   .action((stack: string, name: string | undefined, flags: Flags) => runNext(stack, name, flags));
 command("refresh", "Update Pulumi's state from the cluster.", [expect, parallel], runRefresh);
 command(
@@ -301,5 +316,6 @@ addBalanceCommand(program, confirm);
 
 await runProgram(program, (error) => {
   if (error instanceof Unconfirmed) return UNCONFIRMED;
+  if (error instanceof VolumesRefusedError) return REFUSED;
   return stopped === undefined ? exitCode(error) : STOPPED;
 });

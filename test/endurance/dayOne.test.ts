@@ -4,10 +4,15 @@ import { randomBytes } from "node:crypto";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
 import { applyReset, groupLags, groupsAgent, planReset } from "../../deploy/cluster/groups.ts";
+import { volumesCluster } from "../../deploy/cluster/newVolumes.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { layout } from "../../local/layout.ts";
 import { startGroupReader } from "../support/groupReader.ts";
+import { assertUnharmed } from "../support/judge.ts";
+import { withAdmin } from "../support/kafkaFacts.ts";
 import { until } from "../support/kube.ts";
+import { type LoadReport, startLoad } from "../support/load.ts";
+import { votersOf } from "../support/metadataWrites.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";
 import { type PluginServer, startPluginServer } from "../support/pluginServer.ts";
 import { runRecipes } from "../support/recipes.ts";
@@ -18,6 +23,8 @@ const DEFAULTS = load({}).settings;
 const BROKERS = ["kafka-0", "kafka-1", "kafka-2"];
 /** Of a kilobyte each, in one partition. */
 const RECORDS = 3000;
+/** As the offset up to which records are deleted: all of them. */
+const HIGH_WATERMARK = -1n;
 
 const STACK = {
   preset: "none",
@@ -37,6 +44,7 @@ const STACK = {
   topics: {
     items: {
       orders: { partitions: 3 },
+      events: { partitions: 1 },
       history: {
         partitions: 1,
         tiered: true,
@@ -68,7 +76,7 @@ describe("a platform on its first day in production", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
   let plugins: PluginServer;
-  /** Record n of `history` is dated n milliseconds after it. */
+  /** Record n of `events` and of `history` is dated n milliseconds after it. */
   const written = Date.now();
 
   before(async () => {
@@ -84,14 +92,14 @@ describe("a platform on its first day in production", function () {
       platform.pods.core.createNamespacedPersistentVolumeClaim(claim),
     );
     await Promise.all([platform.up(), claimed]);
-    await writeHistory();
+    await write("events");
   });
   after(async () => {
     plugins.stop();
     await platform.close();
   });
 
-  async function writeHistory(): Promise<void> {
+  async function write(topic: string): Promise<void> {
     const bootstrapBrokers = [...platform.client.brokers];
     const producer = new Producer({
       clientId: "test",
@@ -102,7 +110,7 @@ describe("a platform on its first day in production", function () {
     try {
       for (let first = 0; first < RECORDS; first += 100) {
         const messages = Array.from({ length: 100 }, (_, index) => ({
-          topic: "history",
+          topic,
           key: String(first + index),
           value: randomBytes(750).toString("base64"),
           timestamp: BigInt(written + first + index),
@@ -126,29 +134,25 @@ describe("a platform on its first day in production", function () {
     assert.deepEqual([...new Set(jobs.map(({ metadata }) => metadata?.labels?.["tier"]))], ["jobs"]);
   });
 
-  const assertHistory = async () => {
-    const keys = (await readTopic(platform.client, "history")).map(({ key }) => Number(key));
+  const assertWhole = async (topic: string) => {
+    const keys = (await readTopic(platform.client, topic)).map(({ key }) => Number(key));
     assert.deepEqual(keys, [...Array(RECORDS).keys()]);
   };
 
-  it("serves the records of a tiered topic that no broker has any more", async () => {
-    for (const pod of BROKERS)
-      await until(`${pod} has deleted the first segment`, 180, async () => {
-        const { output } = await platform.pods.exec(pod, ["ls", "/var/lib/kafka/data/kafka-log0/history-0"]);
-        return /\.log$/m.test(output) && !/^0{20}\.log$/m.test(output);
-      });
-    await assertHistory();
+  /** What commands need to find the stack's Jobs. */
+  const place = () => ({
+    access: { kubeconfig: layout(cacheFolder()).kubeconfig },
+    settings: { ...DEFAULTS, namespace: { ...DEFAULTS.namespace, name: platform.stack.namespace } },
   });
 
   it("resets a consumer group to a time once it has no members, and shows its lag", async () => {
-    const settings = { ...DEFAULTS, namespace: { ...DEFAULTS.namespace, name: platform.stack.namespace } };
-    const agent = groupsAgent({ access: { kubeconfig: layout(cacheFolder()).kubeconfig }, settings });
+    const agent = groupsAgent(place());
     const group = "my-group";
-    const lag = async () => (await groupLags(agent, settings)).find((one) => one.group === group)?.topics[0]?.lag;
+    const lag = async () => (await groupLags(agent, DEFAULTS)).find((one) => one.group === group)?.topics[0]?.lag;
     const plan = () => planReset(agent, { group, topics: [], to: { time: written + 500 } });
-    const reader = startGroupReader(platform.client, "history", group);
+    const reader = startGroupReader(platform.client, "events", group);
     try {
-      await until("the group has read all", 120, async () => reader.delivered() === RECORDS && (await lag()) === 0);
+      await until("the group has read all", 60, async () => reader.delivered() === RECORDS && (await lag()) === 0);
       await assert.rejects(plan(), /has members/);
     } finally {
       await reader.stop();
@@ -156,11 +160,81 @@ describe("a platform on its first day in production", function () {
     const planned = await until("the group has no members", 60, plan);
     const again = RECORDS - 500;
     assert.deepEqual(planned, [
-      { topic: "history", partition: 0, from: RECORDS, to: 500, readTwice: again, skipped: 0, lag: again },
+      { topic: "events", partition: 0, from: RECORDS, to: 500, readTwice: again, skipped: 0, lag: again },
     ]);
     await applyReset(agent, group, planned);
     const [typed] = await runRecipes("kafka-operations", "Lag by team, and resets", platform.stack.namespace);
     assert.equal(typed?.code, 0, typed?.output);
-    assert.match(typed.output, new RegExp(`my-group +Empty +0 +history +${again}$[^]*up to 500 records twice`, "m"));
+    assert.match(typed.output, new RegExp(`my-group +Empty +0 +events +${again}$[^]*up to 500 records twice`, "m"));
+  });
+
+  describe("with a tiered topic", () => {
+    // The later cases are not to depend on the store: a new replica of a topic with remote records would.
+    after(() => {
+      const topics = [{ name: "history", partitions: [{ partition: 0, offset: HIGH_WATERMARK }] }];
+      return withAdmin(platform.client, (admin) => admin.deleteRecords({ topics }));
+    });
+
+    it("serves the records that no broker has any more", async () => {
+      await write("history");
+      for (const pod of BROKERS)
+        await until(`${pod} has deleted the first segment`, 90, async () => {
+          const { output } = await platform.pods.exec(pod, ["ls", "/var/lib/kafka/data/kafka-log0/history-0"]);
+          return /\.log$/m.test(output) && !/^0{20}\.log$/m.test(output);
+        });
+      await assertWhole("history");
+    });
+  });
+
+  describe("whose brokers are to get smaller volumes of another class", () => {
+    const OTHER = { kafka: { storage: { class: "gp3", data: "1Gi" } } };
+    let report: LoadReport | undefined;
+    const dataClaims = async () => {
+      const { items } = await platform.pods.core.listNamespacedPersistentVolumeClaim({
+        namespace: platform.stack.namespace,
+      });
+      return items
+        .filter(({ metadata }) => metadata?.name?.startsWith("data-") && !metadata.deletionTimestamp)
+        .map(({ spec }) => `${spec?.storageClassName ?? ""} ${spec?.resources?.requests?.["storage"] ?? ""}`);
+    };
+
+    it("refuses while a topic has a single replica", async () => {
+      const { access, settings } = place();
+      const wanted = { set: "kafka", replicas: 3, votes: true, class: "gp3", sizes: { data: "1Gi" } };
+      await withAdmin(platform.client, (admin) =>
+        admin.createTopics({ topics: ["single"], partitions: 1, replicas: 1 }),
+      );
+      try {
+        const checked = await volumesCluster(access, settings, () => undefined).run({ ...wanted, action: "check" });
+        assert.match(JSON.stringify(checked), /"refused".*replication factor 1 .*: single/);
+      } finally {
+        await withAdmin(platform.client, (admin) => admin.deleteTopics({ topics: ["single"] }));
+      }
+      assert.deepEqual(await dataClaims(), Array(3).fill("standard 2Gi"));
+    });
+
+    it("moves them under load, with their records and their votes", async () => {
+      const traffic = await startLoad({ ...platform.client, topic: "orders", ratePerSecond: 30, maxSeconds: 900 });
+      try {
+        await traffic.more(60);
+        assert.deepEqual(await platform.nextVolumes(OTHER), ["data-kafka-2", "data-kafka-1", "data-kafka-0"]);
+        await traffic.more(60);
+      } finally {
+        report = await traffic.stop();
+      }
+      assert.deepEqual(await dataClaims(), Array(3).fill("gp3 1Gi"));
+      assert.deepEqual(await votersOf(platform.client), [0, 1, 2]);
+      await assertWhole("events");
+    });
+
+    it("has lost no record of that load, and failed no write", () => {
+      assert.ok(report, "no load has run");
+      assertUnharmed(report, 120);
+    });
+
+    it("has nothing to do a second time", async () => {
+      assert.deepEqual(await dataClaims(), Array(3).fill("gp3 1Gi"));
+      assert.deepEqual(await platform.nextVolumes(OTHER), []);
+    });
   });
 });

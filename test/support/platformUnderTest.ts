@@ -67,6 +67,12 @@ export class PlatformUnderTest {
     this.#outputs = (await this.stack.next(...step)).outputs;
   }
 
+  /** Moves the brokers to the volumes that `change` names. @returns the claims that were replaced */
+  nextVolumes(change: SettingsInput): Promise<readonly string[]> {
+    this.#applied = undefined;
+    return this.stack.nextVolumes(mergeTrees(this.#base, change));
+  }
+
   /** Brings the platform back from its bucket alone. @param env has the keys to it @returns what was said */
   async recover(env: NodeJS.ProcessEnv): Promise<string[]> {
     const said = await this.stack.recover(this.#base, env);

@@ -21,6 +21,7 @@ import { stringify } from "yaml";
 import type { SettingsInput } from "../../components/schema.ts";
 import { recover } from "../../deploy/backup/recover.ts";
 import { chosenStep, standing, takeStep } from "../../deploy/commands/next.ts";
+import { nextVolumes } from "../../deploy/commands/nextVolumes.ts";
 import { openStack } from "../../deploy/engine/engine.ts";
 import * as deploy from "../../deploy/index.ts";
 import { workingCopy } from "../../deploy/start/local.ts";
@@ -135,6 +136,16 @@ export class StackUnderTest {
     await takeStep(this.name, step, apply, configFile);
     assert.ok(result);
     return result;
+  }
+
+  /** Moves the brokers to the volumes of these settings, as `npm run deploy -- next <stack> volumes --yes` does. */
+  nextVolumes(change: SettingsInput): Promise<readonly string[]> {
+    this.configure(change);
+    copyFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), join(this.#folder, "Pulumi.yaml"));
+    const say = (line: string) => {
+      console.log(`      ${new Date().toISOString().slice(11, 19)} ${line}`);
+    };
+    return nextVolumes(this.name, this.#options, { say, confirm: () => Promise.resolve() });
   }
 
   /** Brings it back from its bucket, as `npm run backup -- recover` does. @returns what it said */

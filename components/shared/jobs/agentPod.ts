@@ -46,6 +46,8 @@ export interface AgentRun {
 /** Variables that give a role the stack's cluster id, so that it can refuse to change another cluster. */
 export const OWN_CLUSTER = { CLUSTER_ID: learned(CLUSTER_ID) };
 
+export const API_MOUNT = { name: "api", mountPath: API_ACCESS, readOnly: true } as const;
+
 const PROGRAM = "/opt/agent";
 const LOGIN = "/etc/kafka-platform/login";
 
@@ -87,7 +89,7 @@ export function agentPod(runtime: AgentRuntime, run: AgentRun): types.input.core
           ...secrets.map(([mountPath], index) => ({ name: `secrets-${index}`, mountPath, readOnly: true })),
           ...own.map(([mountPath], index) => ({ name: `own-${index}`, mountPath, readOnly: true })),
           ...later.map(([mountPath], index) => ({ name: `later-${index}`, mountPath, readOnly: true })),
-          ...(run.apiToken ? [{ name: "api", mountPath: API_ACCESS, readOnly: true }] : []),
+          ...(run.apiToken ? [API_MOUNT] : []),
           { name: "tmp", mountPath: "/tmp" },
         ],
       },
@@ -108,7 +110,7 @@ export function agentPod(runtime: AgentRuntime, run: AgentRun): types.input.core
 }
 
 /** A token that ends by itself and is renewed while its pod runs, and what is needed to use it. */
-const apiAccess: types.input.core.v1.Volume = {
+export const apiAccess: types.input.core.v1.Volume = {
   name: "api",
   projected: {
     sources: [

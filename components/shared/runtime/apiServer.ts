@@ -37,7 +37,12 @@ export interface ApiServer {
 const TIMEOUT = 10_000;
 const METADATA = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 /** What the body of a request is. */
-const CONTENT = { GET: undefined, PATCH: "application/merge-patch+json", POST: "application/json" } as const;
+const CONTENT = {
+  GET: undefined,
+  PATCH: "application/merge-patch+json",
+  POST: "application/json",
+  DELETE: "application/json",
+} as const;
 
 /**
  * @param env where Kubernetes says how to reach the API server
@@ -47,11 +52,13 @@ export function ownApi(env: NodeJS.ProcessEnv, access = API_ACCESS): ApiServer {
   const namespace = accessFile(access, "namespace");
   const ask = async <T>(method: keyof typeof CONTENT, place: ObjectRef, body?: unknown): Promise<Answer<T>> => {
     const content = CONTENT[method];
+    const sent = body === undefined ? undefined : JSON.stringify(body);
     const { url, ...options } = apiRequest(env, access, pathOf(place, namespace), {
       accept: place.metadataOnly === true ? METADATA : "application/json",
       ...(content === undefined ? {} : { "content-type": content }),
+      // Node states no length for a DELETE, whose body, and so its preconditions, would then be ignored.
+      ...(sent === undefined ? {} : { "content-length": String(Buffer.byteLength(sent)) }),
     });
-    const sent = body === undefined ? undefined : JSON.stringify(body);
     const { code, text } = await send(url, { ...options, method, body: sent, timeout: TIMEOUT }).catch(
       (error: unknown) => {
         throw new TransientError(`the API server: ${(error as Error).message}`);

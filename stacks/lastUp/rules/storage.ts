@@ -33,7 +33,10 @@ function volumes(previous: AppliedSettings, next: Settings): Volumes[] {
   ];
 }
 
-const COPY = "docs/runbooks/volumes.md shows how data is copied over to other volumes, a node at a time";
+const copy = (path: string): string =>
+  path === "kafka.storage"
+    ? "`npm run deploy -- next <stack> volumes` moves the brokers to other volumes, one at a time"
+    : "docs/runbooks/volumes.md shows how data is copied over to other volumes, a node at a time";
 
 export const STORAGE_RULES: readonly ChangeRule[] = [
   {
@@ -52,7 +55,7 @@ export const STORAGE_RULES: readonly ChangeRule[] = [
               path: at,
               found: insteadOf(size, old),
               expected: `at least ${old}`,
-              remedy: `${keep(at, old)}; for less disk, ${COPY}`,
+              remedy: `${keep(at, old)}; for less disk, ${copy(path)}`,
             },
           ];
         }),
@@ -70,7 +73,7 @@ export const STORAGE_RULES: readonly ChangeRule[] = [
           path: `${path}.class`,
           found: insteadOf(after.class, before.class),
           expected: `${written(before.class)}: the class of an existing PersistentVolumeClaim can't change`,
-          remedy: `${keep(`${path}.class`, before.class)}; for another class, ${COPY}`,
+          remedy: `${keep(`${path}.class`, before.class)}; for another class, ${copy(path)}`,
         })),
   },
   {
