@@ -1,6 +1,15 @@
 /** What `next <stack> volumes` does in the cluster: runs of the role `new-volumes`, and the StatefulSet that has to be made anew. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { StorageV1Api, type V1PolicyRule, type V1StatefulSet, type V1Volume } from "@kubernetes/client-node";
+import {
+  StorageV1Api,
+  type V1PolicyRule,
+  type V1Role,
+  type V1RoleBinding,
+  type V1ServiceAccount,
+  type V1StatefulSet,
+  type V1Volume,
+  type V1VolumeMount,
+} from "@kubernetes/client-node";
 import { newVolumesRole } from "../../components/newVolumes/job.ts";
 import { podNames, type VolumesOrder, type VolumesReport } from "../../components/newVolumes/order.ts";
 import type { Settings } from "../../components/settings.ts";
@@ -35,12 +44,10 @@ const GONE_MS = 60_000;
 export function rulesOf(order: VolumesOrder): V1PolicyRule[] {
   const pods = podNames(order);
   const claims = pods.flatMap((pod) => Object.keys(order.sizes).map((volume) => `${volume}-${pod}`));
-  const rule = (resource: string, resourceNames: string[], verb: string, group = ""): V1PolicyRule => ({
-    apiGroups: [group],
-    resources: [resource],
-    resourceNames,
-    verbs: [verb],
-  });
+  const rule = (resource: string, resourceNames: string[], verb: string, group = "") => {
+    const plain: unknown = { apiGroups: [group], resources: [resource], resourceNames, verbs: [verb] };
+    return plain as V1PolicyRule;
+  };
   const changes = [rule("persistentvolumeclaims", claims, "delete"), rule("pods/eviction", pods, "create")];
   return [
     rule("statefulsets", [order.set], "get", "apps"),
@@ -61,8 +68,9 @@ export function volumesCluster(access: ClusterAccess, settings: Settings, say: (
     const timeout = order.action === "check" ? CHECK_MS : order.replicas * settings.kafka.rebalance.timeout;
     const pod = await adminPod({ access, settings }, newVolumesRole.order(order, timeout));
     pod.serviceAccountName = name;
-    pod.volumes?.push(apiAccess as V1Volume);
-    pod.containers[0]?.volumeMounts?.push(API_MOUNT);
+    const [volume, mount]: unknown[] = [apiAccess, API_MOUNT];
+    pod.volumes?.push(volume as V1Volume);
+    pod.containers[0]?.volumeMounts?.push(mount as V1VolumeMount);
     const command = pod.containers[0]?.command ?? [];
     const running = await sameRun(access, { namespace, name, command }, () => "works on other volumes");
     return { namespace, name, pod, running, seconds: (timeout + JOB_OVERHEAD_MS) / 1000 };
@@ -76,19 +84,20 @@ export function volumesCluster(access: ClusterAccess, settings: Settings, say: (
 
   const grant = async (name: string, rules: V1PolicyRule[]) => {
     const metadata = { name };
-    const account = {
+    const account: unknown = {
       metadata,
       automountServiceAccountToken: false,
       imagePullSecrets: imagePullSecrets.map((secret) => ({ name: secret })),
     };
-    const binding = {
+    const role: unknown = { metadata, rules };
+    const binding: unknown = {
       metadata,
       roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name },
       subjects: [{ kind: "ServiceAccount", name, namespace }],
     };
-    await core.createNamespacedServiceAccount({ namespace, body: account }).catch(ignoring(409));
-    await rbac.createNamespacedRole({ namespace, body: { metadata, rules } }).catch(ignoring(409));
-    await rbac.createNamespacedRoleBinding({ namespace, body: binding }).catch(ignoring(409));
+    await core.createNamespacedServiceAccount({ namespace, body: account as V1ServiceAccount }).catch(ignoring(409));
+    await rbac.createNamespacedRole({ namespace, body: role as V1Role }).catch(ignoring(409));
+    await rbac.createNamespacedRoleBinding({ namespace, body: binding as V1RoleBinding }).catch(ignoring(409));
   };
 
   return {

@@ -22,7 +22,7 @@ export function alertStack(monitoring: SettingsInput["monitoring"] = {}): AlertS
   );
   return {
     ...settings,
-    ...Object.fromEntries([...switchedOn, ["tieredStorage", { ...settings.tieredStorage, bucket: "tiers" }] as const]),
+    ...Object.fromEntries<object>([...switchedOn, ["tieredStorage", { ...settings.tieredStorage, bucket: "tiers" }]]),
     coordination: { ...settings.coordination, mode: "zookeeper", phase: "dual-write" },
     controllers: { ...settings.controllers, mode: "dedicated", replicas: 3 },
     connect: { ...settings.connect, enabled: true, connectors: { archive: ARCHIVE } },
