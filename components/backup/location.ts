@@ -66,8 +66,9 @@ export const SCRATCH_TOPIC = "_kafka-platform-drill-";
 
 /** What restores records of topics into a topic of its own, and compares both. */
 export const drillAcls = (topics: readonly string[]): readonly Acl[] => [
-  ...archiveAcls(topics),
-  ...(["Create", "Delete", "Read", "Write"] as const).map(
+  // A restore reads the timestamp type of the source, and the size limits of its target.
+  ...archiveAcls(topics).flatMap((read): Acl[] => [read, { ...read, operation: "DescribeConfigs" }]),
+  ...(["Create", "Delete", "DescribeConfigs", "Read", "Write"] as const).map(
     (operation): Acl => ({
       permission: "allow",
       operation,

@@ -134,7 +134,9 @@ describe("backups of a stack", () => {
         .find(Boolean) as string | undefined;
     const own = (right: string) => `allow ${right} on prefixed topic "_kafka-platform-drill-" from "*"`;
     assert.deepEqual(fileOf(made)?.match(/^allow .*$/gm), [
-      ...["Create", "Delete", "Read"].map(own),
+      ...["Create", "Delete", "DescribeConfigs"].map(own),
+      'allow DescribeConfigs on topic "user.events" from "*"',
+      own("Read"),
       'allow Read on topic "user.events" from "*"',
       own("Write"),
     ]);

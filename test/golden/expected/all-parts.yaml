@@ -8797,7 +8797,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-d39c60ec
+        name: kafka-topics-init-44989d42
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -9334,6 +9334,8 @@ resources:
         kafka-platform-drill: |
           allow Create on prefixed topic "_kafka-platform-drill-" from "*"
           allow Delete on prefixed topic "_kafka-platform-drill-" from "*"
+          allow DescribeConfigs on prefixed topic "_kafka-platform-drill-" from "*"
+          allow DescribeConfigs on topic "orders" from "*"
           allow Read on prefixed topic "_kafka-platform-drill-" from "*"
           allow Read on topic "orders" from "*"
           allow Write on prefixed topic "_kafka-platform-drill-" from "*"
