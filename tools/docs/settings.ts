@@ -18,6 +18,9 @@ interface Schema {
   readonly minimum?: number;
 }
 
+/** So many rows are no section of their own. */
+const FEW = 6;
+
 /** The schema itself, or the one of its alternatives (such as an object or null) that has this keyword. */
 const having = (keyword: keyof Schema, schema: Schema): Schema =>
   schema.anyOf?.find((one) => typeof one[keyword] === "object") ?? schema;
@@ -68,7 +71,7 @@ export function settingsPage(): string {
       isResources(one) ? "resources" : one.properties ? "" : values(one),
       defaultText(valueAt(settings, path.split(".")), one),
     ]);
-    const title = rows.length > 1 ? key : "General";
+    const title = rows.length > FEW ? key : "General";
     sections.set(title, [...(sections.get(title) ?? []), ...rows]);
   }
   return `# Settings\n\n${MADE}\n
