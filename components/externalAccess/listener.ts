@@ -5,6 +5,7 @@
  */
 
 import { PLACEHOLDERS } from "../../kafka/listeners.ts";
+import { nodeIdBase } from "../../kafka/quorum.ts";
 import type { ExternalAccess } from "../shared/ports.ts";
 
 export type { ExternalAccess };
@@ -18,7 +19,19 @@ export const hostsDiffer = (template: string): boolean => template.includes(ID);
 export const externalHost = (access: ExternalAccess, ordinal: number, nodeIdBase: number): string =>
   access.hostTemplate?.replaceAll(ID, String(nodeIdBase + ordinal)) ?? access.addresses.brokers[ordinal] ?? "";
 
-/** The same for the properties that all brokers share: the init script puts in what differs. */
+/** Every host by which clients outside reach the brokers, as certificates need them: each broker's, then those to bootstrap from. */
+export function externalHosts(
+  access: ExternalAccess & { readonly bootstrapHost: string | null; readonly sharedHost?: string | null },
+  replicas: number,
+): string[] {
+  if (!access.enabled) return [];
+  const brokers = Array.from({ length: replicas }, (_, ordinal) =>
+    externalHost(access, ordinal, nodeIdBase("brokers")),
+  );
+  return [...brokers, access.bootstrapHost ?? "", access.sharedHost ?? ""].filter((host) => host !== "");
+}
+
+/** A broker's host for the properties that all brokers share: the init script puts in what differs. */
 export const sharedExternalHost = ({ hostTemplate }: ExternalAccess): string =>
   hostTemplate?.replaceAll(ID, PLACEHOLDERS.nodeId) ?? PLACEHOLDERS.externalHost;
 

@@ -9,6 +9,19 @@ import { type ExternalAccess, externalHost, externalPort, externalService } from
 export interface ExternalServices extends ExternalAccess {
   /** Host of the bootstrap Service; null for none that the program knows of. */
   readonly bootstrapHost: string | null;
+  /** Second bootstrap host, which a standby cluster has too. Default none. */
+  readonly sharedHost?: string | null;
+  /** Gateway that gets a route for each host. Default none. */
+  readonly gateway?: {
+    readonly name: string;
+    readonly namespace?: string | undefined;
+    readonly listener?: string | undefined;
+  } | null;
+  /** Certificate of the external listener. Default the nodes' own. */
+  readonly certificate?: {
+    readonly issuer: { readonly name: string; readonly kind: string; readonly group?: string | undefined };
+    readonly wildcard?: boolean | undefined;
+  } | null;
   /** Annotations of every Service; `{host}` stands for the host that leads to it. */
   readonly annotations: Readonly<Record<string, string>>;
   /** Networks that load balancers let in, as CIDR; empty for all. */

@@ -1,18 +1,46 @@
 /** Settings of access from outside the Kubernetes cluster. */
 import * as z from "zod";
 import { section, switchable } from "../shared/settings/section.ts";
-import { port } from "../shared/settings/values.ts";
+import { port, SUBDOMAIN } from "../shared/settings/values.ts";
+
+const objectName = (example: string) =>
+  z
+    .string()
+    .max(253)
+    .regex(SUBDOMAIN, { error: `expected a name such as "${example}"` });
+
+const gateway = z.strictObject({
+  name: objectName("edge").meta({ description: "Name of a Gateway that exists" }),
+  namespace: objectName("gateways").optional().meta({ description: "Its namespace; default the platform's" }),
+  listener: objectName("kafka")
+    .optional()
+    .meta({ description: "Its listener with TLS passthrough; default each one that accepts the routes" }),
+});
+
+const certificate = z.strictObject({
+  issuer: z.strictObject({
+    name: objectName("letsencrypt").meta({ description: "Name of a cert-manager issuer that exists" }),
+    kind: z.string().meta({ description: "Issuer (in the platform's namespace), ClusterIssuer, or a kind of group" }),
+    group: z.string().optional().meta({ description: "API group of an external issuer; default cert-manager.io" }),
+  }),
+  wildcard: z.boolean().optional().meta({
+    description: "One wildcard name for all brokers, so that a new broker needs no new certificate; default false",
+  }),
+});
 
 export const externalAccessSettings = section({
   key: "externalAccess",
   description: "Access from outside the Kubernetes cluster",
   schema: switchable({
-    type: z
-      .enum(["loadBalancer", "nodePort"])
-      .meta({ description: "Type of the Services: one for bootstrap and one for each broker" }),
+    type: z.enum(["loadBalancer", "nodePort", "gateway"]).meta({
+      description: "How clients reach each broker: by its own load balancer, its own node port, or one shared Gateway",
+    }),
+    gateway: gateway.nullable().meta({
+      description: "Gateway that gets a TLSRoute for each host; beside another type it prepares the change to gateway",
+    }),
     port: port.meta({ description: "Port of the listener in each pod, and of load balancers; default 9094" }),
-    advertisedPort: port.nullable().meta({
-      description: "Port of load balancers, such as 443, where it is not that of the listener; null for the same",
+    advertisedPort: z.int().min(1).max(65_535).nullable().meta({
+      description: "Port of the load balancers or the Gateway, such as 443; null for that of the listener",
     }),
     hostTemplate: z.string().nullable().meta({
       description:
@@ -21,7 +49,13 @@ export const externalAccessSettings = section({
     bootstrapHost: z
       .string()
       .nullable()
-      .meta({ description: "Host of the bootstrap Service, for annotations; null for none" }),
+      .meta({ description: "Host of the bootstrap Service, for annotations, routes and certificates; null for none" }),
+    sharedHost: z.string().nullable().meta({
+      description: "Second bootstrap host, shared with a standby cluster: its DNS record leads to the active one",
+    }),
+    certificate: certificate.nullable().meta({
+      description: "Certificate of the external listener, such as a public one; null for the nodes' own",
+    }),
     annotations: z
       .record(z.string(), z.string())
       .meta({ description: "Annotations of each Service; {host} is its host, e.g. for external-dns" }),
@@ -43,10 +77,13 @@ export const externalAccessSettings = section({
   defaults: {
     enabled: false,
     type: "loadBalancer",
+    gateway: null,
     port: 9094,
     advertisedPort: null,
     hostTemplate: null,
     bootstrapHost: null,
+    sharedHost: null,
+    certificate: null,
     annotations: {},
     sourceRanges: [],
     addresses: { bootstrap: null, brokers: [] },

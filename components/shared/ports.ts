@@ -4,7 +4,7 @@ import type { MetricsInput } from "../../kafka/metrics.ts";
 import type { QuorumInput } from "../../kafka/quorum.ts";
 import type { SecurityInput } from "../../kafka/security/modes.ts";
 
-export type ExternalType = "loadBalancer" | "nodePort";
+export type ExternalType = "loadBalancer" | "nodePort" | "gateway";
 
 /** Settings of the access; {@link Settings}.externalAccess fits. */
 export interface ExternalAccess {
