@@ -1,41 +1,19 @@
 /** The part of the schema that says where backups go, of what, how often, and how long they stay. */
 
 import * as z from "zod";
-import type { RegistryKind } from "../schemaRegistry/distributions.ts";
 import type { PartStack } from "../shared/part.ts";
+import type { RegistryKind } from "../shared/services.ts";
+import { bucketKeys } from "../shared/settings/bucket.ts";
 import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
-import { duration, existingSecret, quantity } from "../shared/settings/values.ts";
+import { duration, quantity } from "../shared/settings/values.ts";
 import { ARCHIVE_SCHEDULES, type ArchiveInterval, KMS_KEY, OIDC_PROVIDER } from "./values.ts";
-
-/** Names that S3 takes, and its servers of other makers. */
-const BUCKET = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/;
 
 export const backupSettings = section({
   key: "backup",
   description: "Backups to S3",
   schema: switchable({
-    bucket: z
-      .string()
-      .regex(BUCKET, { error: 'expected the name of a bucket such as "kafka-backups"' })
-      .nullable()
-      .meta({ description: "S3 bucket that exists; null makes one on AWS" }),
-    region: z
-      .string()
-      .regex(/^[\w.-]+$/, { error: 'expected a region such as "eu-central-1", or "fr-par" of another server' })
-      .nullable()
-      .meta({
-        description:
-          "Region of the bucket, as its server calls it: eu-central-1, fr-par, garage; null where it has none",
-      }),
-    endpoint: z
-      .string()
-      .regex(/^https?:\/\/[^/\s]+\/?$/, { error: 'expected a URL such as "https://s3.example.com"' })
-      .nullable()
-      .meta({ description: "Endpoint of an S3-compatible server, as pods reach it; null for AWS" }),
-    secret: existingSecret.nullable().meta({
-      description:
-        "Secret in the platform's namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; null: use an IAM role (IRSA)",
-    }),
+    ...bucketKeys,
+    bucket: bucketKeys.bucket.meta({ description: "S3 bucket that exists; null makes one on AWS" }),
     oidcProvider: z
       .string()
       .regex(OIDC_PROVIDER, { error: 'expected an ARN such as "arn:aws:iam::123456789012:oidc-provider/…"' })

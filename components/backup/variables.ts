@@ -1,10 +1,10 @@
 /** Where the backup roles find the bucket and the schema registry: in the variables of their pods, unless a flag says otherwise. */
 import { type Command, Option } from "commander";
 import type { RetryOptions } from "../../kafka/client/retry.ts";
-import { REGISTRIES, type RegistryKind } from "../schemaRegistry/distributions.ts";
-import type { RegistryContents } from "../schemaRegistry/job/contents.ts";
 import { readText } from "../shared/runtime/input.ts";
+import { REGISTRIES, type RegistryKind } from "../shared/services.ts";
 import type { Store } from "./metadata/store.ts";
+import type { RegistryContents } from "./schemas/contents.ts";
 
 /** Where backups are. */
 export interface BucketPlace {
@@ -71,7 +71,7 @@ export async function openStore(place: BucketPlace, retry: () => RetryOptions, e
 export async function openRegistry(place: RegistryPlace): Promise<RegistryContents | undefined> {
   const { registry: url, registryKind: kind = "apicurio", registryKey } = place;
   if (url === undefined) return undefined;
-  const { openContents } = await import("../schemaRegistry/job/contents.ts");
+  const { openContents } = await import("./schemas/contents.ts");
   const { exists } = await import("../rollout/preflight/domain.ts");
   if (!(await exists(new URL(url).hostname))) return undefined;
   return openContents(kind, url, registryKey === undefined ? undefined : readText(registryKey).trim());

@@ -10,9 +10,7 @@ import { TLS_FILES } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { requireVersion } from "../../kafka/versions.ts";
 import { stateTopic } from "../connect/config/workers.ts";
-
-export const REGISTRIES = ["apicurio", "confluent"] as const;
-export type RegistryKind = (typeof REGISTRIES)[number];
+import type { RegistryKind } from "../shared/services.ts";
 
 export const COMPATIBILITY_LEVELS = [
   "BACKWARD",

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { EXIT } from "../shared/runtime/exit.ts";
 import { readText } from "../shared/runtime/input.ts";
 import { orderedRole } from "../shared/runtime/role.ts";
-import type { RegistryKind } from "./distributions.ts";
+import type { RegistryKind } from "../shared/services.ts";
 import type { SchemasAsked } from "./job/schemas.ts";
 
 export interface SchemasOrder extends Pick<SchemasAsked, "check" | "alone"> {
@@ -32,7 +32,7 @@ export const schemasRole = orderedRole<SchemasOrder>({
     const bucket = bucketIn(env);
     if (bucket === undefined || check) return reconcileSchemas(api, asked, out);
 
-    const { openContents } = await import("./job/contents.ts");
+    const { openContents } = await import("../backup/schemas/contents.ts");
     const { beginWithBackup } = await import("./job/first.ts");
     const { backUpAfter } = await import("./job/after.ts");
     const registry = openContents(kind, url, key);

@@ -8,9 +8,9 @@ import { agentJobObject, jobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { PartInput } from "../shared/part.ts";
-import { serviceUrl } from "../shared/services.ts";
+import { REGISTRY_KEY, serviceUrl } from "../shared/services.ts";
 import { schemasRole } from "./job.ts";
-import { hasBackups, REGISTRY_KEY, type RegistryStack, SCHEMAS } from "./part.ts";
+import { hasBackups, type RegistryStack, SCHEMAS } from "./part.ts";
 
 const FILE = "schemas.json";
 const INPUTS = "/etc/kafka-platform/schemas";

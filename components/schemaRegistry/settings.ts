@@ -4,9 +4,10 @@ import * as z from "zod";
 import type { BackupSettings } from "../backup/settings.ts";
 import type { PartStack } from "../shared/part.ts";
 import type { StatedResources } from "../shared/pod.ts";
+import { REGISTRIES } from "../shared/services.ts";
 import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
 import { count, image, resources } from "../shared/settings/values.ts";
-import { COMPATIBILITY_LEVELS, REGISTRIES } from "./distributions.ts";
+import { COMPATIBILITY_LEVELS } from "./distributions.ts";
 
 export const schemaRegistrySettings = section({
   key: "schemaRegistry",

@@ -10,6 +10,13 @@ export const SERVICES = {
   ui: { app: "kafka-ui", port: 8080 },
 } as const;
 
+/** Distributions of the schema registry. */
+export const REGISTRIES = ["apicurio", "confluent"] as const;
+export type RegistryKind = (typeof REGISTRIES)[number];
+/** Secret with the key that the registry's proxy requires of requests that change something. */
+export const REGISTRY_KEY = `${SERVICES.schemaRegistry.app}-key`;
+export const REGISTRY_KEY_FILE = "key";
+
 /** Where pods of the cluster find it. */
 export const serviceUrl = (service: keyof typeof SERVICES, namespace: NamespaceAddress): string =>
   `http://${serviceHost(SERVICES[service].app, namespace)}:${SERVICES[service].port}`;

@@ -1,11 +1,10 @@
 /** The part of the schema that says where tiered topics keep their older segments, and where brokers get the plugin for it. */
 import * as z from "zod";
-import { backupSettings } from "../backup/settings.ts";
 import { connectSettings } from "../connect/settings.ts";
+import { bucketKeys } from "../shared/settings/bucket.ts";
 import { type SettingsOf, section } from "../shared/settings/section.ts";
 import { duration, existingSecret, quantity } from "../shared/settings/values.ts";
 
-const { bucket, region, endpoint, secret } = backupSettings.schema.shape;
 const { accountAnnotations, plugins } = connectSettings.schema.shape;
 const { image, folder, archives } = plugins.valueType.shape;
 
@@ -13,10 +12,7 @@ export const tieredStorageSettings = section({
   key: "tieredStorage",
   description: "Tiered storage, for topics with tiered: true",
   schema: z.strictObject({
-    bucket: bucket.meta({ description: "S3 bucket that exists; null for none" }),
-    region,
-    endpoint,
-    secret,
+    ...bucketKeys,
     accountAnnotations: accountAnnotations.meta({
       description: "Annotations of the brokers' ServiceAccount, for a cloud role, e.g. eks.amazonaws.com/role-arn",
     }),

@@ -8,12 +8,11 @@ import {
   type Pattern,
   type Resource,
 } from "../../kafka/access/acl.ts";
-import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
-import { ROUND_TRIP_TOPIC, VERIFY_GROUP } from "../verify/spec.ts";
+import { PLATFORM_USERS, ROUND_TRIP_TOPIC, VERIFY_GROUP } from "../../kafka/access/platformUsers.ts";
 
 type Row = readonly [operations: readonly Operation[], resource: Resource, name: string, pattern?: Pattern];
 
-/** Exactly what agent/verify asks. Read and Write include Describe; whoever may write in transactions may begin them. */
+/** Exactly what components/verify asks. Read and Write include Describe; whoever may write in transactions may begin them. */
 const VERIFY: readonly Row[] = [
   // Who votes and who lags behind; which replicas are moving.
   [["Describe"], "cluster", CLUSTER_NAME],

@@ -1,10 +1,5 @@
 /** What the verification of a stack expects: written by the program, read by the agent's `verify`. */
 
-/** Topic of the produce-and-consume check; the leading underscore marks it as nobody's data. */
-export const ROUND_TRIP_TOPIC = "_kafka-platform-verify";
-/** Group of the check; ids of its transactions begin with it and a hyphen. */
-export const VERIFY_GROUP = "kafka-platform.verify";
-
 export interface VerifySpec {
   /** Where cluster metadata lives; quorum checks apply to `kraft`. */
   readonly mode: "kraft" | "zookeeper";

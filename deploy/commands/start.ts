@@ -8,7 +8,7 @@ import "../engine/lightSdk.ts";
 import { resolve } from "node:path";
 import { Command } from "commander";
 import { Listr, type ListrTask } from "listr2";
-import { ROUND_TRIP_TOPIC } from "../../components/verify/spec.ts";
+import { ROUND_TRIP_TOPIC } from "../../kafka/access/platformUsers.ts";
 import { beginOwnCluster, type Engine, ensureOwnCluster, type OwnCluster } from "../../local/index.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { illPods } from "../cluster/cluster.ts";

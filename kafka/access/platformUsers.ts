@@ -10,3 +10,8 @@ export const PLATFORM_USERS = {
 
 /** Who a connection is that did not log in. */
 export const ANONYMOUS = "ANONYMOUS";
+
+/** Topic of the produce-and-consume check of `verify`; the leading underscore marks it as nobody's data. */
+export const ROUND_TRIP_TOPIC = "_kafka-platform-verify";
+/** Group of the check; ids of its transactions begin with it and a hyphen. */
+export const VERIFY_GROUP = "kafka-platform.verify";

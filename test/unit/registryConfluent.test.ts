@@ -4,9 +4,9 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import type { SchemaEntry } from "../../components/backup/metadata/format.ts";
-import { bringBack } from "../../components/schemaRegistry/job/bringBack.ts";
-import { confluent } from "../../components/schemaRegistry/job/confluent.ts";
-import { openContents, type RegistryContents } from "../../components/schemaRegistry/job/contents.ts";
+import { bringBack } from "../../components/backup/schemas/bringBack.ts";
+import { confluent } from "../../components/backup/schemas/confluent.ts";
+import { openContents, type RegistryContents } from "../../components/backup/schemas/contents.ts";
 
 interface Stored {
   readonly subject: string;

@@ -3,7 +3,7 @@ import { archive } from "../../components/backup/archive/archive.ts";
 import { restoreRecords } from "../../components/backup/archive/restore.ts";
 import type { SchemaEntry } from "../../components/backup/metadata/format.ts";
 import { type Store, writeBackup } from "../../components/backup/metadata/store.ts";
-import type { RegistryContents } from "../../components/schemaRegistry/job/contents.ts";
+import type { RegistryContents } from "../../components/backup/schemas/contents.ts";
 import { runRole } from "../support/agentRole.ts";
 import { fakeLog, memoryBucket } from "../support/fakeLog.ts";
 

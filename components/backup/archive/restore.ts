@@ -6,13 +6,13 @@ import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/cl
 import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { count } from "../../../kafka/values/words.ts";
-import type { RegistryContents } from "../../schemaRegistry/job/contents.ts";
-import { unreadable } from "../../schemaRegistry/job/records.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import type { GroupEntry } from "../metadata/format.ts";
 import { commitOffsets, readGroups } from "../metadata/groups.ts";
 import type { Store } from "../metadata/store.ts";
+import type { RegistryContents } from "../schemas/contents.ts";
+import { unreadable } from "../schemas/records.ts";
 import { type Topic, topicOf } from "./bounds.ts";
 import { createTopic, TIMES } from "./createTopic.ts";
 import { EVER, type Span, spanOf } from "./day.ts";

@@ -3,10 +3,10 @@
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import { count } from "../../../kafka/values/words.ts";
-import { allSchemas } from "../../schemaRegistry/job/bringBack.ts";
-import type { RegistryContents } from "../../schemaRegistry/job/contents.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
+import { allSchemas } from "../schemas/bringBack.ts";
+import type { RegistryContents } from "../schemas/contents.ts";
 import { contents, differences } from "./diff.ts";
 import { FORMER_CLUSTER, KINDS, type Kind, type Manifest, type Snapshot } from "./format.ts";
 import { readCluster } from "./observe.ts";

@@ -3,10 +3,10 @@
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explain, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import { count } from "../../../kafka/values/words.ts";
-import type { RegistryContents } from "../../schemaRegistry/job/contents.ts";
-import { schemasToBackUp } from "../../schemaRegistry/job/toBackUp.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
+import type { RegistryContents } from "../schemas/contents.ts";
+import { schemasToBackUp } from "../schemas/toBackUp.ts";
 import { contents } from "./diff.ts";
 import { KINDS, newId, type Reason } from "./format.ts";
 import { readCluster } from "./observe.ts";

@@ -1,10 +1,10 @@
 /** Topics for people who look for one: what brokers know of them, and what their teams say. */
 
+import { ROUND_TRIP_TOPIC } from "../../../kafka/access/platformUsers.ts";
 import { OWN_TOPICS } from "../../../kafka/ownTopics.ts";
 import { quantityBytes } from "../../../kafka/values/units.ts";
 import type { AnyCatalogue, CatalogueTopic } from "../../teams/request/catalogue.ts";
 import { ownersOf } from "../../teams/request/owner.ts";
-import { ROUND_TRIP_TOPIC } from "../../verify/spec.ts";
 import type { Observation } from "./observe.ts";
 import type { Family, Sample } from "./text.ts";
 

@@ -4,9 +4,9 @@ import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explain } from "../../../kafka/client/retry.ts";
 import { backup } from "../../backup/metadata/make.ts";
 import type { Store } from "../../backup/metadata/store.ts";
+import type { RegistryContents } from "../../backup/schemas/contents.ts";
 import type { ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import type { RegistryContents } from "./contents.ts";
 
 const LONGEST_MS = 60_000;
 

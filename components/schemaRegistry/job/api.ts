@@ -1,5 +1,5 @@
 /** Confluent's API of a schema registry, as far as schemas are declared by it. */
-import { type Ask, asker } from "./http.ts";
+import { type Ask, asker } from "../../shared/runtime/registryRequest.ts";
 
 export class RegistryApi {
   readonly #ask: Ask;

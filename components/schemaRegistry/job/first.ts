@@ -6,9 +6,9 @@
 import { explain, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { count } from "../../../kafka/values/words.ts";
 import { newestSchemas, type Store } from "../../backup/metadata/store.ts";
+import { BEGIN_ANEW, bringBack, standing } from "../../backup/schemas/bringBack.ts";
+import type { RegistryContents } from "../../backup/schemas/contents.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { BEGIN_ANEW, bringBack, standing } from "./bringBack.ts";
-import type { RegistryContents } from "./contents.ts";
 
 /** @throws Error where there may be such schemas, and they can't be had */
 export async function beginWithBackup(

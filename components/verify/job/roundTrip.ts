@@ -4,10 +4,10 @@
  */
 import { randomUUID } from "node:crypto";
 import { Consumer, FetchIsolationLevels, type KafkaRecord, type RecordsBatch } from "@platformatic/kafka";
+import { VERIFY_GROUP } from "../../../kafka/access/platformUsers.ts";
 import { type Cluster, type ClusterOptions, clientOptions, outliveLogins } from "../../../kafka/client/connection.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { TransactionalProducer } from "../../../kafka/client/transactions.ts";
-import { VERIFY_GROUP } from "../spec.ts";
 
 export interface RoundTrip {
   readonly wrote: number;

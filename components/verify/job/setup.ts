@@ -1,8 +1,8 @@
 /** What a produce-and-consume check stands on: its topic, and a coordinator for consumer groups. */
 import { FindCoordinatorKeyTypes } from "@platformatic/kafka";
+import { VERIFY_GROUP } from "../../../kafka/access/platformUsers.ts";
 import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import { VERIFY_GROUP } from "../spec.ts";
 
 const ALREADY_EXISTS = 36;
 /** The records are read back at once; they need not outlive the hour. */

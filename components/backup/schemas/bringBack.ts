@@ -4,7 +4,7 @@
  */
 
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import type { SchemaEntry } from "../../backup/metadata/format.ts";
+import type { SchemaEntry } from "../metadata/format.ts";
 import { changedIds, changedText } from "./compare.ts";
 import type { RegistryContents } from "./contents.ts";
 

@@ -1,8 +1,8 @@
 /** The schemas that belong into a backup: none that contradict those of the backups before, which the registry may yet begin with. */
 
 import type { RetryOptions } from "../../../kafka/client/retry.ts";
-import type { SchemaEntry } from "../../backup/metadata/format.ts";
-import { newestSchemas, type Store } from "../../backup/metadata/store.ts";
+import type { SchemaEntry } from "../metadata/format.ts";
+import { newestSchemas, type Store } from "../metadata/store.ts";
 import { allSchemas, BEGIN_ANEW } from "./bringBack.ts";
 import { changedIds, changedText } from "./compare.ts";
 import type { RegistryContents } from "./contents.ts";

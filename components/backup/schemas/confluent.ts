@@ -1,6 +1,7 @@
 /** All that Confluent's registry holds, by its API, which takes ids in the mode IMPORT. */
-import type { SchemaEntry, SchemaReference, SchemaVersion } from "../../backup/metadata/format.ts";
-import type { Ask } from "./http.ts";
+
+import type { Ask } from "../../shared/runtime/registryRequest.ts";
+import type { SchemaEntry, SchemaReference, SchemaVersion } from "../metadata/format.ts";
 import type { Transfer } from "./transfer.ts";
 
 interface Listed {

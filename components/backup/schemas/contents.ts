@@ -1,9 +1,9 @@
 /** All schemas of a registry, with the ids by which records name them, to be read and to be brought in. */
 
-import type { RegistryKind } from "../distributions.ts";
+import { type Ask, asker } from "../../shared/runtime/registryRequest.ts";
+import type { RegistryKind } from "../../shared/services.ts";
 import { apicurio } from "./apicurio.ts";
 import { confluent } from "./confluent.ts";
-import { type Ask, asker } from "./http.ts";
 import type { Transfer } from "./transfer.ts";
 
 export interface RegistryContents extends Transfer {

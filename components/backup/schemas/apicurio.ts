@@ -1,7 +1,7 @@
 /** All that an Apicurio Registry holds, by its own export and import: Confluent's API of it takes no ids and hides what was deleted. */
 import { createHash } from "node:crypto";
-import type { SchemaEntry, SchemaReference, SchemaVersion } from "../../backup/metadata/format.ts";
-import type { Ask } from "./http.ts";
+import type { Ask } from "../../shared/runtime/registryRequest.ts";
+import type { SchemaEntry, SchemaReference, SchemaVersion } from "../metadata/format.ts";
 import type { Transfer } from "./transfer.ts";
 import { unzip, zip } from "./zip.ts";
 

@@ -2,10 +2,10 @@
 
 import { readVarint } from "../../../kafka/client/recordBatch.ts";
 import type { RetryOptions } from "../../../kafka/client/retry.ts";
-import type { Span } from "../../backup/archive/day.ts";
-import { type Generation, type Kept, recordsOfSpan } from "../../backup/archive/select.ts";
-import type { SchemaEntry } from "../../backup/metadata/format.ts";
-import { listBackups, readBackup, type Store } from "../../backup/metadata/store.ts";
+import type { Span } from "../archive/day.ts";
+import { type Generation, type Kept, recordsOfSpan } from "../archive/select.ts";
+import type { SchemaEntry } from "../metadata/format.ts";
+import { listBackups, readBackup, type Store } from "../metadata/store.ts";
 import { allSchemas, BEGIN_ANEW } from "./bringBack.ts";
 import { type Changed, changedIds, changedText } from "./compare.ts";
 import type { RegistryContents } from "./contents.ts";

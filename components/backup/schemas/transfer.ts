@@ -1,5 +1,5 @@
 /** What openContents asks of each kind of registry. */
-import type { SchemaEntry } from "../../backup/metadata/format.ts";
+import type { SchemaEntry } from "../metadata/format.ts";
 
 /** What each registry does its own way. */
 export interface Transfer {

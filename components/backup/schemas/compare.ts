@@ -1,5 +1,5 @@
 /** Whether records still find their schemas: what the ids of a backup mean in a registry now. */
-import type { SchemaEntry, SchemaVersion } from "../../backup/metadata/format.ts";
+import type { SchemaEntry, SchemaVersion } from "../metadata/format.ts";
 
 /** An id that means another schema, or none. */
 export interface Changed {
