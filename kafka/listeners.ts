@@ -6,7 +6,8 @@ import { type NodeCoordination, usesZooKeeper } from "./coordination.ts";
 import type { Property } from "./properties.ts";
 
 /** What a listener is for. Nodes find each other's by name, so the name follows from this and from the set. */
-export type ListenerPurpose = "CLIENT" | "REPLICATION" | "CONTROLLER" | "EXTERNAL";
+export type ListenerPurpose = InnerPurpose | "EXTERNAL" | "MIRROR";
+type InnerPurpose = "CLIENT" | "REPLICATION" | "CONTROLLER";
 export type SecurityProtocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
 /** combined: broker and voter in one process; broker and controller: one of the two. */
 export type NodeRole = "combined" | "broker" | "controller";
@@ -36,7 +37,7 @@ export const LISTENER_KEYS = [
 ] as const satisfies readonly (keyof ListenerPorts)[];
 
 /** Which protocol each listener speaks. Clients outside speak as those inside. */
-export type ListenerProtocols = Readonly<Record<Exclude<ListenerPurpose, "EXTERNAL">, SecurityProtocol>>;
+export type ListenerProtocols = Readonly<Record<InnerPurpose, SecurityProtocol>>;
 
 /** Listeners of one security mode. */
 export interface ListenerSet {
@@ -46,11 +47,13 @@ export interface ListenerSet {
   readonly protocols: ListenerProtocols;
   /** Port for clients outside the cluster; default: there is none. */
   readonly external?: number | undefined;
+  /** Port for the MirrorMaker of another cluster, which stays open while `external` is closed; default: there is none. */
+  readonly mirror?: number | undefined;
 }
 /** The set that nodes use, then those that are open beside it. */
 export type ListenerSets = readonly [ListenerSet, ...ListenerSet[]];
 
-const PURPOSES: Readonly<Record<NodeRole, readonly Exclude<ListenerPurpose, "EXTERNAL">[]>> = {
+const PURPOSES: Readonly<Record<NodeRole, readonly InnerPurpose[]>> = {
   combined: ["CLIENT", "REPLICATION", "CONTROLLER"],
   broker: ["CLIENT", "REPLICATION"],
   controller: ["CONTROLLER"],
@@ -86,32 +89,49 @@ export function podHost(pod: string, headless: string, namespace: NamespaceAddre
 /** The listeners of a node, in a fixed order. */
 export function nodeListeners(role: NodeRole, sets: ListenerSets): Listener[] {
   return sets.flatMap((set, index) => {
-    const { suffix, ports, protocols, external } = set;
+    const { suffix, ports, protocols, external, mirror } = set;
     const used = index === 0;
     const port = { CLIENT: ports.client.port, REPLICATION: ports.replication.port, CONTROLLER: ports.controller.port };
     const own = PURPOSES[role].map((purpose): Listener => {
       const name = `${purpose}${suffix}`;
       return { purpose, name, port: port[purpose], protocol: protocols[purpose], used };
     });
-    if (external === undefined || role === "controller") return own;
-    return [...own, { purpose: "EXTERNAL", name: "EXTERNAL", port: external, protocol: protocols.CLIENT, used }];
+    const outside = (purpose: ListenerPurpose, port: number | undefined): Listener[] =>
+      port === undefined || role === "controller"
+        ? []
+        : [{ purpose, name: purpose, port, protocol: protocols.CLIENT, used }];
+    return [...own, ...outside("EXTERNAL", external), ...outside("MIRROR", mirror)];
   });
+}
+
+/** What the external listener binds while it is closed. It stays advertised, so that clients wait for its partitions. */
+export const CLOSED_HOST = "127.0.0.1";
+
+/** What the listeners for outside advertise. */
+export interface OutsideAddress {
+  readonly host: string;
+  /** Of the external listener; that for MirrorMaker advertises its own. */
+  readonly port: string;
+  readonly closed: boolean;
 }
 
 /**
  * The listener properties of a node. Each listener binds all interfaces, so that admin commands inside the pod work
  * against localhost, and advertises `host`; since 3.9 controllers advertise too (KIP-853).
- * @param external `host:port` that the external listener advertises
  */
 export function listenerProperties(
   role: NodeRole,
   host: string,
   sets: ListenerSets,
   node: NodeCoordination = "kraft",
-  external?: string,
+  outside?: OutsideAddress,
 ): Property[] {
   const own = nodeListeners(role, sets);
-  const address = ({ purpose, port }: Listener) => (purpose === "EXTERNAL" ? external : `${host}:${port}`);
+  const address = ({ purpose, port }: Listener) =>
+    purpose === "EXTERNAL"
+      ? `${outside?.host}:${outside?.port}`
+      : `${purpose === "MIRROR" ? outside?.host : host}:${port}`;
+  const bound = ({ purpose }: Listener) => (purpose === "EXTERNAL" && outside?.closed ? CLOSED_HOST : "");
   // A broker dials the controllers, so it needs their protocol too; a controller dials nobody but controllers, until it
   // leads brokers that are still on ZooKeeper: to those it sends requests.
   const controllersKnown = node !== "zookeeper";
@@ -122,7 +142,7 @@ export function listenerProperties(
   // The first is the one that nodes dial; a broker that is no controller may name that one alone.
   const controllers = named("CONTROLLER").filter(({ used }) => used || role !== "broker");
   const properties: Property[] = [
-    ["listeners", own.map(({ name, port }) => `${name}://:${port}`).join(",")],
+    ["listeners", own.map((listener) => `${listener.name}://${bound(listener)}:${listener.port}`).join(",")],
     ["advertised.listeners", own.map((listener) => `${listener.name}://${address(listener)}`).join(",")],
     ["listener.security.protocol.map", seen.map(({ name, protocol }) => `${name}:${protocol}`).join(",")],
   ];

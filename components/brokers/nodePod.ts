@@ -105,6 +105,7 @@ const PORT_NAMES: Readonly<Record<ListenerPurpose, readonly [used: string, along
   REPLICATION: ["tcp-replication", "tcp-replica-2"],
   CONTROLLER: ["tcp-controller", "tcp-control-2"],
   EXTERNAL: ["tcp-external", "tcp-external-2"],
+  MIRROR: ["tcp-mirror", "tcp-mirror-2"],
 };
 export const portName = ({ purpose, used }: Pick<Listener, "purpose" | "used">): string =>
   PORT_NAMES[purpose][used ? 0 : 1];

@@ -29,7 +29,7 @@ export function brokerService(pod: string, listeners: readonly Listener[]): Serv
 }
 
 /** What is for clients outside has Services of its own. */
-const inside = ({ purpose }: Listener) => purpose !== "EXTERNAL";
+const inside = ({ purpose }: Listener) => purpose !== "EXTERNAL" && purpose !== "MIRROR";
 const clientPorts = (listeners: readonly Listener[]) => listeners.filter(({ purpose }) => purpose === "CLIENT");
 
 function ports(listeners: readonly Listener[]): types.input.core.v1.ServicePort[] {

@@ -53,6 +53,14 @@ export const externalAccessSettings = section({
     sharedHost: z.string().nullable().meta({
       description: "Second bootstrap host, shared with a standby cluster: its DNS record leads to the active one",
     }),
+    mirrorPort: port.nullable().meta({
+      description:
+        "Port of a second listener on the same hosts, for the MirrorMaker of a standby cluster; null for none",
+    }),
+    closed: z.boolean().meta({
+      description:
+        "Brokers refuse clients outside, so that these move to where sharedHost leads; mirrorPort stays open",
+    }),
     certificate: certificate.nullable().meta({
       description: "Certificate of the external listener, such as a public one; null for the nodes' own",
     }),
@@ -83,6 +91,8 @@ export const externalAccessSettings = section({
     hostTemplate: null,
     bootstrapHost: null,
     sharedHost: null,
+    mirrorPort: null,
+    closed: false,
     certificate: null,
     annotations: {},
     sourceRanges: [],

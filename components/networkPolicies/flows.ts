@@ -194,6 +194,7 @@ const PORT_OF: Readonly<Record<ListenerPurpose, FlowPort>> = {
   REPLICATION: "replication",
   CONTROLLER: "controller",
   EXTERNAL: "external",
+  MIRROR: "external",
 };
 
 /** The ports that pods of an app listen on: two of a kind where listeners of another mode are open beside those in use. */

@@ -14,6 +14,10 @@ export interface ExternalAccess {
   readonly port: number;
   /** Port of load balancers, and of what stands before them; null for that of the listener. */
   readonly advertisedPort: number | null;
+  /** Port of a second listener on the same hosts, for the MirrorMaker of a standby cluster. Default none. */
+  readonly mirrorPort?: number | null;
+  /** Whether the listener for clients refuses connections. Default false. */
+  readonly closed?: boolean;
   /** Addresses of load balancers by ordinal, which brokers advertise where they have no names. */
   readonly addresses: { readonly brokers: readonly string[] };
   /** Host that a broker advertises; `{id}` stands for its node id. Null where access is off, or goes by addresses. */

@@ -26,7 +26,7 @@ export interface SecurityInput {
     readonly tokens?: Tokens | undefined;
   };
   readonly listeners: ListenerPorts;
-  readonly externalAccess: { readonly enabled: boolean; readonly port: number };
+  readonly externalAccess: { readonly enabled: boolean; readonly port: number; readonly mirrorPort?: number | null };
 }
 export type Security = Pick<SecurityInput, "security">;
 
@@ -66,14 +66,15 @@ export const openListeners = ({
 
 /** All listeners that are open, those in use first. Clients outside the cluster have one of the mode that is in use. */
 export function listenerSets(input: SecurityInput): ListenerSets {
-  const { enabled, port } = input.externalAccess;
+  const { enabled, port, mirrorPort } = input.externalAccess;
   const set = ({ mode, listeners }: ModeListeners): ListenerSet => ({
     suffix: SUFFIXES[mode],
     ports: listeners,
     protocols: PROTOCOLS[mode][input.security.betweenNodes],
   });
   const [used, ...beside] = openListeners(input);
-  return [{ ...set(used), external: enabled ? port : undefined }, ...beside.map(set)];
+  const outside = enabled ? { external: port, mirror: mirrorPort ?? undefined } : {};
+  return [{ ...set(used), ...outside }, ...beside.map(set)];
 }
 
 /** Whether clients log in, at some listener at least. */

@@ -1,7 +1,13 @@
 /** server.properties of Kafka nodes, from settings. Per-pod values stay placeholders, so one file serves every pod of a set. */
 import { brokerKey } from "../../../kafka/catalogue/catalogue.ts";
 import { type NodeCoordination, phaseFacts, usesZooKeeper } from "../../../kafka/coordination.ts";
-import { listenerProperties, type NodeRole, PLACEHOLDERS, podHost } from "../../../kafka/listeners.ts";
+import {
+  listenerProperties,
+  type NodeRole,
+  type OutsideAddress,
+  PLACEHOLDERS,
+  podHost,
+} from "../../../kafka/listeners.ts";
 import { metricsGroup, needsReporter } from "../../../kafka/metrics.ts";
 import { flatten, override, type Properties, type Property, type PropertyGroup } from "../../../kafka/properties.ts";
 import { listenerSets } from "../../../kafka/security/modes.ts";
@@ -76,9 +82,9 @@ export function clusterWideConfig(input: groups.PropertiesInput): Record<string,
 const AT_START_ONLY = new Set(["config.providers"]);
 
 /** Each broker's own address: by its id in the host, and by its ordinal in the port where that is one of the nodes. */
-function externalAddress(access: ExternalAccess): string {
+function externalAddress(access: ExternalAccess): OutsideAddress {
   const port = access.type === "nodePort" ? PLACEHOLDERS.externalPort : String(externalPort(access, 0));
-  return `${sharedExternalHost(access)}:${port}`;
+  return { host: sharedExternalHost(access), port, closed: access.closed ?? false };
 }
 
 function common(

@@ -63,7 +63,10 @@ export function securityGroups(input: SecurityInput, role: NodeRole, node: NodeC
       entries: [
         ...(isBroker ? client.flatMap((set) => clientListener(input, set)) : []),
         ...(isBroker && input.externalAccess.enabled && used.CLIENT.startsWith("SASL")
-          ? openListener("external", "external", input.security.tokens)
+          ? [
+              ...openListener("external", "external", input.security.tokens),
+              ...(sets[0].mirror === undefined ? [] : listener("mirror", SCRAM)),
+            ]
           : []),
         ...byPassword.flatMap(({ purpose, name }) =>
           listener(name.toLowerCase(), LOGINS[purpose].mechanism, LOGINS[purpose].options(passwords)),

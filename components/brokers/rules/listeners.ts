@@ -29,7 +29,10 @@ export const LISTENER_RULES: readonly Rule[] = [
         ...ports("listeners", listeners),
         ...(alongside ? ports("security.alongside.listeners", alongside.listeners) : []),
       ];
-      const outside = externalAccess.enabled ? [{ path: "externalAccess.port", port: externalAccess.port }] : [];
+      const outside = (["port", "mirrorPort"] as const).flatMap((key) => {
+        const port = externalAccess[key];
+        return externalAccess.enabled && port !== null ? [{ path: `externalAccess.${key}`, port }] : [];
+      });
       return [...inside, ...outside].flatMap(({ path, port }) => {
         const other = taken.get(port);
         taken.set(port, other ?? path);
