@@ -4,7 +4,7 @@ import { ask, listens } from "./ask.ts";
 import type { ClusterMembers } from "./fullShutdown.ts";
 import { get } from "./http.ts";
 import { rememberNames } from "./names.ts";
-import type { KafkaNode } from "./node.ts";
+import type { KafkaNode, TlsListener } from "./node.ts";
 import { type Quorum, quorum } from "./protocol/quorumRequests.ts";
 import {
   type Address,
@@ -32,8 +32,8 @@ export interface ClusterView {
   quorum(): Promise<Quorum | undefined>;
   /** Sends a request to the node that leads the metadata quorum, as it was last seen. */
   askLeader<T>(request: Request<T>): Promise<T>;
-  /** Makes the own server read its certificates again. */
-  reload(): Promise<void>;
+  /** Makes a listener of the own server read its certificates again. */
+  reload(listener: TlsListener): Promise<void>;
   /** Whether the own server accepts connections; rejects where it neither does nor refuses them. */
   serving(): Promise<boolean>;
   /** The nodes that a stop of this one has to be agreed with. */
@@ -142,8 +142,8 @@ export function openClusterView(node: KafkaNode, port: number = SIDECAR.port): C
       if (!leader) throw new Error("the metadata quorum has no leader that answers");
       return ask(leader, request);
     },
-    reload: async () => {
-      const request = reloadCertificates(node.id, node.certificates?.keys ?? {});
+    reload: async (listener) => {
+      const request = reloadCertificates(node.id, listener);
       if (node.broker) return ask(node.broker, request);
       // The controller that leads is the one that takes it.
       const refusals: string[] = [];

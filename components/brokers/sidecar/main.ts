@@ -51,15 +51,22 @@ if (tokenKeys !== undefined)
 while (!existsSync(file)) await sleep(LOOK);
 const clusterView = openClusterView(readNode(file, readFileSync(file, "utf8")));
 const gate = createGate(clusterView, { budget: seconds * 1000, log });
-const { certificates, controller } = clusterView.node;
+const { encrypted = [], controller } = clusterView.node;
 if (controller) {
   // In a static quorum nobody can begin as another one, so that it finds nothing to do.
   void watchLostVoter(clusterView, log);
   void watchFormerControllers(clusterView, () => ask(controller, features()), log);
 }
-if (certificates) void watchRenewals({ read: certificates.read, reload: () => clusterView.reload() }, log);
+const checks = [
+  watch(clusterView, gate, log),
+  watchRenewals(encrypted, (listener) => clusterView.reload(listener), log),
+];
 node.sidecar = {
-  readiness: watch(clusterView, gate, log),
+  readiness: {
+    get reasons() {
+      return checks.flatMap(({ reasons }) => reasons);
+    },
+  },
   gate,
   serving: () => clusterView.serving(),
   leaving: () => isLeaving,

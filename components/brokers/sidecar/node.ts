@@ -6,6 +6,17 @@ import { CONTROLLER_ID_BASE, nodeIdBase } from "../../../kafka/quorum.ts";
 import { referencedFile } from "../../../kafka/security/secretFiles.ts";
 import type { Address, BrokerEndpoint, Login } from "./protocol/requests.ts";
 
+/** A listener with TLS, at its address from inside the pod. */
+export interface TlsListener extends Address {
+  readonly name: string;
+  /** Path of the file with the CAs that it trusts. */
+  readonly truststore: string;
+  /** What its files hold now. */
+  readonly tls: () => { readonly ca: string; readonly key: string; readonly cert: string };
+  /** The host that it advertises, where it has a key store of its own; undefined where it has the node's. */
+  readonly certifiedHost: string | undefined;
+}
+
 export interface KafkaNode {
   readonly id: number;
   /** Address of the node as a broker, from inside its pod; undefined for a controller. */
@@ -18,8 +29,8 @@ export interface KafkaNode {
   readonly voters: ReadonlyMap<number, BrokerEndpoint>;
   /** Of a quorum whose voters can change: the listener by which nodes reach them, and those of `voters` to ask when none of the last ones votes any more. */
   readonly dynamic?: { readonly listener: string; readonly bootstrap: readonly number[] } | undefined;
-  /** Files of certificates, and the keys that name them for each listener; undefined where nothing is encrypted. */
-  readonly certificates?: { readonly read: () => string; readonly keys: Readonly<Record<string, string>> } | undefined;
+  /** Its listeners with TLS; default: none. */
+  readonly encrypted?: readonly TlsListener[];
   /** What other brokers ask of whoever wants in; default: nothing. */
   readonly peers?: Pick<BrokerEndpoint, "login" | "tls">;
 }
@@ -50,10 +61,11 @@ export function readNode(
     return readSecret(path);
   };
   // One file holds key and certificate; each is looked for in it.
-  const tls = () => {
-    const pair = stored("ssl.keystore.location");
-    return { ca: stored("ssl.truststore.location"), key: pair, cert: pair };
+  const tlsBy = (keystore: string) => () => {
+    const pair = stored(keystore);
+    return { ca: stored(TRUSTSTORE), key: pair, cert: pair };
   };
+  const tls = tlsBy(KEYSTORE);
   const lock = (name: string, mechanismKey: string): Pick<BrokerEndpoint, "login" | "tls"> => {
     const protocol = protocols.get(name) ?? "PLAINTEXT";
     return {
@@ -78,12 +90,22 @@ export function readNode(
     if (!address) throw new Error(`${file}: found ${key} ${named(key) || "nowhere"}, expected one of listeners`);
     return { ...address, ...lock(named(key), mechanismKey) };
   };
-  const encrypted = [...listeners.keys()].filter((name) => protocols.get(name)?.endsWith("SSL"));
-  const keys = Object.fromEntries(
-    encrypted.flatMap((name) =>
-      FILE_KEYS.map((key) => [`listener.name.${name.toLowerCase()}.${key}`, optional(key) ?? ""]),
-    ),
-  );
+  const advertised = readListeners(optional("advertised.listeners") ?? "");
+  const encrypted = [...listeners]
+    .filter(([name]) => protocols.get(name)?.endsWith("SSL"))
+    .map(([name, { port }]): TlsListener => {
+      const own = `listener.name.${name.toLowerCase()}.${KEYSTORE}`;
+      const hasOwn = optional(own) !== undefined;
+      return {
+        name,
+        // Each listens there, and under this name its certificate is looked at without being verified.
+        host: "localhost",
+        port,
+        truststore: optional(TRUSTSTORE) ?? "",
+        tls: hasOwn ? tlsBy(own) : tls,
+        certifiedHost: hasOwn ? advertised.get(name)?.host : undefined,
+      };
+    });
   const isBroker = roles.includes("broker");
   const brokerLock = isBroker ? lock(named(BROKER_LISTENER), OF_BROKERS) : {};
   // A broker that is no controller has no such listener of its own, and the same passwords.
@@ -103,13 +125,12 @@ export function readNode(
       bootstrap: listed.map((pod) => pod.idBase + pod.ordinal),
     },
     peers: brokerLock,
-    certificates: encrypted.length === 0 ? undefined : { read: () => FILE_KEYS.map(stored).join(""), keys },
+    encrypted,
   };
 }
 
-/** Keys that name files of certificates. */
-const FILE_KEYS = ["ssl.keystore.location", "ssl.truststore.location"] as const;
-
+const KEYSTORE = "ssl.keystore.location";
+const TRUSTSTORE = "ssl.truststore.location";
 const BROKER_LISTENER = "inter.broker.listener.name";
 const CONTROLLER_LISTENERS = "controller.listener.names";
 const OF_BROKERS = "sasl.mechanism.inter.broker.protocol";

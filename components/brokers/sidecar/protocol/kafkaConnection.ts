@@ -1,11 +1,13 @@
 /** A connection to a node on which requests are answered one after the other. */
 import { connect, type Socket } from "node:net";
-import type { ConnectionOptions } from "node:tls";
+import type { ConnectionOptions, TLSSocket } from "node:tls";
 import type { Address } from "./requests.ts";
 
 export interface KafkaConnection {
   /** Sends a whole message, length first, and gives the whole answer. Rejects where the line ends before. */
   exchange(message: Buffer): Promise<Buffer>;
+  /** Serial number of the certificate that the server has shown; undefined without TLS. */
+  serial(): string | undefined;
   close(): void;
 }
 
@@ -83,6 +85,7 @@ export async function connectTo({ host, port, lookup, tls }: Target, timeout: nu
         if (socket.destroyed) state.fail?.(ended ?? new Error("closed without an answer"));
         else socket.write(message);
       }),
+    serial: () => (secure ? (socket as TLSSocket).getPeerX509Certificate()?.serialNumber : undefined),
     close: () => {
       clearTimeout(timer);
       socket.destroy();

@@ -162,14 +162,17 @@ export function minIsrOf(topics: readonly string[]): Request<ReadonlyMap<string,
 const BROKER = 4;
 
 /**
- * Sets keys of node `id` to the values that they have: for a key that names a file of certificates this makes the node read it
- * again (KAFKA-14136).
+ * Makes a listener of node `id` read its key store and trust store again, by setting the path of the second to the value that it has
+ * (KAFKA-14136). The path of the key store is deleted instead, so that server.properties alone names it. A stored one would
+ * override that, and a server does not start if its metadata, or an older snapshot of it, names a file that is no longer mounted.
  */
-export function reloadCertificates(id: number, values: Readonly<Record<string, string>>): Request<void> {
-  const SET = 0;
-  const configs = Object.entries(values).map(([key, value]) =>
-    Buffer.concat([text(key), int8(SET), text(value), TAGS]),
-  );
+export function reloadCertificates(id: number, listener: { name: string; truststore: string }): Request<void> {
+  const [SET, DELETE] = [0, 1];
+  const config = (store: string, operation: number, value: string) => {
+    const key = `listener.name.${listener.name.toLowerCase()}.ssl.${store}.location`;
+    return Buffer.concat([text(key), int8(operation), text(value), TAGS]);
+  };
+  const configs = [config("keystore", DELETE, ""), config("truststore", SET, listener.truststore)];
   const resource = Buffer.concat([int8(BROKER), text(String(id)), list(configs), TAGS]);
   return {
     name: "IncrementalAlterConfigs",
