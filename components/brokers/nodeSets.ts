@@ -6,6 +6,7 @@ import { isDynamic, nodeIdBase, type Voter, voters } from "../../kafka/quorum.ts
 import { encrypts, initialScramUsers, listenerSets, logsIn } from "../../kafka/security/modes.ts";
 import { keySources } from "../../kafka/security/tokens.ts";
 import { nodeCertificate } from "../certificates/objects.ts";
+import { outsideCertificate } from "../externalAccess/certificate.ts";
 import { externalPort } from "../externalAccess/listener.ts";
 import { type Labels, selector } from "../shared/labels.ts";
 import { votersName } from "../shared/statefulSets.ts";
@@ -64,7 +65,7 @@ export function brokerNodes(args: Of<KafkaBrokersArgs>): NodeSetArgs {
       resources: args.resources,
       agent: args.zoneReader,
     }),
-    ...nodeSecrets(cluster, cluster.names.brokers),
+    ...nodeSecrets(cluster, cluster.names.brokers, outsideCertificate(cluster)),
     tokens: logsIn(cluster) ? keySources(cluster.security.tokens) : undefined,
     ...(externalAccess.enabled && externalAccess.type === "nodePort"
       ? { externalPortBase: externalPort(externalAccess, 0) }
@@ -122,11 +123,19 @@ function firstVoters({
 const nodeSecrets = (
   cluster: ClusterShape,
   set: string,
+  outside?: string,
 ): Pick<NodeSetArgs, "secret" | "initialScramUsers" | "certificate"> => ({
   ...(logsIn(cluster)
     ? { secret: platformSecrets(cluster.names.brokers).nodes, initialScramUsers: initialScramUsers(cluster) }
     : {}),
-  ...(encrypts(cluster) ? { certificate: nodeCertificate(set, cluster.names.brokers, cluster.certificates) } : {}),
+  ...(encrypts(cluster)
+    ? {
+        certificate: {
+          ...nodeCertificate(set, cluster.names.brokers, cluster.certificates),
+          ...(outside && { outside }),
+        },
+      }
+    : {}),
 });
 
 /**

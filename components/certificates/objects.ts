@@ -43,6 +43,8 @@ export interface NodeCertificate {
   readonly secret: string;
   /** ConfigMap with the authorities; undefined where the Secret has the only one. */
   readonly trust?: string | undefined;
+  /** Secret with the certificate of the external listener; undefined where it serves that of `secret`. */
+  readonly outside?: string | undefined;
 }
 
 /** Names of a set's objects; plain, so that they can be part of a pod template, which changes when another authority comes in. */
@@ -58,6 +60,21 @@ export function nodeCertificate(set: string, prefix: string, choice: IssuerChoic
 
 const [MINUTE, HOUR] = [60_000, 3_600_000];
 const goDuration = (ms: number): string => (ms % HOUR === 0 ? `${ms / HOUR}h` : `${Math.round(ms / MINUTE)}m`);
+
+/**
+ * An issuer that others run may grant a shorter lifetime than `duration`: the same share of it is left at the renewal. A third is
+ * cert-manager's default, and left out as release 1.15 does not know the field.
+ */
+const renewalByShare = ({ duration, renewBefore }: Pick<KafkaCertificatesArgs, "duration" | "renewBefore">) =>
+  renewBefore * 3 === duration
+    ? {}
+    : { renewBeforePercentage: Math.min(99, Math.ceil((100 * renewBefore) / duration)) };
+
+/** A new key each time, in one file with its certificate. Kafka reads PKCS #8, and our cipher suites of TLS 1.2 need ECDSA. */
+export const KEY_PAIR = {
+  privateKey: { algorithm: "ECDSA", size: 256, encoding: "PKCS8", rotationPolicy: "Always" },
+  additionalOutputFormats: [{ type: "CombinedPEM" }],
+} as const;
 
 /** What a Java client trusts, where it takes no PEM. */
 export interface TrustStore {
@@ -105,11 +122,9 @@ export function certificatesObjects(
         commonName: NODE_COMMON_NAME,
         ...alternativeNames(names),
         duration: goDuration(args.duration),
-        renewBefore: goDuration(args.renewBefore),
-        // A new key each time; PKCS #8 is what Kafka reads.
-        privateKey: { algorithm: "ECDSA", size: 256, encoding: "PKCS8", rotationPolicy: "Always" },
+        ...(own ? { renewBefore: goDuration(args.renewBefore) } : renewalByShare(args)),
+        ...KEY_PAIR,
         usages: ["digital signature", "server auth", "client auth"],
-        additionalOutputFormats: [{ type: "CombinedPEM" }],
         ...(jks
           ? { keystores: { jks: { create: true, passwordSecretRef: { name: stores, key: STORE_PASSWORD } } } }
           : {}),

@@ -1,10 +1,18 @@
 /** Certificates: times that leave one to renew them in, and an authority that can be told from the one before. */
 import { ERROR, type Rule } from "../rule.ts";
+import type { Finding } from "../shared/settings/problem.ts";
+import type { IssuerRef } from "./clusterCas.ts";
 
 const [MINUTE, HOUR] = [60_000, 3_600_000];
 const OWN_GROUP = "cert-manager.io";
 const OWN_KINDS: readonly string[] = ["Issuer", "ClusterIssuer"];
 const minutes = (ms: number): string => `${Math.floor(ms / MINUTE)}m`;
+
+function unknownKind(path: string, issuer: IssuerRef | null): Finding[] {
+  if (issuer === null || (issuer.group ?? OWN_GROUP) !== OWN_GROUP || OWN_KINDS.includes(issuer.kind)) return [];
+  const remedy = `correct it, or set ${path}.group to the API group that has the kind`;
+  return [{ path: `${path}.kind`, found: JSON.stringify(issuer.kind), expected: OWN_KINDS.join(" or "), remedy }];
+}
 
 export const CERTIFICATE_RULES: readonly Rule[] = [
   {
@@ -33,17 +41,10 @@ export const CERTIFICATE_RULES: readonly Rule[] = [
     severity: ERROR,
     overridable: false,
     summary: "An issuer is of a kind that cert-manager has, or of an API group that is named.",
-    check: ({ certificates: { issuer } }) =>
-      issuer === null || (issuer.group ?? OWN_GROUP) !== OWN_GROUP || OWN_KINDS.includes(issuer.kind)
-        ? []
-        : [
-            {
-              path: "certificates.issuer.kind",
-              found: JSON.stringify(issuer.kind),
-              expected: OWN_KINDS.join(" or "),
-              remedy: "correct it, or set certificates.issuer.group to the API group that has the kind",
-            },
-          ],
+    check: ({ certificates, externalAccess }) => [
+      ...unknownKind("certificates.issuer", certificates.issuer),
+      ...unknownKind("externalAccess.certificate.issuer", externalAccess.certificate?.issuer ?? null),
+    ],
   },
   {
     id: "authority-needless",

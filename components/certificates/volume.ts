@@ -4,12 +4,15 @@ import type { NodeCertificate } from "./objects.ts";
 
 const NAME = "certificates";
 
-export function certificateVolume({ secret, trust }: NodeCertificate) {
+export function certificateVolume({ secret, trust, outside }: NodeCertificate) {
   const item = (file: string) => ({ key: file, path: file });
   const [keystore, ca] = [item(TLS_FILES.keystore), item(TLS_FILES.ca)];
   const sources = [
     { secret: { name: secret, items: [keystore, ...(trust === undefined ? [ca] : [])] } },
     ...(trust === undefined ? [] : [{ configMap: { name: trust, items: [ca] } }]),
+    ...(outside === undefined
+      ? []
+      : [{ secret: { name: outside, items: [{ ...keystore, path: TLS_FILES.outside }] } }]),
   ];
   return { name: NAME, projected: { sources } } as const;
 }

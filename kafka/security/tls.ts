@@ -14,6 +14,8 @@ export const TLS_FILES = {
   keystore: "tls-combined.pem",
   /** The authority that signed them. */
   ca: "ca.crt",
+  /** Name in the pod of the external listener's `keystore`, where that has a Secret of its own. */
+  outside: "outside.pem",
 } as const;
 
 /** Key of a Secret with what to trust as a Java key store. */
@@ -47,6 +49,17 @@ export function tlsProperties({ certificates }: Pick<NodePaths, "certificates">)
     ["ssl.endpoint.identification.algorithm", "https"],
     // Hosts outside follow the number of brokers, and a certificate with others is taken over live (KIP-978).
     ["ssl.allow.san.changes", "true"],
+  ];
+}
+
+/** A listener for clients outside the cluster, with the certificate that is for them alone. */
+export function outsideKeystore(listener: string, { certificates }: Pick<NodePaths, "certificates">): Property[] {
+  const prefix = `listener.name.${listener}`;
+  return [
+    [`${prefix}.ssl.keystore.type`, "PEM"],
+    [`${prefix}.ssl.keystore.location`, `${certificates}/${TLS_FILES.outside}`],
+    // A public issuer chooses the subject, and may change it with a renewal. Kafka reads this key only at its start.
+    [`${prefix}.ssl.allow.dn.changes`, "true"],
   ];
 }
 

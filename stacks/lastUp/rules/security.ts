@@ -66,6 +66,29 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
   },
   {
     ...CHANGE,
+    id: "outside-authority-changed",
+    severity: ERROR,
+    summary: "Clients outside the cluster trust the next CA of the external listener before it serves its certificate.",
+    check: (previous, next) => {
+      if (![previous, next].every((settings) => settings.externalAccess.enabled && encrypts(settings))) return [];
+      const [before, after] = [previous, next].map(({ externalAccess, certificates }) =>
+        nameOf(externalAccess.certificate?.issuer ?? certificates.issuer),
+      );
+      // Another issuer of the nodes is a matter of authority-replaced.
+      if (before === after || !(previous.externalAccess.certificate ?? next.externalAccess.certificate)) return [];
+      return [
+        {
+          path: "externalAccess.certificate",
+          found: `issuer ${insteadOf(after, before)}`,
+          expected: `${before}: clients outside that trust only its CA would be locked out, and Java's don't retry`,
+          remedy:
+            "have them trust both CAs first, MirrorMaker of other clusters included; then allow this rule until a date",
+        },
+      ];
+    },
+  },
+  {
+    ...CHANGE,
     id: "authority-rotated-at-once",
     severity: ERROR,
     summary: "The cluster CA is replaced in steps: trusted next to the former one, then signing, then the only one.",

@@ -27,8 +27,30 @@ const issuedBy = (more: { readonly group?: string }): SettingsInput => ({
   security: { mode: "scram-tls" },
   certificates: { issuer: { name: "company", kind: "ClusterIssuer", ...more } },
 });
+const outsideBy = (name: string | null, wildcard = false): SettingsInput => ({
+  security: { mode: "scram-tls" },
+  externalAccess: {
+    enabled: true,
+    hostTemplate: "b{id}.corp.test",
+    certificate: name === null ? null : { issuer: { name, kind: "ClusterIssuer" }, wildcard },
+  },
+});
 
 export const SECURITY: ChangeCases = {
+  "outside-authority-changed": (
+    [
+      ["a first certificate for clients outside", null, "public"],
+      ["another issuer of it", "public", "company"],
+      ["to take it away", "public", null],
+    ] as const
+  ).map(([what, from, to]) => ({
+    what,
+    from: outsideBy(from),
+    bad: outsideBy(to),
+    good: outsideBy(from, true),
+    at: "externalAccess.certificate",
+    says: "trust both CAs first",
+  })),
   "clients-cut-off": [
     {
       what: "to close in silence what somebody may still use",

@@ -4,6 +4,10 @@ import type { Cases } from "./case.ts";
 
 const certificates = (input: NonNullable<SettingsInput["certificates"]>): SettingsInput => ({ certificates: input });
 const company = { name: "company", kind: "ClusterIssuer" } as const;
+const outside = (input: NonNullable<SettingsInput["externalAccess"]>): SettingsInput => ({
+  security: { mode: "scram-tls" },
+  externalAccess: { enabled: true, hostTemplate: "b{id}.corp.test", certificate: { issuer: company }, ...input },
+});
 
 export const CERTIFICATES: Cases = {
   "certificate-times": [
@@ -38,6 +42,38 @@ export const CERTIFICATES: Cases = {
       says: "certificates.issuer.group",
       rows: "R-TLS-04",
     },
+    {
+      what: "such an issuer for clients outside",
+      bad: outside({ certificate: { issuer: { ...company, kind: "Clusterissuer" } } }),
+      good: outside({}),
+      at: "externalAccess.certificate.issuer.kind",
+      says: "externalAccess.certificate.issuer.group",
+    },
+  ],
+  "outside-certificate-without-tls": [
+    {
+      what: "a certificate that no listener would serve",
+      bad: { ...outside({}), security: { mode: "scram" } },
+      good: outside({}),
+      at: "externalAccess.certificate",
+      says: "security.mode=scram-tls",
+    },
+  ],
+  "outside-certificate-hosts": [
+    {
+      what: "an address among its hosts",
+      bad: outside({ bootstrapHost: "203.0.113.7" }),
+      good: outside({ bootstrapHost: "kafka.corp.test" }),
+      at: "externalAccess.certificate",
+      says: "203.0.113.7",
+    },
+    ...["kafka.b{id}.corp.test", "b{id}.test"].map((hostTemplate) => ({
+      what: `a wildcard for ${hostTemplate}`,
+      bad: outside({ hostTemplate, certificate: { issuer: company, wildcard: true } }),
+      good: outside({ certificate: { issuer: company, wildcard: true } }),
+      at: "externalAccess.certificate.wildcard",
+      says: "wildcard=false",
+    })),
   ],
   "authority-needless": [
     {
