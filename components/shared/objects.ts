@@ -73,14 +73,16 @@ export interface NamespaceObject {
   readonly options?: UpOptions;
 }
 
-/** What somebody else puts into a Secret: read once it is there, and known by `learned(id)`. It is for everybody. */
+/** What somebody else puts into a Secret: read once it is there, and known by `learned(id)`. */
 export interface Issued {
   readonly kind: "Issued";
   readonly id: string;
   readonly secret: string;
   readonly key: string;
-  /** Id of what fills the Secret. */
+  /** Id of what fills the Secret; empty where a person has made it. */
   readonly by: string;
+  /** Whether it stays a secret in the state, and has to be there. Default: it is for everybody. */
+  readonly isSecret?: boolean;
 }
 
 /** Objects that belong together; type and name are part of their identity in the state. */

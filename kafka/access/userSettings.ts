@@ -40,6 +40,7 @@ export type StatedUser = Maybe<{
   serviceAccounts: readonly string[];
   subjects: readonly string[];
   password: boolean;
+  passwordFrom: string;
 }>;
 
 /** A user as the program uses it. */
@@ -58,6 +59,8 @@ export interface UserSettings {
   readonly subjects?: readonly string[];
   /** False for a user without a password; missing for all others. */
   readonly password?: false;
+  /** Secret that has its passwords, by the name to log in with; missing where the stack generates them. */
+  readonly passwordFrom?: string;
   /** Entries for topics of teams that ask in their namespaces, and decide there; left out without any. */
   readonly lent?: readonly Acl[];
   /** The team that declares it; left out for one of the stack file. */
@@ -100,6 +103,7 @@ export function resolveUser(
     ...(user.serviceAccounts?.length ? { serviceAccounts: user.serviceAccounts } : {}),
     ...(user.subjects?.length ? { subjects: user.subjects } : {}),
     ...(user.password === false ? { password: false } : {}),
+    ...(user.passwordFrom === undefined ? {} : { passwordFrom: user.passwordFrom }),
   };
 }
 
