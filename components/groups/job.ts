@@ -7,9 +7,9 @@ export const groupsRole = orderedRole<GroupsOrder>({
   name: "groups",
   description: "List consumer groups with their lag, or plan or commit other offsets for one",
   async run(order, { connected, retry, out }) {
-    const { carryOut } = await import("./job/groups.ts");
+    const { runOrder } = await import("./job/groups.ts");
     const { retryUntil } = await import("../../kafka/client/retry.ts");
-    const report = await connected((cluster) => retryUntil("consumer groups", retry(), () => carryOut(cluster, order)));
+    const report = await connected((cluster) => retryUntil("consumer groups", retry(), () => runOrder(cluster, order)));
     out.document(report);
     return report.outcome === "refused" ? EXIT.refused : EXIT.ok;
   },

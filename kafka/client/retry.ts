@@ -96,6 +96,13 @@ export function explainCode(code: number, message: string | null | undefined): s
   return [id ?? `error ${code}`, text].filter((part) => part !== undefined && part !== "").join(": ");
 }
 
+/** @throws TransientError where the broker's error passes, else Error */
+export function checkCode(code: number, what: string, message?: string | null): void {
+  if (code === 0) return;
+  const line = `${what}: ${explainCode(code, message)}`;
+  throw isRetriable(code) ? new TransientError(line) : new Error(line);
+}
+
 function flatten(error: unknown): Error[] {
   if (!(error instanceof Error)) return [];
   const inner: unknown[] = error instanceof AggregateError ? error.errors : [];

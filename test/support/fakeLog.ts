@@ -61,14 +61,17 @@ export function fakeLog(): FakeLog {
     ListOffsets: (
       _replica: number,
       _level: number,
-      [asked]: { name: string; partitions: { partitionIndex: number; timestamp: bigint }[] }[],
-    ) => {
-      const [{ partitionIndex, timestamp } = { partitionIndex: 0, timestamp: 0n }] = asked?.partitions ?? [];
-      const name = asked?.name ?? "";
-      const end = endOf(name, partitionIndex);
-      const offset = timestamp === -1n ? end : Math.min(end, topics.get(name)?.start ?? 0);
-      return { topics: [{ partitions: [{ errorCode: 0, offset }] }] };
-    },
+      asked: { name: string; partitions: { partitionIndex: number; timestamp: bigint }[] }[],
+    ) => ({
+      topics: asked.map(({ name, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex, timestamp }) => {
+          const end = endOf(name, partitionIndex);
+          const offset = timestamp === -1n ? end : Math.min(end, topics.get(name)?.start ?? 0);
+          return { partitionIndex, errorCode: 0, offset };
+        }),
+      })),
+    }),
     FetchLog: ({ topicId, partition, offset }: { topicId: string; partition: number; offset: number }) => {
       const [name, topic] = [...topics].find(([, { id }]) => id === topicId) ?? [""];
       if (offset < (topic?.start ?? 0)) return { errorCode: OUT_OF_RANGE, aborted: [], bytes: Buffer.alloc(0) };

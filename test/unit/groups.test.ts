@@ -1,6 +1,6 @@
 /** `npm run deploy -- groups`, from its arguments to the requests that brokers get. */
 import assert from "node:assert/strict";
-import { carryOut } from "../../components/groups/job/groups.ts";
+import { runOrder } from "../../components/groups/job/groups.ts";
 import type { Position } from "../../components/groups/order.ts";
 import { reportOf } from "../../deploy/cluster/adminRun.ts";
 import { applyReset, type GroupsAgent, groupLags, planReset, ResetRefusedError } from "../../deploy/cluster/groups.ts";
@@ -85,7 +85,7 @@ function broker() {
     return Promise.resolve(answers[name]?.(...args));
   };
   const agent: GroupsAgent = (order) =>
-    carryOut({ call } as Cluster, JSON.parse(JSON.stringify(order)) as typeof order);
+    runOrder({ call } as Cluster, JSON.parse(JSON.stringify(order)) as typeof order);
   const plan = (to: Position, ...topics: string[]) =>
     planReset(agent, { group: GROUP, to, topics: topics.flatMap((topic) => parseTopic(topic)) });
   return { logs, own, hooks, agent, plan, committed: () => Object.fromEntries(own.offsets) };

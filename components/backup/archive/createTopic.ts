@@ -1,8 +1,8 @@
 /** A topic that archived records come back into. */
+
 import { protocolErrorsCodesById } from "@platformatic/kafka";
 import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import { check } from "../metadata/groups.ts";
+import { checkCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { type Topic, topicOf } from "./bounds.ts";
 import { ANY_TIME, LARGEST_BATCH } from "./limits.ts";
 
@@ -36,7 +36,8 @@ export async function createTopic(
     const { topics } = await cluster.call("controller", "CreateTopics", [spec], CHANGE_TIMEOUT, false);
     const { errorCode = -1, errorMessage } = topics[0] ?? {};
     // An answer that was lost: there was none a moment ago.
-    if (protocolErrorsCodesById[errorCode] !== "TOPIC_ALREADY_EXISTS") check(errorCode, `topic ${name}`, errorMessage);
+    if (protocolErrorsCodesById[errorCode] !== "TOPIC_ALREADY_EXISTS")
+      checkCode(errorCode, `topic ${name}`, errorMessage);
   });
   return await retryUntil(`leaders of ${name}`, retry, async () => {
     const made = await topicOf(cluster, name);

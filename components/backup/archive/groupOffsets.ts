@@ -1,5 +1,6 @@
 /** Where consumer groups go on in a topic whose records came back with other offsets: at the one that each would have read next. */
-import type { CommittedOffset, GroupEntry, Snapshot } from "../metadata/format.ts";
+import type { CommittedOffset, GroupEntry } from "../../../kafka/client/groupOffsets.ts";
+import type { Snapshot } from "../metadata/format.ts";
 import { listBackups, readBackup, type Store, topicIds } from "../metadata/store.ts";
 import type { Span } from "./day.ts";
 import { countIn, type Generation, type Piece } from "./select.ts";

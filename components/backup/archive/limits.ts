@@ -1,9 +1,9 @@
 /** What a topic that is there refuses of its own former records: they are older than its producers may write, or came in smaller batches. */
+
 import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
 import type { Cluster } from "../../../kafka/client/connection.ts";
-import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
+import { checkCode, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
-import { check } from "../metadata/groups.ts";
 
 export const LARGEST_BATCH = "max.message.bytes";
 const TIMES = ["message.timestamp.before.max.ms", "message.timestamp.after.max.ms"];
@@ -37,7 +37,7 @@ export async function takingAnyTime(
       );
       const resource = { resourceType: ConfigResourceTypes.TOPIC, resourceName: topic, configs: changes };
       const { responses } = await cluster.call("controller", "IncrementalAlterConfigs", [resource], false);
-      for (const { errorCode, errorMessage } of responses) check(errorCode, `configs of ${topic}`, errorMessage);
+      for (const { errorCode, errorMessage } of responses) checkCode(errorCode, `configs of ${topic}`, errorMessage);
     });
   if (strict.length === 0) return body();
   await set(strict.map(({ name }) => ({ name, value: ANY_TIME })));

@@ -2,8 +2,8 @@
 
 import type { Cluster, Target } from "../../../kafka/client/connection.ts";
 import type { LogAnswer } from "../../../kafka/client/fetch.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import { check } from "../metadata/groups.ts";
+import { existingTopics, partitionsIn } from "../../../kafka/client/offsets.ts";
+import { checkCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 
 /** Codes of Kafka's protocol. */
 const [OFFSET_OUT_OF_RANGE, OUT_OF_ORDER_SEQUENCE_NUMBER] = [1, 45];
@@ -23,9 +23,7 @@ export function openLog(cluster: Cluster, topic: string, partition: number, retr
   const what = `${topic}/${partition}`;
   let leader: Target | undefined;
   const find = async (): Promise<Target> => {
-    const { brokers, topics } = await cluster.call("any", "Metadata", [topic], false, false);
-    const id = topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === partition)?.leaderId;
-    const found = brokers.find(({ nodeId }) => nodeId === id);
+    const found = partitionsIn(await existingTopics(cluster, [topic]))[partition]?.leader;
     if (!found) throw new TransientError(`${what} has no leader`);
     return found;
   };
@@ -36,7 +34,7 @@ export function openLog(cluster: Cluster, topic: string, partition: number, retr
     retryUntil(goal, retry(), async () => {
       try {
         const answer = await request((leader ??= await find()));
-        check(answer.errorCode, goal, answer.errorMessage);
+        checkCode(answer.errorCode, goal, answer.errorMessage);
         return answer;
       } catch (error) {
         leader = undefined;
@@ -57,7 +55,7 @@ export function openLog(cluster: Cluster, topic: string, partition: number, retr
           const there = await cluster.call(one, "FetchLog", { topicId, partition, offset, size: 1 });
           if (there.bytes.length > 0 || there.errorCode === OFFSET_OUT_OF_RANGE)
             return { errorCode: 0, errorMessage: null };
-          check(there.errorCode, what);
+          checkCode(there.errorCode, what);
         }
         isSent = true;
         const answer = await cluster.call(one, "AppendBatch", { topic, partition, batch });

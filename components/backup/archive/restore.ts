@@ -1,6 +1,8 @@
 /** The role `restore-records`: one day of an archived topic into a new topic, in the partitions and the order that its records had. */
 
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import type { GroupEntry } from "../../../kafka/client/groupOffsets.ts";
+import { commitOffsets, readGroups } from "../../../kafka/client/groupOffsets.ts";
 import { inParallel } from "../../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
@@ -8,8 +10,6 @@ import { humanBytes } from "../../../kafka/values/units.ts";
 import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import type { GroupEntry } from "../metadata/format.ts";
-import { commitOffsets, readGroups } from "../metadata/groups.ts";
 import type { Store } from "../metadata/store.ts";
 import type { RegistryContents } from "../schemas/contents.ts";
 import { unreadable } from "../schemas/records.ts";

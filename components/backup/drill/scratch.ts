@@ -1,11 +1,11 @@
 /** The topic that a drill restores into, and takes away again. */
+
 import { protocolErrorsCodesById } from "@platformatic/kafka";
 import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
-import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
+import { checkCode, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import { createTopic } from "../archive/createTopic.ts";
 import { largestBatch } from "../archive/limits.ts";
 import { SCRATCH_TOPIC } from "../location.ts";
-import { check } from "../metadata/groups.ts";
 
 /** A drill that was killed leaves its topic behind; a later one deletes it. None takes this long. */
 const LEFT_BEHIND_MS = 2 * 3_600_000;
@@ -32,7 +32,7 @@ export async function removeTopic(cluster: Cluster, name: string, retry: RetryOp
     const { responses } = await cluster.call("controller", "DeleteTopics", [{ name }], CHANGE_TIMEOUT);
     const [answer] = responses;
     if (answer && protocolErrorsCodesById[answer.errorCode] !== GONE)
-      check(answer.errorCode, `topic ${name}`, answer.errorMessage);
+      checkCode(answer.errorCode, `topic ${name}`, answer.errorMessage);
   });
 }
 

@@ -2,7 +2,9 @@
  * A backup as it lies in the bucket: a folder named by its time, with one file a kind of metadata (JSON, a line an entry) and a
  * manifest that is written last. What has no manifest is no backup. docs/backup-format.md describes it for people.
  */
+
 import { createHash, randomBytes } from "node:crypto";
+import { type GroupEntry } from "../../../kafka/client/groupOffsets.ts";
 
 /** Raised when a reader of before would misread what is written; new fields alone do not raise it. */
 export const VERSION = 1;
@@ -37,17 +39,6 @@ export interface QuotaEntry {
 export interface UserEntry {
   readonly name: string;
   readonly mechanisms: readonly string[];
-}
-export interface CommittedOffset {
-  /** The next record to read. */
-  readonly offset: number;
-  /** What the client has noted beside it, as Kafka Streams does. */
-  readonly note?: string;
-}
-export interface GroupEntry {
-  readonly name: string;
-  /** Topic → partition → position. */
-  readonly offsets: Readonly<Record<string, Readonly<Record<string, CommittedOffset>>>>;
 }
 export interface SchemaReference {
   /** What the schema calls the other one. */

@@ -3,6 +3,7 @@
 import { ScramMechanisms } from "@platformatic/kafka";
 import { aclText } from "../../../kafka/access/acl.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import { readGroups } from "../../../kafka/client/groupOffsets.ts";
 import { explainCode } from "../../../kafka/client/retry.ts";
 import { OWN_TOPICS } from "../../../kafka/ownTopics.ts";
 import { withoutGuardQuotas } from "../../balance/guard/quotas.ts";
@@ -10,7 +11,6 @@ import { observe } from "../../topics/job/observe.ts";
 import { DISABLED_ITERATIONS } from "../../users/job/disabledCredential.ts";
 import { aclsByPrincipal } from "../../users/job/observe.ts";
 import type { QuotaEntry, RightsEntry, Snapshot, TopicEntry, UserEntry } from "./format.ts";
-import { readGroups } from "./groups.ts";
 
 export interface Observation extends Snapshot {
   /** Groups in which somebody consumes. */

@@ -4,13 +4,14 @@
  */
 
 import { type Acl, aclText, parseAcl } from "../../../kafka/access/acl.ts";
+import type { CommittedOffset, GroupEntry } from "../../../kafka/client/groupOffsets.ts";
 import { formatAction } from "../../topics/job/format.ts";
 import { type ActualTopic, type Plan, planTopics, type TopicAction } from "../../topics/job/plan.ts";
 import { takesRecords } from "../../topics/job/recordsTaken.ts";
 import { USER } from "../../users/job/observe.ts";
 import { changedIds, changedText } from "../schemas/compare.ts";
 import { entityText } from "./diff.ts";
-import type { CommittedOffset, GroupEntry, Kind, QuotaEntry, SchemaEntry, Snapshot, TopicEntry } from "./format.ts";
+import type { Kind, QuotaEntry, SchemaEntry, Snapshot, TopicEntry } from "./format.ts";
 import type { Observation } from "./observe.ts";
 
 export interface RightsAction {

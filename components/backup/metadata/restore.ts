@@ -1,6 +1,9 @@
 /** The role `restore`: shows what it would bring back, and does it once that is confirmed. */
+
 import type { ClientQuotaEntityTypeValue, ClientQuotaKeyValue } from "@platformatic/kafka";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import { commitOffsets } from "../../../kafka/client/groupOffsets.ts";
+import { knownOffsetsAt, LATEST, partitionsIn } from "../../../kafka/client/offsets.ts";
 import type { Failure } from "../../../kafka/client/outcome.ts";
 import { explain, explainCode, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import { count } from "../../../kafka/values/words.ts";
@@ -13,7 +16,6 @@ import { applyAccess } from "../../users/job/apply.ts";
 import { BEGIN_ANEW, bringBack, standing } from "../schemas/bringBack.ts";
 import type { RegistryContents } from "../schemas/contents.ts";
 import type { Kind, QuotaEntry, Snapshot } from "./format.ts";
-import { commitOffsets, readEnds } from "./groups.ts";
 import { readCluster } from "./observe.ts";
 import { formatRestore, planRestore, type RestorePlan, sizeOf } from "./plan.ts";
 import { type Declared, targetOf } from "./target.ts";
@@ -138,4 +140,13 @@ async function restoreOffsets(cluster: Cluster, { groups }: RestorePlan, retry: 
     }
   }
   return failures;
+}
+
+/** Topic → partition → where it ends; a partition without a leader is left out. */
+async function readEnds(cluster: Cluster, topics: readonly string[]): Promise<Map<string, Map<string, number>>> {
+  const ends = new Map(topics.map((name) => [name, new Map<string, number>()]));
+  const partitions = partitionsIn(await cluster.call("any", "Metadata", [...topics], false, false));
+  for (const [{ topic, partition }, end] of await knownOffsetsAt(cluster, partitions, LATEST))
+    ends.get(topic)?.set(String(partition), end);
+  return ends;
 }

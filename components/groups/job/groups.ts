@@ -2,23 +2,25 @@
  * Lag of consumer groups, and resets in two runs: one plans, and the other commits exactly the offsets that a person has seen.
  * The coordinator itself takes no commit from outside while a group has members, so one that joins in between is safe too.
  */
+
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import type { GroupEntry } from "../../../kafka/client/groupOffsets.ts";
+import { commitOffsets, readGroups } from "../../../kafka/client/groupOffsets.ts";
+import { EARLIEST, LATEST, type LedPartition, offsetsAt, partitionsIn } from "../../../kafka/client/offsets.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
 import { nearest } from "../../../kafka/values/nearest.ts";
 import { some } from "../../../kafka/values/words.ts";
-import type { GroupEntry } from "../../backup/metadata/format.ts";
-import { commitOffsets, readGroups } from "../../backup/metadata/groups.ts";
-import { groupBy } from "../../balance/groupBy.ts";
+
 import { observe } from "../../monitoring/exporter/observe.ts";
 import { partitionName } from "../../rollout/reassign/state.ts";
 import type { GroupLag, GroupsOrder, GroupsReport, PartitionReset, Position, TopicChoice } from "../order.ts";
-import { EARLIEST, LATEST, type LedPartition, offsetsAt } from "./offsets.ts";
 
 class Refusal extends Error {}
 
 type Order<Action> = Extract<GroupsOrder, { readonly action: Action }>;
 
 /** @throws TransientError where another try may help; a reset goes on from what it has committed */
-export async function carryOut(cluster: Cluster, order: GroupsOrder): Promise<GroupsReport> {
+export async function runOrder(cluster: Cluster, order: GroupsOrder): Promise<GroupsReport> {
   try {
     if (order.action === "list") return { outcome: "listed", groups: await lags(cluster) };
     if (order.action === "plan") return { outcome: "planned", partitions: await plan(cluster, order) };
@@ -66,25 +68,23 @@ const committedIn = (offsets: GroupEntry["offsets"], topic: string, partition: n
 
 async function plan(cluster: Cluster, { group, topics: chosen, to }: Order<"plan">): Promise<PartitionReset[]> {
   const committed = await idleGroup(cluster, group);
-  const { brokers, topics } = await cluster.call("any", "Metadata", null, false, false);
-  const all = topics.flatMap(({ name, partitions }) =>
-    partitions.map((one) => ({ topic: name ?? "", partition: one.partitionIndex, leader: one.leaderId })),
-  );
+  const all = partitionsIn(await cluster.call("any", "Metadata", null, false, false));
   const partitions =
     chosen.length > 0 ? chosenOf(all, chosen) : all.filter(({ topic }) => Object.hasOwn(committed, topic));
   if (typeof to === "object" && "offset" in to && partitions.length !== 1)
     throw new Refusal(
       `Found ${partitions.length} partitions for offset ${to.offset}, expected one, as each has offsets of its own. Name it: --topic <topic>:<partition>.`,
     );
-  const at = (time: number) => offsetsAt(cluster, brokers, partitions, time);
+  const at = (time: number) => offsetsAt(cluster, partitions, time);
   // The end is read before the time: where no record is new enough, one that arrives in between is not skipped.
   const [starts, ends] = [await at(EARLIEST), await at(LATEST)];
   const byTime = typeof to === "object" && "time" in to ? await at(to.time) : undefined;
   return partitions
     .toSorted((a, b) => a.topic.localeCompare(b.topic) || a.partition - b.partition)
-    .map(({ topic, partition }) => {
+    .map((one) => {
+      const { topic, partition } = one;
       const name = partitionName(topic, partition);
-      const log = { name, start: starts.get(name) ?? 0, end: ends.get(name) ?? 0, atTime: byTime?.get(name) ?? -1 };
+      const log = { name, start: starts.get(one) ?? 0, end: ends.get(one) ?? 0, atTime: byTime?.get(one) ?? -1 };
       const [from, target] = [committedIn(committed, topic, partition), offsetOf(to, log)];
       // What retention has deleted is lost to the group with or without a reset.
       const ahead = from === null ? 0 : target - Math.min(Math.max(from, log.start), log.end);

@@ -4,9 +4,9 @@
  */
 
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import type { GroupEntry } from "../../../kafka/client/groupOffsets.ts";
+import { commitOffsets, readGroups } from "../../../kafka/client/groupOffsets.ts";
 import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
-import type { GroupEntry } from "../../backup/metadata/format.ts";
-import { commitOffsets, readGroups } from "../../backup/metadata/groups.ts";
 import { groupOfEnds } from "./knownEnds.ts";
 import type { Shared } from "./search.ts";
 

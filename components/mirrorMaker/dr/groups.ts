@@ -1,9 +1,9 @@
 /** Consumer groups that go on at the other cluster, each at the record that it would have read next. */
 import { setTimeout as sleep } from "node:timers/promises";
+import type { CommittedOffset, GroupEntry } from "../../../kafka/client/groupOffsets.ts";
+import { commitOffsets, readGroups } from "../../../kafka/client/groupOffsets.ts";
 import { inParallel } from "../../../kafka/client/parallel.ts";
 import { retryUntil } from "../../../kafka/client/retry.ts";
-import type { CommittedOffset, GroupEntry } from "../../backup/metadata/format.ts";
-import { commitOffsets, readGroups } from "../../backup/metadata/groups.ts";
 import { AT_A_TIME, type Ends } from "./arrival.ts";
 import { openLogs, type PartitionLog } from "./partition.ts";
 import { CLOCKS_MS, firstOf, placeNear, placeOf, type Shared } from "./search.ts";

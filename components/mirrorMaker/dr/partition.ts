@@ -1,10 +1,18 @@
 /** Partitions as a consumer sees them that reads what is committed, on whichever cluster they are. */
-import { protocolErrorsCodesById } from "@platformatic/kafka";
+
 import { committed } from "../../../kafka/client/committed.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import {
+  EARLIEST,
+  existingTopics,
+  LATEST,
+  type LedPartition,
+  leaderOf,
+  offsetsAt,
+  partitionsIn,
+} from "../../../kafka/client/offsets.ts";
 import { isAppended, recordsOf } from "../../../kafka/client/recordBatch.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import { check } from "../../backup/metadata/groups.ts";
+import { checkCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 
 export interface Seen {
   readonly offset: number;
@@ -32,27 +40,16 @@ export interface PartitionLog {
   records(from: number, to?: number): AsyncGenerator<Seen>;
 }
 
-const [ANY_REPLICA, ANY_EPOCH] = [-1, -1];
-const LEVELS = { uncommitted: 0, committed: 1 } as const;
-const [EARLIEST, LATEST] = [-2n, -1n];
 const OFFSET_OUT_OF_RANGE = 1;
-const UNKNOWN_TOPIC = "UNKNOWN_TOPIC_OR_PARTITION";
 /** Bytes of a request: most look for a record or two. */
 const [FIRST, MOST] = [64 * 1024, 4 * 2 ** 20];
 
-interface Broker {
-  readonly nodeId: number;
-  readonly host: string;
-  readonly port: number;
-}
-interface Place {
-  readonly topic: string;
-  readonly index: number;
+interface Place extends LedPartition {
   /** Changes where another broker has come to lead it. */
-  leader: Broker;
+  leader: LedPartition["leader"];
 }
 
-const nameOf = ({ topic, index }: Pick<Place, "topic" | "index">): string => `${topic}/${index}`;
+const nameOf = ({ topic, partition }: Place): string => `${topic}/${partition}`;
 
 /** The partitions of topics, in a few requests a broker; topics that are not there are left out. */
 export function openLogs(
@@ -63,26 +60,25 @@ export function openLogs(
   return retryUntil("offsets of topics", retry, async () => {
     const logs = new Map<string, PartitionLog[]>();
     if (names.length === 0) return logs;
-    const places = await placesOf(cluster, names);
+    const places = partitionsIn(await existingTopics(cluster, names));
     const [starts, ends, all] = await Promise.all([
       offsetsAt(cluster, places, EARLIEST, "uncommitted"),
       offsetsAt(cluster, places, LATEST, "committed"),
       offsetsAt(cluster, places, LATEST, "uncommitted"),
     ]);
     for (const place of places) {
-      const what = nameOf(place);
-      const [start = 0, end = 0] = [starts.get(what), ends.get(what)];
+      const [start = 0, end = 0] = [starts.get(place), ends.get(place)];
       const own = logs.get(place.topic) ?? [];
       logs.set(place.topic, own);
       own.push({
-        what,
-        index: place.index,
+        what: nameOf(place),
+        index: place.partition,
         start,
         end,
-        isOpen: (all.get(what) ?? 0) > end,
+        isOpen: (all.get(place) ?? 0) > end,
         since: (time) =>
           ofLeader(cluster, place, retry, async () => {
-            const found = (await offsetsAt(cluster, [place], BigInt(time), "committed")).get(what) ?? -1;
+            const found = (await offsetsAt(cluster, [place], time, "committed")).get(place) ?? -1;
             return found < 0 ? undefined : found;
           }),
         records: (from, to = end) => recordsIn(cluster, place, Math.max(from, start), Math.min(to, end), retry),
@@ -98,57 +94,11 @@ function ofLeader<T>(cluster: Cluster, place: Place, retry: RetryOptions, ask: (
     try {
       return await ask();
     } catch (error) {
-      const [now] = await placesOf(cluster, [place.topic], place.index);
+      const now = partitionsIn(await existingTopics(cluster, [place.topic]))[place.partition];
       place.leader = now?.leader ?? place.leader;
       throw error;
     }
   });
-}
-
-/** Partitions with their leaders. @param only one of them */
-async function placesOf(cluster: Cluster, names: readonly string[], only?: number): Promise<Place[]> {
-  const { brokers, topics } = await cluster.call("any", "Metadata", [...names], false, false);
-  return topics.flatMap(({ name, errorCode, partitions }) => {
-    if (name == null || protocolErrorsCodesById[errorCode] === UNKNOWN_TOPIC) return [];
-    check(errorCode, `topic ${name}`);
-    const wanted = partitions.filter(({ partitionIndex }) => only === undefined || only === partitionIndex);
-    return wanted
-      .toSorted((a, b) => a.partitionIndex - b.partitionIndex)
-      .map(({ partitionIndex: index, leaderId }) => {
-        const leader = brokers.find(({ nodeId }) => nodeId === leaderId);
-        if (!leader) throw new TransientError(`${name}/${index} has no leader`);
-        return { topic: name, index, leader };
-      });
-  });
-}
-
-async function offsetsAt(
-  cluster: Cluster,
-  places: readonly Place[],
-  timestamp: bigint,
-  level: keyof typeof LEVELS,
-): Promise<Map<string, number>> {
-  const offsets = new Map<string, number>();
-  const leaders = new Map(places.map(({ leader }) => [leader.nodeId, leader]));
-  await Promise.all(
-    [...leaders.values()].map(async (leader) => {
-      const led = places.filter((place) => place.leader.nodeId === leader.nodeId);
-      const asked = [...new Set(led.map(({ topic }) => topic))].map((name) => ({
-        name,
-        partitions: led
-          .filter(({ topic }) => topic === name)
-          .map(({ index }) => ({ partitionIndex: index, currentLeaderEpoch: ANY_EPOCH, timestamp })),
-      }));
-      const { topics } = await cluster.call(leader, "ListOffsets", ANY_REPLICA, LEVELS[level], asked);
-      for (const { name, partitions } of topics)
-        for (const { partitionIndex: index, errorCode, offset } of partitions) {
-          const what = nameOf({ topic: name, index });
-          check(errorCode, `offsets of ${what}`);
-          offsets.set(what, Number(offset));
-        }
-    }),
-  );
-  return offsets;
 }
 
 async function* recordsIn(
@@ -158,14 +108,14 @@ async function* recordsIn(
   to: number,
   retry: RetryOptions,
 ): AsyncGenerator<Seen> {
-  const { topic, index: partition } = place;
+  const { topic, partition } = place;
   let [next, size] = [from, FIRST];
   while (next < to) {
     const request = { topic, partition, offset: next, size };
     const answer = await ofLeader(cluster, place, retry, async () => {
-      const found = await cluster.call(place.leader, "FetchNamedLog", request);
+      const found = await cluster.call(leaderOf(place), "FetchNamedLog", request);
       if (found.errorCode === OFFSET_OUT_OF_RANGE) return found;
-      check(found.errorCode, `records of ${nameOf(place)}`);
+      checkCode(found.errorCode, `records of ${nameOf(place)}`);
       const { bytes, stable = to } = found;
       if (bytes.length === 0 && stable < to)
         throw new TransientError(

@@ -1,7 +1,9 @@
 /** One look at what brokers know of topics and consumer groups: a handful of requests a broker, whatever their number. */
+
 import { UnsupportedApiError } from "@platformatic/kafka";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import { knownOffsetsAt, LATEST, partitionsIn } from "../../../kafka/client/offsets.ts";
 import { explainCode, TransientError } from "../../../kafka/client/retry.ts";
 import { partitionName } from "../../rollout/reassign/state.ts";
 import { isLeft } from "./groupChoice.ts";
@@ -41,8 +43,6 @@ type Metadata = Awaited<ReturnType<typeof metadataOf>>;
 type Broker = Metadata["brokers"][number];
 
 const GROUPS_PER_REQUEST = 200;
-const LATEST = -1n;
-const [ANY_REPLICA, UNCOMMITTED, ANY_EPOCH] = [-1, 0, -1];
 /** Groups whose members share the records of a partition; they commit no offsets. */
 const SHARE = "share";
 
@@ -72,7 +72,8 @@ export async function observe(
   };
 }
 
-const nameOf = ({ topic, partition }: Committed): string => partitionName(topic, partition);
+const nameOf = ({ topic, partition }: Pick<Committed, "topic" | "partition">): string =>
+  partitionName(topic, partition);
 
 /** The groups that a broker coordinates; each broker lists its own. */
 async function groupsOf(cluster: Cluster, broker: Broker, leftOut: (group: string) => boolean): Promise<GroupState[]> {
@@ -172,35 +173,9 @@ interface Described {
 }
 
 async function endsOf(cluster: Cluster, metadata: Metadata, wanted: ReadonlySet<string>): Promise<Map<string, number>> {
-  const ledBy = ({ nodeId }: Broker) =>
-    metadata.topics.flatMap(({ name, partitions }) => {
-      const topic = name ?? "";
-      const led = partitions.filter(
-        ({ leaderId, partitionIndex }) => leaderId === nodeId && wanted.has(partitionName(topic, partitionIndex)),
-      );
-      const asked = led.map(({ partitionIndex }) => ({
-        partitionIndex,
-        currentLeaderEpoch: ANY_EPOCH,
-        timestamp: LATEST,
-      }));
-      return asked.length > 0 ? [{ name: topic, partitions: asked }] : [];
-    });
-  const answers = await Promise.all(
-    metadata.brokers.map(async (broker) => {
-      const asked = ledBy(broker);
-      if (asked.length === 0) return [];
-      return (await cluster.call(broker, "ListOffsets", ANY_REPLICA, UNCOMMITTED, asked)).topics;
-    }),
-  );
-  return new Map(
-    answers
-      .flat()
-      .flatMap(({ name, partitions }) =>
-        partitions
-          .filter(({ errorCode }) => errorCode === 0)
-          .map(({ partitionIndex, offset }) => [partitionName(name, partitionIndex), Number(offset)] as const),
-      ),
-  );
+  const partitions = partitionsIn(metadata).filter((one) => wanted.has(nameOf(one)));
+  const ends = await knownOffsetsAt(cluster, partitions, LATEST);
+  return new Map([...ends].map(([one, end]) => [nameOf(one), end]));
 }
 
 async function sizesOf(cluster: Cluster, broker: Broker): Promise<(readonly [topic: string, bytes: number])[]> {
