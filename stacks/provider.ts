@@ -1,29 +1,74 @@
 /** The providers of a stack, made explicitly. `kubernetes.context` holds a stack to its cluster, whichever is the current one. */
 import * as k8s from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../components/settings.ts";
 import { type DrawnValues, RememberingRandom } from "../components/shared/drawn.ts";
+import { IN_STACK, type Scope } from "../components/shared/scope.ts";
+import type { ProviderConfig } from "./lastUp/engineCalls.ts";
+import { KUBERNETES_PROVIDER } from "./lastUp/read.ts";
 
 export interface Providers {
   readonly kubernetes: k8s.Provider;
   readonly random: RememberingRandom;
+  readonly aws: pulumi.ProviderResource | undefined;
+  readonly scope: Scope;
+}
+
+/** What a program of one's own gives to a platform. */
+export interface Given {
+  readonly scope: Scope;
+  /**
+   * The platform makes its own provider with this configuration: it needs options that few others have, and with another provider
+   * the engine would replace every object.
+   */
+  readonly kubernetes?: ProviderConfig | undefined;
+  readonly aws?: pulumi.ProviderResource | undefined;
 }
 
 /** @param former what was drawn before, see identity.ts; default nothing */
 export function providers(
   { kubernetes: { context, kubeconfig } }: Pick<Settings, "kubernetes">,
   former: DrawnValues = {},
+  { scope, kubernetes, aws }: Given = { scope: IN_STACK },
 ): Providers {
-  return {
-    kubernetes: new k8s.Provider("kubernetes", {
-      ...(context === null ? {} : { context }),
-      // Left out, the SDK takes the path in $KUBECONFIG into the state, which another machine does not have (pulumi-kubernetes#3217).
-      kubeconfig: kubeconfig ?? "",
-      // Otherwise another address or context plans to replace every object. Whether it is another cluster, the preflight sees.
-      clusterIdentifier: "kafka-platform",
-      // Otherwise a changed ConfigMap or Secret is replaced, and with it, in turn, what depends on it.
-      enableConfigMapMutable: true,
-      enableSecretMutable: true,
-    }),
-    random: new RememberingRandom("random", former),
+  const args: k8s.ProviderArgs = {
+    ...(context === null ? {} : { context }),
+    // Left out, the SDK takes the path in $KUBECONFIG into the state, which another machine does not have (pulumi-kubernetes#3217).
+    kubeconfig: kubeconfig ?? "",
+    ...(kubernetes && argsOf(kubernetes)),
+    // Otherwise another address or context plans to replace every object. Whether it is another cluster, the preflight sees.
+    clusterIdentifier: "kafka-platform",
+    // Otherwise a changed ConfigMap or Secret is replaced, and with it, in turn, what depends on it.
+    enableConfigMapMutable: true,
+    enableSecretMutable: true,
   };
+  return {
+    kubernetes: new k8s.Provider(scope.prefix + KUBERNETES_PROVIDER, args, scope.options),
+    random: new RememberingRandom(`${scope.prefix}random`, former, scope.options),
+    aws,
+    scope,
+  };
+}
+
+/** What says where the cluster is and how to talk to it; true where the engine has the value as JSON. */
+const TAKEN_OVER = {
+  kubeconfig: false,
+  context: false,
+  cluster: false,
+  renderYamlToDirectory: false,
+  kubeClientSettings: true,
+  helmReleaseSettings: true,
+  deleteUnreachable: true,
+  skipUpdateUnreachable: true,
+} satisfies Partial<Record<keyof k8s.ProviderArgs, boolean>>;
+
+function argsOf(config: ProviderConfig): k8s.ProviderArgs {
+  const taken = Object.entries(TAKEN_OVER).filter(([key]) => config[key] !== undefined);
+  return Object.fromEntries(
+    taken.map(([key, isJson]) => {
+      const plain: unknown = pulumi.runtime.unwrapRpcSecret(config[key]);
+      const value: unknown = isJson && typeof plain === "string" ? JSON.parse(plain) : plain;
+      return [key, pulumi.runtime.isRpcSecret(config[key]) ? pulumi.secret(value) : pulumi.output(value)];
+    }),
+  );
 }

@@ -16,8 +16,8 @@ export class RememberingRandom extends random.Provider {
   public readonly used = new Map<string, pulumi.Output<string>>();
   private readonly former: DrawnValues;
 
-  constructor(name: string, former: DrawnValues = {}) {
-    super(name);
+  constructor(name: string, former: DrawnValues = {}, opts?: pulumi.ResourceOptions) {
+    super(name, undefined, opts);
     this.former = former;
   }
 

@@ -6,7 +6,8 @@ import { inUse } from "./drawn.ts";
 /** 32 letters and digits are 190 bits; no other characters, so that no file format and no shell has to escape one. */
 const LENGTH = 32;
 
-export function password(name: string, parent: pulumi.Resource): pulumi.Output<string> {
-  const { result } = new random.RandomPassword(name, { length: LENGTH, special: false }, { parent });
+/** @param prefix of the resource's name alone: the password is remembered by `name` */
+export function password(name: string, parent: pulumi.Resource, prefix = ""): pulumi.Output<string> {
+  const { result } = new random.RandomPassword(prefix + name, { length: LENGTH, special: false }, { parent });
   return pulumi.secret(inUse(name, result, parent));
 }

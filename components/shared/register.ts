@@ -14,6 +14,7 @@ import {
   type PlatformObject,
 } from "./objects.ts";
 import { password } from "./passwords.ts";
+import type { Scope } from "./scope.ts";
 
 /** What a class takes is what {@link PlatformObject} says of its kind. */
 const CLASSES = {
@@ -48,25 +49,31 @@ export interface Registered {
   readonly text: (text: Text) => pulumi.Output<string>;
 }
 
-/** @param objects each after those that it names */
+/**
+ * @param objects each after those that it names
+ * @param prefix see {@link Scope}
+ */
 export function register(
   parent: pulumi.Resource,
   name: string,
   namespace: Text,
   objects: readonly PlatformObject[],
   values: Values = new Map(),
+  prefix = "",
 ): Registered {
   const made = new Map<string, pulumi.Resource>();
   const find = (of: string) => values.get(`${name}-${of}`) ?? (of === NAMESPACE ? namespace : values.get(of));
   for (const object of objects) {
     const { id } = object;
     const child = `${name}-${id}`;
-    if (object.kind === "Password") values.set(child, password(child, parent));
-    else if (object.kind === "RandomId") values.set(child, clusterId(child, { parent, ...object.options }));
-    else if (object.kind === "Issued") {
-      values.set(child, issued(child, object, filledIn(namespace, find) as Text, made.get(object.by), parent));
+    if (object.kind === "Password") values.set(child, password(child, parent, prefix));
+    else if (object.kind === "RandomId") {
+      const { b64Url } = new random.RandomId(prefix + child, { byteLength: 16 }, { parent, ...object.options });
+      values.set(child, inUse(child, b64Url, parent));
+    } else if (object.kind === "Issued") {
+      values.set(child, issued(prefix + child, object, filledIn(namespace, find) as Text, made.get(object.by), parent));
     } else if (object.kind === "Namespace") {
-      const resource = namespaceOf(child, object, parent);
+      const resource = namespaceOf(prefix + child, object, parent);
       made.set(id, resource);
       values.set(`namespace ${object.name}`, resource.metadata.name);
     } else {
@@ -78,19 +85,15 @@ export function register(
   return { ...lookUp(made, `${name}-`), text: (text) => pulumi.output(filledIn(text, find) as Text) };
 
   function group(child: string, { type, objects: own }: Group, opts: pulumi.ComponentResourceOptions) {
-    return new Component(type, child, { namespace, values }, own, opts);
+    return new Component(type, child, { namespace, values, prefix }, own, opts);
   }
   function resourceOf(child: string, object: ObjectOf<Kind>, opts: pulumi.CustomResourceOptions) {
     const { kind, name: called, labels, annotations, body, options } = object;
     const place = kind.startsWith("Cluster") ? {} : { namespace: object.namespace ?? namespace };
     const metadata = { ...place, name: called, labels, ...(annotations ? { annotations } : {}) };
     const args = filledIn({ metadata, ...body }, find) as object;
-    return new (CLASSES[kind] as unknown as Make)(child, args, { ...opts, ...options });
+    return new (CLASSES[kind] as unknown as Make)(prefix + child, args, { ...opts, ...options });
   }
-}
-
-function clusterId(child: string, opts: pulumi.CustomResourceOptions & { readonly parent: pulumi.Resource }) {
-  return inUse(child, new random.RandomId(child, { byteLength: 16 }, opts).b64Url, opts.parent);
 }
 
 function namespaceOf(child: string, { name, create, labels, options }: NamespaceObject, parent: pulumi.Resource) {
@@ -124,7 +127,10 @@ export const secretPatch = (
 
 export interface RegisterOptions {
   readonly namespace: Text;
-  readonly providers: pulumi.ProviderResource[];
+  /** See {@link Scope}. */
+  readonly prefix: string;
+  /** Of each group. */
+  readonly options: pulumi.ComponentResourceOptions;
   /** What groups come after that is none. */
   readonly others: Readonly<Record<string, pulumi.Resource>>;
 }
@@ -132,14 +138,14 @@ export interface RegisterOptions {
 /** Hands all groups of a program to the engine, each after those that it names, as far as they are there. */
 export function registerGroups(
   groups: readonly Group[],
-  { namespace, providers, others }: RegisterOptions,
+  { namespace, prefix, options, others }: RegisterOptions,
 ): Registered {
   const values: Values = new Map();
   const made = new Map<string, pulumi.Resource>(Object.entries(others));
   const found = lookUp(made, "");
   for (const { type, id, objects, after = [] } of groups) {
     const dependsOn = after.filter((path) => made.has(path.split("/")[0] ?? "")).map(found.resource);
-    made.set(id, new Component(type, id, { namespace, values }, objects, { providers, dependsOn }));
+    made.set(id, new Component(type, id, { namespace, values, prefix }, objects, { ...options, dependsOn }));
   }
   const find = (of: string) => values.get(of);
   return { ...found, text: (text) => pulumi.output(filledIn(text, find) as Text) };
@@ -168,12 +174,16 @@ export class Component extends pulumi.ComponentResource {
   constructor(
     type: string,
     name: string,
-    { namespace, values }: { readonly namespace: Text; readonly values?: Values },
+    {
+      namespace,
+      values,
+      prefix = "",
+    }: { readonly namespace: Text; readonly values?: Values; readonly prefix?: string },
     objects: readonly PlatformObject[],
     opts?: pulumi.ComponentResourceOptions,
   ) {
-    super(`kafka:index:${type}`, name, {}, opts);
-    this.made = register(this, name, namespace, objects, values);
+    super(`kafka:index:${type}`, prefix + name, {}, opts);
+    this.made = register(this, name, namespace, objects, values, prefix);
     this.registerOutputs({ objects: idsOf(objects) });
   }
 }

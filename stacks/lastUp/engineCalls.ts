@@ -6,6 +6,8 @@
  * |---|---|
  * | `readStackOutputs` | outputs of the last `up`; what a StackReference asks, which would itself stay in the state |
  * | `readStackResourceOutputs` | the records that the last `up` left in the state, see read.ts |
+ * | `getResource` | the configuration of a provider that a program gives to a platform |
+ * | `__protect` of a resource | whether a platform has `protect` from its parent |
  * | `isKnown` of an Output | whether a resource was left out of an `up`, see write.ts |
  */
 import * as pulumi from "@pulumi/pulumi";
@@ -60,15 +62,36 @@ interface Monitor {
 }
 
 /**
- * Asks the engine itself: the SDK's `invoke` would look for each resource that some component has among its outputs, and none is
- * registered yet.
- * @param stack `organization/project/stack`; it must have a state, as the engine does not survive the question otherwise
+ * @param stack `organization/project/stack`; it must have a state, as the engine does not survive the question otherwise.
+ * `pulumi stack init` writes one in every release that this program runs with.
  * @throws Error of the engine, where it cannot read the state
  */
 export async function stateResources(stack: string): Promise<StateResources> {
+  const found = await ask(READ_RESOURCES, { stackName: stack });
+  return (found as { outputs?: StateResources }).outputs ?? {};
+}
+
+/** As the engine has it: each value is text, a wrapped secret, or unknown in a preview. */
+export type ProviderConfig = Readonly<Record<string, unknown>>;
+
+/** Works for the provider of a program in another language too, of which the SDK knows only the URN. */
+export async function providerConfig(provider: pulumi.ProviderResource): Promise<ProviderConfig> {
+  const { state = {} } = (await ask("pulumi:pulumi:getResource", { urn: await urnOf(provider) })) as { state?: object };
+  const entries = Object.entries(state).filter(([key]) => !key.startsWith("__"));
+  return Object.fromEntries(entries.map(([key, value]) => [key, pulumi.runtime.deserializeProperty(value, true)]));
+}
+
+/** Resolves once the engine has the resource, and so all that it depends on. */
+export const urnOf = ({ urn }: pulumi.Resource): Promise<string> => new Promise((resolve) => void urn.apply(resolve));
+
+/**
+ * Asks the engine itself: the SDK's `invoke` would look for each resource that some component has among its outputs, and none is
+ * registered yet. It would also drop the marks of secrets.
+ */
+async function ask(call: string, args: Record<string, string>): Promise<unknown> {
   const request = new resourcePb.ResourceInvokeRequest();
-  request.setTok(READ_RESOURCES);
-  request.setArgs(structPb.Struct.fromJavaScript({ stackName: stack }));
+  request.setTok(call);
+  request.setArgs(structPb.Struct.fromJavaScript(args));
   request.setAcceptresources(false);
   const monitor = pulumi.runtime.getMonitor() as unknown as Monitor;
   const answer = new Promise<Answer | undefined>((resolve, reject) => {
@@ -77,8 +100,7 @@ export async function stateResources(stack: string): Promise<StateResources> {
       else resolve(found);
     });
   });
-  const found = (await orNameRelease(answer, READ_RESOURCES))?.getReturn()?.toJavaScript();
-  return ((found ?? {}) as { outputs?: StateResources }).outputs ?? {};
+  return (await orNameRelease(answer, call))?.getReturn()?.toJavaScript() ?? {};
 }
 
 /** An engine without the call is newer than this program: the message names the releases that have it. */
@@ -89,6 +111,9 @@ const orNameRelease = <T>(answer: Promise<T>, call: string): Promise<T> =>
       `The Pulumi engine has no ${call}: expected a release that has it, as ${LEAST_PULUMI} to ${TESTED_PULUMI} do. Install one of them, or upgrade kafka-platform.`,
     );
   });
+
+export const isProtected = (resource: pulumi.Resource): boolean =>
+  (resource as { readonly __protect?: boolean }).__protect === true;
 
 /** Whether the value is there, or only to come: outputs of a resource that the engine has left out never become known. */
 export const isKnown = (output: pulumi.Output<unknown>): Promise<boolean> =>

@@ -105,7 +105,7 @@ export function firstVoters(
 export function keepIdentity(
   settings: Settings,
   { isStale }: Identity,
-  { random, kubernetes }: Providers,
+  { random, kubernetes, scope }: Providers,
   made: {
     readonly namespace: pulumi.Input<string>;
     readonly clusterId: pulumi.Output<string>;
@@ -119,13 +119,13 @@ export function keepIdentity(
   // A patch takes over what is there, but no value that another state has written: that ends in a conflict, and loses nothing.
   const annotations = isStale ? { annotations: { "pulumi.com/patchForce": "true" } } : {};
   const secret = secretPatch(
-    IDENTITY,
+    scope.prefix + IDENTITY,
     {
       metadata: { namespace: made.namespace, name: identityName(settings.names.brokers), ...annotations },
       type: "Opaque",
       data: pulumi.secret(data),
     },
-    { provider: kubernetes, dependsOn: made.stash, retainOnDelete: true },
+    { ...scope.options, provider: kubernetes, dependsOn: made.stash, retainOnDelete: true },
   );
   // A preview does not know the id of what is still to be made.
   const isMade = isKnown(secret.id);

@@ -29,7 +29,7 @@ const RULE = "made-by-others";
 /** By which the provider takes over whatever is there, as after an `up` whose state was lost. */
 const TAKES_OVER = "PULUMI_K8S_UPSERT_EXISTING_OBJECTS";
 const MARK = Object.entries(ownPods({}));
-const textOf = ({ kind, namespace, name }: PlacedObject): string => [kind, namespace, name].join(" ");
+export const textOf = ({ kind, namespace, name }: PlacedObject): string => [kind, namespace, name].join(" ");
 
 /**
  * @returns warnings, where nobody could look or an empty namespace is taken over
@@ -75,7 +75,7 @@ function previousSettings({ applied }: LastUp, next: Settings): Settings | undef
 }
 
 /** Objects of the cluster, and those in namespaces of applications. */
-function sharedObjects(settings: Settings): Named[] {
+export function sharedObjects(settings: Settings): Named[] {
   const { namespace, clients } = settings;
   const isMade = (name: string) => (name === namespace.name ? namespace : clients.namespaces[name])?.create === true;
   return namedObjects(settings)
@@ -83,16 +83,26 @@ function sharedObjects(settings: Settings): Named[] {
     .filter((one) => (one.kind === "Namespace" ? isMade(one.name) : one.namespace !== namespace.name));
 }
 
-function problemOf(one: Named, found: Found | undefined, { namespace }: Settings): Problem[] {
+/** The setting by which a stack makes one of them. */
+export function pathOf({ kind, namespace, name, path }: Named, settings: Settings): string {
+  if (kind === "Namespace")
+    return name === settings.namespace.name
+      ? "namespace.create"
+      : formatPath(["clients", "namespaces", name, "create"]);
+  // Names of the cluster's objects begin with the namespace, which is not to change.
+  return path ?? (namespace === "" ? "names.brokers" : formatPath(["clients", "namespaces", namespace]));
+}
+
+function problemOf(one: Named, found: Found | undefined, settings: Settings): Problem[] {
   if (found === undefined) return [];
-  const [other] = found.platforms.filter((name) => name !== namespace.name);
+  const path = pathOf(one, settings);
+  const [other] = found.platforms.filter((name) => name !== settings.namespace.name);
   if (other === undefined && MARK.every(([key, value]) => found.labels[key] === value)) return [];
   const { kind, name } = one;
   const place = one.namespace === "" ? "" : ` in ${one.namespace}`;
   const owner = other === undefined ? "that somebody else has made" : `of the platform in namespace ${other}`;
   const said = { rule: RULE, severity: "error", found: `a ${kind} ${name}${place} ${owner}` } as const;
   if (kind === "Namespace") {
-    const path = name === namespace.name ? "namespace.create" : formatPath(["clients", "namespaces", name, "create"]);
     const expected = "false, by which it is used as it is and never deleted";
     const refusal = { ...said, path, expected, remedy: `set ${path}=false` };
     // A recovery creates it for the keys to the bucket, and people do for other Secrets that the first pods need.
@@ -106,9 +116,6 @@ function problemOf(one: Named, found: Found | undefined, { namespace }: Settings
         ]
       : [refusal];
   }
-  // Names of the cluster's objects begin with the namespace, which is not to change.
-  const path =
-    one.path ?? (one.namespace === "" ? "names.brokers" : formatPath(["clients", "namespaces", one.namespace]));
   return [{ ...said, path, expected: "a name that nobody else has there", remedy: `choose another ${path}` }];
 }
 

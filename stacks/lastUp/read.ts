@@ -9,13 +9,24 @@
  * | Stash `identity-former` | what was drawn by a state before this one; brokers that a first `up` found, see runningPlatform.ts |
  * | outputs `appliedShape`, `podTemplates`, `stepsFinished` | the same as `applied`, for people, and all that the first two releases have |
  * | outputs `restartPlan`, `topicPlan`, `userPlan`, `volumePlan` | what the last change did |
+ *
+ * A platform with a name has its name before that of each Stash, and the outputs are those of its component.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { CLUSTER, drawnId } from "../../components/brokers/clusterIdObjects.ts";
 import type { DrawnValues } from "../../components/shared/drawn.ts";
+import { valueAt } from "../../components/shared/settings/path.ts";
 import { type AppliedValues, parseApplied } from "./appliedSettings.ts";
-import { requireEngine, type StateResources, stackOutputs, stateResources } from "./engineCalls.ts";
+import {
+  type ProviderConfig,
+  requireEngine,
+  type StateResources,
+  stackOutputs,
+  stateResources,
+} from "./engineCalls.ts";
 
+export const PLATFORM_TYPE = "kafka-platform:index:KafkaPlatform";
+export const KUBERNETES_PROVIDER = "kubernetes";
 export const STEPS_STASH = "steps";
 export const FINISHED_STASH = "applied";
 export const FORMER_STASH = "identity-former";
@@ -74,6 +85,8 @@ export type StepsReached = number | RolloutRecord;
 
 /** All of it. A stack that was never brought up has nothing of this, one of an older program less. */
 export interface LastUp extends Plans {
+  /** Of the platform, where it has one. */
+  readonly name?: string | undefined;
   /** The settings that were applied; undefined where no `up` has come to its end. */
   readonly applied?: AppliedValues | undefined;
   readonly podTemplates?: PodTemplates | undefined;
@@ -105,31 +118,102 @@ interface StoredOutputs extends Plans {
   readonly stepsFinished?: StepsReached;
 }
 
+export interface State {
+  readonly outputs: Readonly<Record<string, unknown>>;
+  readonly resources: StateResources;
+}
+
 /**
  * Asks the engine, which has the state of every backend, in a preview as in an `up`; and no cluster.
- * @throws RunError where the engine is too old for the program
+ * @param returnsOutputs whether the program is known to return the platform's outputs: then a stack without any is new
  */
-export async function readLastUp(): Promise<LastUp> {
+export async function readState(returnsOutputs: boolean): Promise<State> {
   const name = `${pulumi.getOrganization()}/${pulumi.getProject()}/${pulumi.getStack()}`;
-  const outputs: StoredOutputs = await stackOutputs(name);
-  const { appliedShape, podTemplates, stepsFinished, ...others } = outputs;
-  // A stack without outputs may have no state either.
-  const resources = Object.keys(outputs).length > 0 ? await stateResources(name) : {};
-  const finished = readFinished(stashed(resources, FINISHED_STASH));
+  const outputs = await stackOutputs(name);
+  const isNew = returnsOutputs && Object.keys(outputs).length === 0;
+  return { outputs, resources: isNew ? {} : await stateResources(name) };
+}
+
+/** Where the resources of a platform are in the state. */
+export interface Place {
+  /** Undefined for the platform without a name. */
+  readonly name: string | undefined;
+  /** What their URNs have before the types of the platform's own resources. */
+  readonly urnStart: string;
+}
+
+/** @param component URN of the platform's component; default it has none */
+export function placeOf(component?: string): Place {
+  if (component === undefined)
+    return { name: undefined, urnStart: `urn:pulumi:${pulumi.getStack()}::${pulumi.getProject()}::` };
+  const at = component.lastIndexOf("::");
+  return { name: component.slice(at + 2), urnStart: `${component.slice(0, at)}$` };
+}
+
+export const prefixOf = (name: string | undefined): string => (name === undefined ? "" : `${name}-`);
+
+/** @throws RunError where the engine is too old for the program */
+export async function readLastUp(state: State, place: Place): Promise<LastUp> {
+  const { appliedShape, podTemplates, stepsFinished, ...others } = outputsOf(state, place);
+  // A first `up` that has left neither outputs nor its last Stash begins anew, see runningPlatform.ts.
+  const hasEnded = stashed(state.resources, place, FINISHED_STASH) !== undefined;
+  const resources = hasEnded || (appliedShape ?? others.clusterId) !== undefined ? state.resources : {};
+  const finished = readFinished(stashed(resources, place, FINISHED_STASH));
   const applied = finished?.settings ?? readApplied(appliedShape);
   await requireEngine(applied !== undefined);
-  const begun = readRollout(stashed(resources, STEPS_STASH) as RolloutRecord | undefined);
+  const begun = readRollout(stashed(resources, place, STEPS_STASH) as RolloutRecord | undefined);
+  const former = (stashed(resources, place, FORMER_STASH) ?? {}) as DrawnValues;
+  const drawn = resources[urnIn(place, RANDOM_ID, drawnId(CLUSTER))];
+  const clusterId = others.clusterId ?? former[drawnId(CLUSTER)] ?? drawn?.outputs?.["b64Url"];
   return {
     ...others,
+    name: place.name,
+    ...(typeof clusterId === "string" && { clusterId }),
     applied,
     podTemplates: finished?.podTemplates ?? podTemplates,
     drawn: {
-      hasClusterId: find(resources, "random:index/randomId:RandomId", drawnId(CLUSTER)) !== undefined,
-      hasSecret: find(resources, "kubernetes:core/v1:SecretPatch", IDENTITY) !== undefined,
-      former: (stashed(resources, FORMER_STASH) ?? {}) as DrawnValues,
+      hasClusterId: drawn !== undefined,
+      hasSecret: resources[urnIn(place, SECRET_PATCH, IDENTITY)] !== undefined,
+      former,
     },
     ...reached(begun, finished?.number, stepsFinished),
   };
+}
+
+function outputsOf({ outputs, resources }: State, { name, urnStart }: Place): StoredOutputs {
+  if (name !== undefined) return resources[`${urnStart.slice(0, -1)}::${name}`]?.outputs ?? {};
+  // The stack's outputs are what the program returns: they may be of something else, or of a platform with a name.
+  const { clusterId, appliedShape } = outputs;
+  const isOfNamed = Object.entries(resources).some(
+    ([urn, found]) =>
+      urn.includes(`${PLATFORM_TYPE}::`) && clusterId !== undefined && found.outputs?.["clusterId"] === clusterId,
+  );
+  return appliedShape === undefined || isOfNamed ? {} : outputs;
+}
+
+export interface StoredPlatform extends Place {
+  /** Its own namespace, as each of its objects names it. */
+  readonly namespaces: readonly unknown[];
+  readonly cluster: ProviderConfig;
+}
+
+/** The platforms of which an `up` has begun. */
+export function platformsIn({ resources }: State): StoredPlatform[] {
+  const urns = Object.keys(resources);
+  const named = urns.filter((urn) => urn.endsWith(`-${STEPS_STASH}`) && urn.includes(`${PLATFORM_TYPE}$${STASH}::`));
+  const places = named.map((urn) => placeOf(urn.replace(`$${STASH}`, "").slice(0, -`-${STEPS_STASH}`.length)));
+  return [placeOf(), ...places].flatMap((place) => {
+    if (stashed(resources, place, STEPS_STASH) === undefined) return [];
+    // The first release has no Secret beside the volumes, and a first `up` that failed early no StatefulSet.
+    const sets = urns.filter(
+      (urn) => urn.startsWith(`${place.urnStart}kafka:index:`) && urn.includes(`:StatefulSet::${prefixOf(place.name)}`),
+    );
+    const namespaces = [urnIn(place, SECRET_PATCH, IDENTITY), ...sets].map((urn) =>
+      valueAt(resources[urn]?.outputs ?? {}, ["metadata", "namespace"]),
+    );
+    const cluster = resources[urnIn(place, "pulumi:providers:kubernetes", KUBERNETES_PROVIDER)]?.outputs ?? {};
+    return [{ ...place, namespaces, cluster }];
+  });
 }
 
 /** @param appliedShape the output, which commands read as well; undefined where there is none */
@@ -156,16 +240,15 @@ function reached(begun: RolloutRecord | undefined, finished: number | undefined,
   return { record: begun, stepsFinished: finished ?? (typeof output === "number" ? output : undefined) };
 }
 
-const stashed = (resources: StateResources, name: string): unknown =>
-  pulumi.runtime.unwrapRpcSecret(find(resources, STASH, name)?.outputs?.["input"]);
 const STASH = "pulumi:index:Stash";
+const SECRET_PATCH = "kubernetes:core/v1:SecretPatch";
+const RANDOM_ID = "kafka:index:KafkaClusterId$random:index/randomId:RandomId";
 
-const find = (resources: StateResources, type: string, name: string) =>
-  Object.entries(resources).find(([urn]) => isOf(urn, type, name))?.[1];
+const urnIn = ({ name, urnStart }: Place, type: string, id: string): string =>
+  `${urnStart}${type}::${prefixOf(name)}${id}`;
 
-/** Below a component a URN has the types of its parents as well. */
-const isOf = (urn: string, type: string, name: string): boolean =>
-  urn.endsWith(`::${type}::${name}`) || urn.endsWith(`$${type}::${name}`);
+const stashed = (resources: StateResources, place: Place, name: string): unknown =>
+  pulumi.runtime.unwrapRpcSecret(resources[urnIn(place, STASH, name)]?.outputs?.["input"]);
 
-/** Whether a URN is of the Stash that {@link readFinished} reads. */
-export const isFinishedStash = (urn: string): boolean => isOf(urn, STASH, FINISHED_STASH);
+/** Whether a URN is of the Stash that {@link readFinished} reads, of the platform without a name. */
+export const isFinishedStash = (urn: string): boolean => urn.endsWith(`::${STASH}::${FINISHED_STASH}`);

@@ -9,6 +9,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import type { DrawnValues } from "../../components/shared/drawn.ts";
 import { ownPods, selector } from "../../components/shared/labels.ts";
+import { IN_STACK } from "../../components/shared/scope.ts";
 import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
 import { lazyClient } from "../apiServer/lazyClient.ts";
 import { isKnown } from "./engineCalls.ts";
@@ -45,13 +46,14 @@ export async function beginState(
   settings: Settings,
   former: DrawnValues,
   find: FindBrokers,
+  scope = IN_STACK,
 ): Promise<pulumi.Stash> {
   const isFirst = last.applied === undefined && last.record === undefined && process.env[TAKES_OVER] !== "true";
   // Where the API server doesn't answer, the look for volumes has warned of it.
   const all = isFirst ? await find(settings).catch(() => []) : [];
   const running = all.find(({ name }) => name === settings.names.brokers) ?? all[0];
-  if (running === undefined) return writeFormer(former);
-  const stash = writeFormer({ ...former, [FOUND]: running.uid });
+  if (running === undefined) return writeFormer(former, scope);
+  const stash = writeFormer({ ...former, [FOUND]: running.uid }, scope);
   const first = await firstInput(stash);
   if (first === undefined || first[FOUND] === running.uid) throw new SettingsError([refusal(settings, running)]);
   return stash;

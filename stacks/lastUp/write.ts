@@ -10,9 +10,9 @@ import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import type { DrawnValues } from "../../components/shared/drawn.ts";
+import { IN_STACK, type Scope } from "../../components/shared/scope.ts";
 import { appliedValues, formatApplied, formatValues, settingsBefore, settingsDigest } from "./appliedSettings.ts";
 import { isKnown } from "./engineCalls.ts";
-import { forceFullUpdate } from "./interrupted.ts";
 import {
   FINISHED_STASH,
   type FinishedRecord,
@@ -30,10 +30,9 @@ import { topicLines } from "./topicPlan.ts";
 import { userLines } from "./userPlan.ts";
 
 /** Before everything, for certificates change nodes too, without a roll. */
-export function writeBegun(record: RolloutRecord, settings: Settings): pulumi.Stash {
-  pulumi.runtime.registerStackTransformation(forceFullUpdate(record.resumed ?? 0));
+export function writeBegun(record: RolloutRecord, settings: Settings, { prefix, options }: Scope): pulumi.Stash {
   const input: RolloutRecord = { ...record, settings: settingsDigest(settings) };
-  return new pulumi.Stash(STEPS_STASH, { input });
+  return new pulumi.Stash(prefix + STEPS_STASH, { input }, options);
 }
 
 export interface Finished {
@@ -51,6 +50,7 @@ export function writeFinished(
   settings: Settings,
   begun: pulumi.Stash,
   after: readonly pulumi.Resource[],
+  scope: Scope,
 ): Finished {
   const { number } = record;
   const isRecorded = pulumi.output(begun.input).apply((found: RolloutRecord) => found.number === number);
@@ -60,7 +60,7 @@ export function writeFinished(
     settings: appliedValues(settings),
     podTemplates: podTemplates(settings),
   } as const;
-  const isApplied = isComplete(finished satisfies FinishedRecord, after);
+  const isApplied = isComplete(finished satisfies FinishedRecord, after, scope);
   // Outputs are written all at once, when the last of them is known: not before what they say has come to its end.
   const whole = pulumi.all([isRecorded, isApplied]).apply((both) => both.every(Boolean));
   return { isComplete: whole, stepsFinished: whole.apply((is) => (is ? number : record)) };
@@ -70,8 +70,12 @@ export function writeFinished(
  * @param finished what is remembered of the `up` once it has done everything
  * @returns true in a preview: nothing is left out or fails in it
  */
-export function isComplete(finished: unknown, after: readonly pulumi.Resource[]): pulumi.Output<boolean> {
-  const applied = new pulumi.Stash(FINISHED_STASH, { input: finished }, { dependsOn: [...after] });
+export function isComplete(
+  finished: unknown,
+  after: readonly pulumi.Resource[],
+  { prefix, options } = IN_STACK,
+): pulumi.Output<boolean> {
+  const applied = new pulumi.Stash(prefix + FINISHED_STASH, { input: finished }, { ...options, dependsOn: [...after] });
   if (pulumi.runtime.isDryRun()) return pulumi.output(true);
   // Of a resource that was left out after a failure the engine gives what was asked for, and outputs that never become known.
   const same = applied.input.apply((found) => isDeepStrictEqual(found, finished));
@@ -79,8 +83,8 @@ export function isComplete(finished: unknown, after: readonly pulumi.Resource[])
 }
 
 /** What was drawn by a state before this one, and is in use again. */
-export const writeFormer = (former: DrawnValues): pulumi.Stash =>
-  new pulumi.Stash(FORMER_STASH, { input: pulumi.secret(former) });
+export const writeFormer = (former: DrawnValues, { prefix, options }: Scope): pulumi.Stash =>
+  new pulumi.Stash(prefix + FORMER_STASH, { input: pulumi.secret(former) }, options);
 
 export interface ChangeOutputs extends Partial<Record<keyof Plans, Lines>> {
   /** Every setting that was applied, a line each, once it is; see appliedSettings.ts. */

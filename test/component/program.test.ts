@@ -129,7 +129,7 @@ describe("a change", function () {
 
   it("R-PRG-17 is judged by the record in the state, where a program of one's own returned other outputs", async () => {
     const input = (await runProgram(engineConfig("dev"))).one("Stash", "applied").inputs["input"];
-    const state = { "urn:pulumi:dev::own::pulumi:index:Stash::applied": { outputs: { input } } };
+    const state = { "urn:pulumi:dev::kafka-platform::pulumi:index:Stash::applied": { outputs: { input } } };
     await assert.rejects(
       runProgram(engineConfig("dev", smaller), [], { brokers: "kafka-0:9092" }, false, undefined, state),
       /\[volume-shrunk\]/,

@@ -8,7 +8,7 @@
 import "../../deploy/engine/lightSdk.ts";
 import * as pulumi from "@pulumi/pulumi";
 import { READ_OUTPUTS, READ_RESOURCES, type StateResources } from "../../stacks/lastUp/engineCalls.ts";
-import { type RolloutRecord, STEPS_STASH } from "../../stacks/lastUp/read.ts";
+import { placeOf, type RolloutRecord, STEPS_STASH } from "../../stacks/lastUp/read.ts";
 import { mockState, type ProviderCall } from "./providerMocks.ts";
 import { type RecordedResource, readRegistration, readRequest, unwrap } from "./registration.ts";
 
@@ -111,9 +111,7 @@ async function recordNow<T>(program: () => T | Promise<T>, options: RecordOption
 }
 
 const stashes = (input: RolloutRecord | undefined) =>
-  input === undefined
-    ? {}
-    : { [`urn:pulumi:test::kafka-platform::pulumi:index:Stash::${STEPS_STASH}`]: { outputs: { input } } };
+  input === undefined ? {} : { [`${placeOf().urnStart}pulumi:index:Stash::${STEPS_STASH}`]: { outputs: { input } } };
 
 /** Replaces the mock monitor's methods by ones that note the request and the URN that it got. */
 function tapMonitor(resources: RecordedResource[], outputs: Map<string, Readonly<Record<string, unknown>>>): void {
@@ -121,6 +119,9 @@ function tapMonitor(resources: RecordedResource[], outputs: Map<string, Readonly
   const register = monitor.registerResource.bind(monitor);
   const read = monitor.readResource.bind(monitor);
   const registerOutputs = monitor.registerResourceOutputs.bind(monitor);
+  // As the engine makes them: with the types of all parents but the stack. The program finds its records by them.
+  monitor.newUrn = (parent, type, name) =>
+    `${placeOf(parent === "" || parent.includes(`::${STACK}::`) ? undefined : parent).urnStart}${type}::${name}`;
   monitor.registerResource = (request, callback) =>
     register(request, (error, response) => {
       if (response) resources.push(readRegistration(request, response.getUrn()));
@@ -194,6 +195,7 @@ interface Rejections {
 type Callback<R> = (error: unknown, response: R | undefined) => void;
 type Send<Q, R> = (request: Q, callback: Callback<R>) => unknown;
 interface Monitor {
+  newUrn: (parent: string, type: string, name: string) => string;
   registerResource: Send<Parameters<typeof readRegistration>[0], { getUrn(): string }>;
   readResource: Send<Parameters<typeof readRequest>[0], { getUrn(): string }>;
   registerResourceOutputs: Send<

@@ -1,5 +1,5 @@
 /** Schemas that a stack file names by their files, as text. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { PROJECT_ROOT } from "../../projectFolder.ts";
 
@@ -17,8 +17,10 @@ export function schemaText(said: string): string {
 }
 
 function fileText(path: string): string {
+  // The folder of the Pulumi program, as its language host names it: that may be another program's, which only imports this one.
+  const own = resolve(process.env["PULUMI_NODEJS_ROOT_DIRECTORY"] || PROJECT_ROOT, path);
   try {
-    return readFileSync(resolve(PROJECT_ROOT, path), "utf8");
+    return readFileSync(existsSync(own) ? own : resolve(PROJECT_ROOT, path), "utf8");
   } catch {
     return path;
   }

@@ -8,7 +8,7 @@ resources:
     ignoreChanges:
       - data
     aliases:
-      - '{"name":"agent-bundle","type":"","stack":"","project":"","parenturn":"urn:pulumi:staging::kafka-platform::pulumi:pulumi:Stack$kafka:index:KafkaAgent::agent"}'
+      - '{"name":"agent-bundle","type":"","stack":"","project":"","parenturn":"urn:pulumi:staging::kafka-platform::kafka:index:KafkaAgent::agent"}'
     inputs:
       apiVersion: v1
       kind: ConfigMap
