@@ -6,6 +6,7 @@ import { CLUSTER, clusterIdObjects } from "../components/brokers/clusterIdObject
 import { nodeMetricsObjects } from "../components/brokers/metricsObjects.ts";
 import { sidecarObjects } from "../components/brokers/sidecarObjects.ts";
 import { clientsObjects } from "../components/clients/objects.ts";
+import { externalClients } from "../components/externalAccess/clientSettings.ts";
 import { namespaceObjects } from "../components/namespace/objects.ts";
 import { policiesObjects } from "../components/networkPolicies/objects.ts";
 import { partPods } from "../components/parts.ts";
@@ -134,6 +135,7 @@ function clients({ settings, labels, access }: Stack) {
     connection,
     logins,
     door: saslEndpoint,
+    external: externalClients(settings.externalAccess, settings.kafka.replicas),
     ca,
     truststore,
     topics: settings.topics.items.filter(({ state }) => state === "present").map(({ name }) => name),

@@ -1,7 +1,7 @@
 /** The objects of a set of Kafka nodes: its pods, and what they and those who look for them need. */
 
 import { nodeIdBase } from "../../kafka/quorum.ts";
-import { externalServices } from "../externalAccess/objects.ts";
+import { externalObjects } from "../externalAccess/objects.ts";
 import { evictionPolicy } from "../shared/availability.ts";
 import { ownPods } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
@@ -18,13 +18,20 @@ import { zoneAccess } from "./zone.ts";
 /** What objects follow from: all that is known before an `up`. */
 export type Before<Args> = Omit<Args, "namespace" | "clusterId">;
 
-/** The brokers, or combined nodes that are brokers and voters in one. */
-export function brokerObjects(args: Before<KafkaBrokersArgs>): PlatformObject[] {
+/**
+ * The brokers, or combined nodes that are brokers and voters in one.
+ * @param formerBrokers how many there were, where there will be fewer
+ */
+export function brokerObjects(args: Before<KafkaBrokersArgs>, formerBrokers = 0): PlatformObject[] {
   const { cluster, labels } = args;
   const { names, externalAccess } = cluster;
   const nodes = brokerNodes(args);
   const selected = ownPods(nodes.selector);
-  const pods = Array.from({ length: nodes.replicas }, (_, ordinal) => `${names.brokers}-${ordinal}`);
+  const podsUpTo = (length: number) => Array.from({ length }, (_, ordinal) => `${names.brokers}-${ordinal}`);
+  const pods = podsUpTo(nodes.replicas);
+  // Clients remember a removed broker for minutes. A gateway may answer a host without a route with a certificate of its own, which is
+  // fatal for a Java client; a route without a pod only closes the connection.
+  const routed = externalAccess.type === "gateway" ? podsUpTo(Math.max(nodes.replicas, formerBrokers)) : pods;
   const service = (id: string, name: string, spec: ReturnType<typeof clientService>) =>
     ({ kind: "Service", id, name, labels, annotations: withoutAwait, body: { spec } }) as const;
   return nodeSetObjects(nodes, args, [
@@ -32,10 +39,10 @@ export function brokerObjects(args: Before<KafkaBrokersArgs>): PlatformObject[] 
     ...names.aliases.map((alias) => service(`alias-${alias}`, alias, clientService(selected, nodes.listeners))),
     ...pods.map((pod, ordinal) => service(`broker-${ordinal}`, pod, brokerService(pod, nodes.listeners))),
     ...(externalAccess.enabled
-      ? externalServices(externalAccess, {
+      ? externalObjects(externalAccess, {
           labels,
           bootstrap: names.bootstrap,
-          pods,
+          pods: routed,
           nodeIdBase: nodeIdBase("brokers"),
           selector: selected,
         })

@@ -3,9 +3,12 @@
  * can be configured without hand work. A client namespace is created only where the stack says so.
  */
 
+import { loginProperties, passwordLogin } from "../../kafka/access/loginProperties.ts";
+import { propertyLine } from "../../kafka/properties.ts";
 import type { TrustStore } from "../certificates/objects.ts";
+import type { ExternalClients } from "../externalAccess/clientSettings.ts";
 import { namespaceObjects } from "../namespace/objects.ts";
-import { inNamespace, type Text } from "../shared/learned.ts";
+import { inNamespace, type Text, textOf } from "../shared/learned.ts";
 import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
 import { endpointFiles, loginFiles, tokenProperties, trustStoreFiles } from "../users/loginFiles.ts";
 import type { UserLogin } from "../users/objects.ts";
@@ -30,6 +33,8 @@ export interface KafkaClientsArgs extends ClientAdvice, Trust {
   readonly logins?: readonly UserLogin[];
   /** Where they log in; default as `connection` says. */
   readonly door?: Pick<ClientConnection, "brokers" | "securityProtocol"> | undefined;
+  /** How users connect from outside the cluster; default they can't. */
+  readonly external?: ExternalClients | undefined;
   /** The authority as a Java key store; default none. */
   readonly truststore?: TrustStore | undefined;
   /** The platform's own namespace: where it is a client namespace too, it is used as it is. */
@@ -66,6 +71,22 @@ function userFiles(
     ...(files ?? endpointFiles(endpoint)),
     "client.properties": files ? whole(files["client.properties"]) : (token ?? ""),
     ...(token ? { "token.properties": token } : {}),
+  };
+}
+
+/** The same from outside the cluster, where the listener has the protocol of the security mode in use. */
+function externalFiles({ password }: UserLogin, { external, connection, ca }: KafkaClientsArgs): Record<string, Text> {
+  const protocol = connection.securityProtocol;
+  if (external === undefined || password === undefined || !protocol.startsWith("SASL")) return {};
+  const trusted = external.trustsClusterCa && protocol === "SASL_SSL" ? ca : undefined;
+  const settings = external.properties.map((property) => `${propertyLine(property)}\n`).join("");
+  const properties = textOf(
+    [password.password, trusted ?? ""],
+    (text = "", pem) => settings + loginProperties({ protocol, ca: pem }, passwordLogin(password.login, text)),
+  );
+  return {
+    "external.bootstrap.servers": external.bootstrap,
+    "external.properties": withAddress(external.bootstrap)(properties),
   };
 }
 
@@ -125,7 +146,7 @@ function inClientNamespace(name: string, client: ClientNamespace, args: KafkaCli
       .filter(({ ofTeam }) => ofTeam === undefined)
       .map((login) =>
         secret(`user-${login.user}`, login.secret, {
-          stringData: { ...userFiles(login, { ...endpoint, ca }), ...trust.text },
+          stringData: { ...userFiles(login, { ...endpoint, ca }), ...externalFiles(login, args), ...trust.text },
           ...trust.binary,
         }),
       ),

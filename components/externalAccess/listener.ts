@@ -48,5 +48,13 @@ export function externalBrokers(access: ExternalAccess, replicas: number, nodeId
   ).join(",");
 }
 
+/** Whether clients come through a gateway, or will: routes may stand beside load balancers. */
+export const usesGateway = ({
+  enabled,
+  type,
+  gateway,
+}: ExternalAccess & { readonly gateway: object | null }): boolean =>
+  enabled && (type === "gateway" || gateway !== null);
+
 /** Names of the Services: the bootstrap one, or that of a broker's pod. */
 export const externalService = (of: string): string => `${of}-external`;

@@ -3,7 +3,9 @@ import { isIP } from "node:net";
 import { nodeIdBase } from "../../kafka/quorum.ts";
 import { ERROR, type Rule, WARNING } from "../rule.ts";
 import type { Settings } from "../settings.ts";
+import { formatPath } from "../shared/settings/path.ts";
 import type { Finding } from "../shared/settings/problem.ts";
+import { GATEWAY_RULES } from "./gatewayRules.ts";
 import { externalHost, externalPort, hostsDiffer } from "./listener.ts";
 
 /** Range that Kubernetes gives to node ports where its API server is not told otherwise. */
@@ -73,7 +75,8 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
     id: "external-host-shared",
     severity: ERROR,
     overridable: false,
-    summary: "Behind load balancers each broker advertises a host of its own, by {id}: the port is the same for all.",
+    summary:
+      "Behind load balancers or a gateway each broker advertises a host of its own, by {id}: the port is the same for all.",
     check: whenOn(({ externalAccess: { hostTemplate, type } }) =>
       hostTemplate === null || type === "nodePort" || hostsDiffer(hostTemplate)
         ? []
@@ -93,7 +96,7 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
     overridable: false,
     summary: "Advertised hosts are DNS names or addresses, without a port.",
     check: whenOn(({ externalAccess }) =>
-      (["hostTemplate", "bootstrapHost"] as const).flatMap((key) => {
+      (["hostTemplate", "bootstrapHost", "sharedHost"] as const).flatMap((key) => {
         const stated = externalAccess[key];
         const host = key === "hostTemplate" ? externalHost(externalAccess, 0, nodeIdBase("brokers")) : stated;
         if (stated === null || host === null || HOST.test(host)) return [];
@@ -159,7 +162,8 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
     summary:
       "Source ranges are CIDR blocks, enforced by load balancers, or by network policies where client addresses are preserved.",
     check: whenOn(({ externalAccess: { sourceRanges, type, trafficPolicy }, security: { networkPolicies } }) => {
-      const kept = type === "loadBalancer" || (networkPolicies && trafficPolicy === "Local");
+      // With a gateway gateway-hides-clients says it.
+      const kept = type !== "nodePort" || (networkPolicies && trafficPolicy === "Local");
       return sourceRanges
         .filter((range) => !kept || !isNetwork(range))
         .map((range) => ({
@@ -209,4 +213,25 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
         : [],
     ),
   },
+  {
+    id: "external-dns-annotation-old",
+    severity: WARNING,
+    overridable: true,
+    summary: "Annotations for external-dns have the prefix that it reads since 0.22.",
+    check: whenOn(({ externalAccess: { annotations } }) =>
+      Object.keys(annotations).flatMap((key) => {
+        const current = key.replace(/^external-dns\.alpha\./, "external-dns.");
+        if (Object.hasOwn(annotations, current)) return [];
+        return [
+          {
+            path: formatPath(["externalAccess", "annotations", key]),
+            found: "a key that external-dns 0.22 and later ignore by default",
+            expected: current,
+            remedy: "add that key with the same value; keep the old one until external-dns is upgraded",
+          },
+        ];
+      }),
+    ),
+  },
+  ...GATEWAY_RULES,
 ];

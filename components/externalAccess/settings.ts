@@ -15,6 +15,9 @@ const gateway = z.strictObject({
   listener: objectName("kafka")
     .optional()
     .meta({ description: "Its listener with TLS passthrough; default each one that accepts the routes" }),
+  podNamespace: objectName("gateways")
+    .optional()
+    .meta({ description: "Namespace of the gateway's pods, which network policies then admit alone; default any" }),
 });
 
 const certificate = z.strictObject({
@@ -64,9 +67,9 @@ export const externalAccessSettings = section({
     certificate: certificate.nullable().meta({
       description: "Certificate of the external listener, such as a public one; null for the nodes' own",
     }),
-    annotations: z
-      .record(z.string(), z.string())
-      .meta({ description: "Annotations of each Service; {host} is its host, e.g. for external-dns" }),
+    annotations: z.record(z.string(), z.string()).meta({
+      description: "Annotations of each Service, or route with type gateway; {host} is its host, e.g. for external-dns",
+    }),
     sourceRanges: z.array(z.string()).meta({ description: "Allowed client networks, as CIDR; empty for all" }),
     addresses: z.strictObject({
       bootstrap: z.string().nullable().meta({ description: "Address of the bootstrap load balancer; null for any" }),

@@ -52,6 +52,7 @@ export interface PoliciesInput extends PortsInput {
   readonly externalAccess: PortsInput["externalAccess"] & {
     readonly sourceRanges: readonly string[];
     readonly trafficPolicy: "Cluster" | "Local";
+    readonly gateway?: { readonly podNamespace?: string | undefined } | null;
   };
 }
 interface ClientNamespaceLabels {
@@ -118,10 +119,13 @@ function peersOf(source: string, input: PoliciesInput): Peer[] | "anyone" {
     return namespace === null ? [] : [{ ...namespaceNamed(namespace), podSelector: { matchLabels: labels } }];
   }
   if (source !== "outside") return [{ podSelector: { matchLabels: podsOf(source, input) } }];
+  const { type, gateway, sourceRanges, trafficPolicy } = input.externalAccess;
+  // Its pods need not run in the Gateway's namespace, and some run on the nodes' network: only the stack file can say where they are.
+  const ofGateway = gateway?.podNamespace === undefined ? [] : [namespaceNamed(gateway.podNamespace)];
+  if (type === "gateway") return ofGateway.length > 0 ? ofGateway : "anyone";
   // Under `Cluster` what arrives has the address of a node: only the load balancers can tell the ranges apart.
-  const { sourceRanges, trafficPolicy } = input.externalAccess;
   if (trafficPolicy === "Cluster" || sourceRanges.length === 0) return "anyone";
-  return sourceRanges.map((cidr) => ({ ipBlock: { cidr } }));
+  return [...sourceRanges.map((cidr) => ({ ipBlock: { cidr } })), ...ofGateway];
 }
 
 /**

@@ -3,6 +3,7 @@ import { formatProblem } from "../../components/shared/settings/problem.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { agentPodOf, runOnce } from "./cluster.ts";
 import { lookAtPods } from "./podLook.ts";
+import { refusedRoutes } from "./refusedRoutes.ts";
 import { stackAccess } from "./stackAccess.ts";
 import { failingParts, waitingParts } from "./waitingParts.ts";
 
@@ -36,5 +37,8 @@ export async function verify(stack: string, options: EngineOptions = {}): Promis
   const job = { namespace: namespace.name, name: "verify", pod, seconds: SECONDS, tailLines: WHOLE_LOG };
   const [{ succeeded, log }, failing] = await Promise.all([runOnce(access, job), failingParts(stack, options)]);
   const waiting = waitingParts(warnings.map(formatProblem));
-  return { stack, healthy: succeeded, lines: log.split("\n"), warnings: [...stuck, ...waiting, ...failing] };
+  // The checks run inside the cluster, and don't pass the gateway.
+  const refused = settings.externalAccess.gateway ? await refusedRoutes(access, [namespace.name]) : [];
+  const lines = [...log.split("\n"), ...refused.map((line) => `failed: ${line}`)];
+  return { stack, healthy: succeeded && refused.length === 0, lines, warnings: [...stuck, ...waiting, ...failing] };
 }

@@ -121,11 +121,14 @@ function podsWatch(stack: string, options: DeployOptions, clean: (text: string) 
   return podWatch(
     async (namespaces) => {
       // Loaded where an operation takes long: most don't, and Kubernetes' client takes half a second.
-      const [{ stackAccess }, { lookAtPods }] = await Promise.all([
+      const [{ stackAccess }, { lookAtPods }, { refusedRoutes }] = await Promise.all([
         import("../cluster/stackAccess.ts"),
         import("../cluster/podLook.ts"),
+        import("../cluster/refusedRoutes.ts"),
       ]);
-      return lookAtPods(stackAccess(stack, options).access, namespaces);
+      const { access } = stackAccess(stack, options);
+      const [pods, routes] = await Promise.all([lookAtPods(access, namespaces), refusedRoutes(access, namespaces)]);
+      return { ...pods, stuck: [...pods.stuck, ...routes] };
     },
     (message) => options.onEvent?.({ kind: "message", message: { ...message, text: clean(message.text) } }),
   );

@@ -25,6 +25,10 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     "cert-manager is older than 1.15, the first that makes what brokers read: upgrade it, or set certificates.certManager=install.",
   ],
   [
+    /no matches for kind "TLSRoute"/,
+    "The cluster has no TLSRoute v1: install the CRDs of Gateway API 1.5 or later, and a controller for them.",
+  ],
+  [
     /no matches for kind "PodMonitor"/,
     "Prometheus Operator is not installed: install it (prometheus-operator.dev), or set monitoring.operator=false, which writes what Prometheus should scrape into a ConfigMap.",
   ],

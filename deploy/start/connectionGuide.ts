@@ -1,5 +1,6 @@
 /** What `npm start` says at its end: where Kafka is, how to talk to it, how to take it down. */
 
+import { externalClients } from "../../components/externalAccess/clientSettings.ts";
 import { SERVICES } from "../../components/shared/services.ts";
 import { isDynamic } from "../../kafka/quorum.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
@@ -39,7 +40,7 @@ export function connectionGuide(
               `  ${kubectl} port-forward ${brokerSet}-${ordinal} ${port}:${listener}${ordinal < ports.length - 1 ? " &" : ""}`,
           ),
         ]
-      : []),
+      : fromOutside(settings)),
     ...(ui
       ? [
           "",
@@ -55,6 +56,24 @@ export function connectionGuide(
     ...(own ? ["", "Take it down, data included:", "  npm run local -- down"] : []),
   ];
   return lines.join("\n");
+}
+
+function fromOutside({ externalAccess, kafka, security, names }: Platform["settings"]): string[] {
+  const external = externalClients(externalAccess, kafka.replicas);
+  if (external === undefined) return [];
+  const trust = external.trustsClusterCa
+    ? "the CA certificate"
+    : "no trust store, as the certificate is not of the cluster CA";
+  const more = security.mode === "scram-tls" ? ` and ${trust}` : "";
+  return [
+    "",
+    "Outside the cluster, clients connect with:",
+    `  bootstrap.servers=${external.bootstrap}`,
+    ...external.properties.map((property) => `  ${property.join("=")}`),
+    ...(security.mode === "plaintext"
+      ? []
+      : [`The key external.properties of Secret ${names.client}-<user> has these, with the login${more}.`]),
+  ];
 }
 
 /** What cannot be changed by an edit: said before anybody has records in it. */

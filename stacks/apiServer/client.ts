@@ -7,6 +7,7 @@ import {
   BatchV1Api,
   type ConfigurationOptions,
   CoreV1Api,
+  CustomObjectsApi,
   type KubeConfig,
   Observable,
   RbacAuthorizationV1Api,
@@ -22,6 +23,7 @@ export interface ApiServer {
   readonly apps: AppsV1Api;
   readonly batch: BatchV1Api;
   readonly rbac: RbacAuthorizationV1Api;
+  readonly custom: CustomObjectsApi;
 }
 
 export interface ClientOptions extends Retries {
@@ -46,6 +48,7 @@ export function apiServer(access: ClusterAccess, { timeoutMs = 60_000, ...retrie
     apps: guarded(kubeconfig.makeApiClient(AppsV1Api)),
     batch: guarded(kubeconfig.makeApiClient(BatchV1Api)),
     rbac: guarded(kubeconfig.makeApiClient(RbacAuthorizationV1Api)),
+    custom: guarded(kubeconfig.makeApiClient(CustomObjectsApi)),
   };
 }
 

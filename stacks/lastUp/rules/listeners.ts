@@ -31,6 +31,10 @@ function narrowed(previous: AppliedSettings, next: Settings): { path: string; fo
   return [...ranges, ...labels];
 }
 
+/** `namespace/name` of the Gateway that has the stack's routes. */
+const gatewayOf = ({ externalAccess: { gateway }, namespace }: AppliedSettings): string | undefined =>
+  gateway ? `${gateway.namespace ?? namespace.name}/${gateway.name}` : undefined;
+
 export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
   {
     ...CHANGE,
@@ -83,20 +87,35 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
       if (!previous.externalAccess.enabled) return [];
       const why = "clients outside the cluster are configured with it";
       const remedy = "move those clients away first; then allow this rule until a date";
+      const [before, after] = [previous.externalAccess, next.externalAccess];
+      const fixed = (key: string, how = remedy) => ({ path: ["externalAccess", ...key.split(".")], why, remedy: how });
+      if (!after.enabled) return changed(previous, next, [fixed("enabled")]);
+      const gateways = { before: gatewayOf(previous), after: gatewayOf(next) };
+      // Routes that stay serve the same hosts and port, whether load balancers stand beside them or not.
+      const isRouted = gateways.before !== undefined && gateways.after !== undefined;
+      const routesFirst =
+        "keep loadBalancer and set externalAccess.gateway; once DNS leads to the gateway, change the type";
+      const toGateway = before.type === "loadBalancer" && after.type === "gateway";
       const kept = [
-        "enabled",
-        ...(next.externalAccess.enabled ? ["type", "port", "advertisedPort", "hostTemplate", "bootstrapHost"] : []),
-      ];
-      const { type, nodePorts, bootstrapHost } = previous.externalAccess;
-      // One that Kubernetes chose may be written down.
-      const ports = (["bootstrap", "first"] as const).filter((key) => type === "nodePort" && nodePorts[key] !== null);
-      return changed(previous, next, [
+        "port",
+        "advertisedPort",
+        "hostTemplate",
         // Where there was none, nobody was given it.
-        ...kept
-          .filter((key) => key !== "bootstrapHost" || bootstrapHost !== null)
-          .map((key) => ({ path: ["externalAccess", key], why, remedy })),
-        ...ports.map((key) => ({ path: ["externalAccess", "nodePorts", key], why, remedy })),
+        ...(["bootstrapHost", "sharedHost"] as const).filter((key) => before[key] !== null),
+        // One that Kubernetes chose may be written down.
+        ...(["bootstrap", "first"] as const)
+          .filter((key) => before.type === "nodePort" && before.nodePorts[key] !== null)
+          .map((key) => `nodePorts.${key}`),
+      ];
+      const found = changed(previous, next, [
+        ...(isRouted ? [] : [fixed("type", toGateway ? routesFirst : remedy)]),
+        ...kept.map((key) => fixed(key)),
       ]);
+      // Beside load balancers too: DNS may lead to the gateway already.
+      if (gateways.before === undefined || gateways.before === gateways.after) return found;
+      const moved = insteadOf(gateways.after ?? "none", gateways.before);
+      const expected = `${gateways.before}: DNS leads clients outside the cluster to it`;
+      return [...found, { path: "externalAccess.gateway", found: moved, expected, remedy }];
     },
   },
 ];

@@ -100,7 +100,7 @@ export const METADATA_RULES: readonly Rule[] = [
           .map((key) => ({
             path: formatPath([...above, "annotations", key]),
             found: JSON.stringify(key),
-            expected: 'a key such as "external-dns.alpha.kubernetes.io/hostname"',
+            expected: 'a key such as "external-dns.kubernetes.io/hostname"',
             remedy: "respell the key",
           })),
       ),

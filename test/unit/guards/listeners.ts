@@ -12,6 +12,17 @@ const shop = (labels: Record<string, string>): SettingsInput => ({
   clients: { namespaces: { shop: { create: true, labels } } },
 });
 
+const EDGE = { name: "edge", namespace: "gateways" };
+const hosted = (part: SettingsInput["externalAccess"]): SettingsInput => ({
+  security: { mode: "scram-tls" },
+  externalAccess: {
+    enabled: true,
+    hostTemplate: "b{id}.main.corp.test",
+    bootstrapHost: "kafka.main.corp.test",
+    ...part,
+  },
+});
+
 export const LISTENERS: ChangeCases = {
   "listener-port-changed": [
     {
@@ -50,6 +61,38 @@ export const LISTENERS: ChangeCases = {
     },
   ],
   "external-access-removed": [
+    {
+      what: "a gateway in place of load balancers, before it has routes",
+      from: hosted({}),
+      bad: hosted({ type: "gateway", gateway: EDGE }),
+      good: hosted({ gateway: EDGE }),
+      at: "externalAccess.type",
+      says: "once DNS leads to the gateway",
+    },
+    {
+      what: "routes that go, while the load balancers beside them may",
+      from: hosted({ gateway: EDGE }),
+      bad: hosted({}),
+      good: hosted({ type: "gateway", gateway: EDGE }),
+      at: "externalAccess.gateway",
+      says: "gateways/edge",
+    },
+    {
+      what: "another Gateway, while load balancers may come back",
+      from: hosted({ type: "gateway", gateway: EDGE }),
+      bad: hosted({ type: "gateway", gateway: { name: "edge" } }),
+      good: hosted({ gateway: EDGE }),
+      at: "externalAccess.gateway",
+      says: "gateways/edge",
+    },
+    {
+      what: "a shared host that goes",
+      from: hosted({ sharedHost: "kafka.corp.test" }),
+      bad: hosted({}),
+      good: hosted({ sharedHost: "kafka.corp.test", gateway: EDGE }),
+      at: "externalAccess.sharedHost",
+      says: "move those clients",
+    },
     {
       what: "external access that is switched off",
       from: { externalAccess: { enabled: true } },

@@ -1,5 +1,6 @@
 /** Access from outside the cluster. */
 import type { SettingsInput } from "../../../components/schema.ts";
+import { allowing } from "../../support/overrides.ts";
 import type { Cases } from "./case.ts";
 
 const external = (part: SettingsInput["externalAccess"]): SettingsInput => ({
@@ -9,8 +10,101 @@ const nodePort = (part: SettingsInput["externalAccess"]): SettingsInput =>
   external({ type: "nodePort", sourceRanges: [], ...part });
 const ranged = (part: SettingsInput["externalAccess"]): SettingsInput =>
   external({ type: "nodePort", nodePorts: { first: 30_092 }, ...part });
+const routed = (part: SettingsInput["externalAccess"], security: SettingsInput["security"] = {}): SettingsInput => ({
+  ...external({
+    type: "gateway",
+    gateway: { name: "edge" },
+    bootstrapHost: "kafka.corp.test",
+    sourceRanges: [],
+    ...part,
+  }),
+  security: { mode: "scram-tls", ...security },
+});
+const besideRanges = (gateway: { name: string; podNamespace?: string }): SettingsInput => ({
+  ...routed(
+    { type: "loadBalancer", gateway, sourceRanges: ["203.0.113.0/24"], trafficPolicy: "Local" },
+    { networkPolicies: true },
+  ),
+  ...allowing("the gateway limits clients itself", "gateway-hides-clients"),
+});
+const HOSTNAME = { old: "external-dns.alpha.kubernetes.io/hostname", current: "external-dns.kubernetes.io/hostname" };
 
 export const EXTERNAL_ACCESS: Cases = {
+  "gateway-missing": [
+    {
+      what: "type gateway alone",
+      bad: routed({ gateway: null }),
+      good: routed({}),
+      at: "externalAccess.gateway",
+      says: "externalAccess.gateway.name=",
+    },
+  ],
+  "gateway-without-tls": [
+    {
+      what: "logins without encryption",
+      bad: routed({}, { mode: "scram" }),
+      good: routed({}),
+      at: "security.mode",
+      says: "TLS handshake",
+    },
+  ],
+  "gateway-host-invalid": [
+    ...[null, "kafka", "203.0.113.4"].map((bootstrapHost) => ({
+      what: `the bootstrap host ${bootstrapHost}`,
+      bad: routed({ bootstrapHost }),
+      good: routed({}),
+      at: "externalAccess.bootstrapHost",
+      says: "a DNS name with a dot",
+    })),
+    {
+      what: "brokers at addresses",
+      bad: routed({ hostTemplate: "10.0.0.{id}" }),
+      good: routed({}),
+      at: "externalAccess.hostTemplate",
+      says: "a DNS name with a dot",
+    },
+    {
+      what: "a broker's host to bootstrap from",
+      bad: routed({ bootstrapHost: "Kafka-0.corp.test" }),
+      good: routed({}),
+      at: "externalAccess.bootstrapHost",
+      says: "a name of its own",
+    },
+  ],
+  "gateway-with-node-ports": [
+    {
+      what: "routes beside node ports",
+      bad: routed({ type: "nodePort", nodePorts: { first: 30_092 } }),
+      good: routed({ type: "loadBalancer" }),
+      at: "externalAccess.type",
+      says: "the same port",
+    },
+  ],
+  "gateway-hides-clients": (["gateway", "loadBalancer"] as const).map((type) => ({
+    what: `source ranges and routes, with type ${type}`,
+    bad: routed({ type, sourceRanges: ["203.0.113.0/24"] }),
+    good: routed({ type }),
+    at: "externalAccess.sourceRanges",
+    says: "limit clients at the Gateway",
+  })),
+  "gateway-kept-out": [
+    {
+      what: "policies that admit the ranges alone",
+      bad: besideRanges({ name: "edge" }),
+      good: besideRanges({ name: "edge", podNamespace: "gateways" }),
+      at: "externalAccess.gateway.podNamespace",
+      says: "the gateway's pods",
+    },
+  ],
+  "external-dns-annotation-old": [
+    {
+      what: "the old key alone",
+      bad: external({ annotations: { [HOSTNAME.old]: "{host}" } }),
+      good: external({ annotations: { [HOSTNAME.old]: "{host}", [HOSTNAME.current]: "{host}" } }),
+      at: `externalAccess.annotations["${HOSTNAME.old}"]`,
+      says: HOSTNAME.current,
+    },
+  ],
   "external-host-missing": [
     {
       what: "access without hosts",

@@ -1,0 +1,126 @@
+/** A gateway tells brokers apart by the host name in the TLS handshake, and connects to them from addresses of its own. */
+import { isIP } from "node:net";
+import { ERROR, type Rule } from "../rule.ts";
+import type { Settings } from "../settings.ts";
+import type { Finding } from "../shared/settings/problem.ts";
+import { externalHosts, usesGateway } from "./listener.ts";
+
+const path = (key: string): string => `externalAccess.${key}`;
+
+const withGateway = (check: (settings: Settings) => Finding[]) => (settings: Settings) =>
+  usesGateway(settings.externalAccess) ? check(settings) : [];
+
+function hostProblems({ externalAccess, kafka }: Settings): Finding[] {
+  const all = externalHosts(externalAccess, kafka.replicas).map((host) => host.toLowerCase());
+  const examples = { hostTemplate: "b{id}.kafka", bootstrapHost: "bootstrap.kafka", sharedHost: "kafka" };
+  return (["hostTemplate", "bootstrapHost", "sharedHost"] as const).flatMap((key) => {
+    const host = externalAccess[key];
+    if (host === null && key === "sharedHost") return [];
+    const said = { path: path(key), found: JSON.stringify(host), remedy: `set ${path(key)}=${examples[key]}.<domain>` };
+    if (host === null || !host.includes(".") || isIP(host.replaceAll("{id}", "0")) !== 0)
+      return [{ ...said, expected: "a DNS name with a dot: clients send no other in the TLS handshake" }];
+    const isTaken = key !== "hostTemplate" && all.filter((one) => one === host.toLowerCase()).length > 1;
+    return isTaken ? [{ ...said, expected: "a name of its own: a gateway has one route for each name" }] : [];
+  });
+}
+
+export const GATEWAY_RULES: readonly Rule[] = [
+  {
+    id: "gateway-missing",
+    severity: ERROR,
+    overridable: false,
+    summary: "Type gateway names the Gateway that its routes attach to.",
+    check: withGateway(({ externalAccess: { gateway } }) =>
+      gateway === null
+        ? [
+            {
+              path: path("gateway"),
+              found: "none",
+              expected: "the Gateway that routes attach to",
+              remedy: `set ${path("gateway.name")}=<its name>`,
+            },
+          ]
+        : [],
+    ),
+  },
+  {
+    id: "gateway-without-tls",
+    severity: ERROR,
+    overridable: false,
+    summary: "A gateway needs scram-tls: it tells brokers apart by the name in the TLS handshake.",
+    check: withGateway(({ security: { mode } }) =>
+      mode === "scram-tls"
+        ? []
+        : [
+            {
+              path: "security.mode",
+              found: mode,
+              expected: "scram-tls: a gateway tells brokers apart by the name in the TLS handshake",
+              remedy: `set security.mode=scram-tls, or use load balancers without ${path("gateway")}`,
+            },
+          ],
+    ),
+  },
+  {
+    id: "gateway-host-invalid",
+    severity: ERROR,
+    overridable: false,
+    summary: "Behind a gateway the brokers and the bootstrap address each have a DNS name of their own.",
+    check: withGateway(hostProblems),
+  },
+  {
+    id: "gateway-with-node-ports",
+    severity: ERROR,
+    overridable: false,
+    summary: "A gateway has one port for all brokers, while with node ports each broker advertises another.",
+    check: withGateway(({ externalAccess: { type } }) =>
+      type === "nodePort"
+        ? [
+            {
+              path: path("type"),
+              found: `nodePort, with ${path("gateway")}`,
+              expected: "gateway or loadBalancer, where all brokers advertise the same port",
+              remedy: `set ${path("type")}=gateway, or leave out ${path("gateway")}`,
+            },
+          ]
+        : [],
+    ),
+  },
+  {
+    id: "gateway-hides-clients",
+    severity: ERROR,
+    overridable: true,
+    summary: "Source ranges don't limit clients that come through a gateway: brokers see the gateway's address.",
+    check: withGateway(({ externalAccess: { sourceRanges, type } }) =>
+      sourceRanges.length === 0
+        ? []
+        : [
+            {
+              path: path("sourceRanges"),
+              found: sourceRanges.join(", "),
+              expected: "none: brokers see the gateway's address",
+              remedy: `limit clients at the Gateway; then ${type === "gateway" ? "leave the ranges out" : "allow this rule until the load balancers are gone"}`,
+            },
+          ],
+    ),
+  },
+  {
+    id: "gateway-kept-out",
+    severity: ERROR,
+    overridable: false,
+    summary: "Network policies that admit source ranges alone have to admit the gateway's pods too.",
+    check: withGateway(({ externalAccess: { type, gateway, sourceRanges, trafficPolicy }, security }) => {
+      const limited = security.networkPolicies && trafficPolicy === "Local" && sourceRanges.length > 0;
+      return limited && type === "loadBalancer" && gateway?.podNamespace === undefined
+        ? [
+            {
+              path: path("gateway.podNamespace"),
+              found: `none, while network policies admit ${path("sourceRanges")} alone`,
+              expected: "the namespace of the gateway's pods",
+              remedy: `set ${path("gateway.podNamespace")}=<that namespace>, or ${path("trafficPolicy")}=Cluster`,
+            },
+          ]
+        : [];
+    }),
+  },
+];
