@@ -7,10 +7,11 @@ import type { Acl } from "../../kafka/access/acl.ts";
 import { may } from "../../kafka/access/acl.ts";
 import { BUFFER_BYTES } from "../../kafka/recordSizes.ts";
 import type { Connector } from "../connect/config/connector.ts";
+import { joined } from "../connect/config/patternLists.ts";
 import { MIRROR_METRICS } from "../connect/config/workerMetrics.ts";
 import { type ClusterAccess, clientProperties } from "../connect/config/workers.ts";
 import { SERVICES } from "../shared/services.ts";
-import { groupsLeftOut, INTERNAL_NAMES, joined, TOPICS_LEFT_OUT } from "./filters.ts";
+import { groupsLeftOut, INTERNAL_NAMES, TOPICS_LEFT_OUT } from "./filters.ts";
 
 /** Name of the workers, and of all that belongs to them. */
 export const MIRROR_MAKER = SERVICES.mirrorMaker.app;

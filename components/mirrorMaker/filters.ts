@@ -1,5 +1,4 @@
 /** What copies leave where it is: topics and groups that belong to one cluster, and are of no use at another or do harm there. */
-import { type Connector, MOVED_GROUPS } from "../connect/config/connector.ts";
 
 export interface LeftOut {
   readonly pattern: string;
@@ -52,23 +51,6 @@ export const groupsLeftOut = (asked: readonly string[]): string[] =>
 /** A pattern that one name alone fits, without a comma, at which Kafka would split it. */
 export const exactly = (name: string): string =>
   name.replace(/[^\w-]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
-
-/** A copy's settings that leave out groups besides those that it leaves out anyway. @param moved patterns, as a list */
-export const leavingMoved = (config: Connector["config"], moved: string | undefined): Connector["config"] =>
-  moved
-    ? {
-        ...config,
-        [MOVED_GROUPS]: moved,
-        "groups.exclude": joined([config["groups.exclude"] ?? "", moved].filter((list) => list !== "")),
-      }
-    : config;
-
-/** As Kafka reads a list; it refuses one that names something twice. */
-export const joined = (patterns: readonly string[]): string => [...new Set(listed(patterns))].join(",");
-
-/** Each pattern by itself: Kafka splits a list at every comma. */
-export const listed = (patterns: readonly string[]): string[] =>
-  patterns.flatMap((pattern) => pattern.split(",").map((part) => part.trim()));
 
 /** Whether a pattern means the whole name; not where it is none that is read here as Java reads it. */
 export function fits(pattern: string, name: string): boolean {

@@ -1,10 +1,11 @@
 /** Copies that would lose records, or copy them for ever. */
 
 import { durationMs, humanDuration } from "../../kafka/values/units.ts";
+import { listed } from "../connect/config/patternLists.ts";
 import type { PartRule } from "../shared/part.ts";
 import { ERROR, WARNING } from "../shared/rule.ts";
 import { clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
-import { fits, listed } from "./filters.ts";
+import { fits } from "./filters.ts";
 import { at, copied, meant, once, topicsPath } from "./topicChoice.ts";
 
 /** Ours: one that stands still in the night is running again by the next one. */

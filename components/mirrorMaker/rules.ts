@@ -4,12 +4,13 @@ import { RECORD_LIMITS, USUAL_RECORD } from "../../kafka/recordSizes.ts";
 import { nearest } from "../../kafka/values/nearest.ts";
 import { show } from "../../kafka/values/plainSecrets.ts";
 import { requireVersion } from "../../kafka/versions.ts";
+import { listed } from "../connect/config/patternLists.ts";
 import type { PartRule } from "../shared/part.ts";
 import { ERROR, WARNING } from "../shared/rule.ts";
 import type { Finding } from "../shared/settings/problem.ts";
 import { copyKeyProblem } from "./config.ts";
 import { changesOver, clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
-import { leftOut, listed, nameThere } from "./filters.ts";
+import { leftOut, nameThere } from "./filters.ts";
 import { LOSS_RULES } from "./lossRules.ts";
 import { at, copied, meant, namesIn, once, topicsPath } from "./topicChoice.ts";
 

@@ -1,7 +1,7 @@
 /** What has to happen so that the workers run the connectors that are declared. */
 
-import { leavingMoved } from "../../mirrorMaker/filters.ts";
 import { type Connector, DECLARED, MOVED_GROUPS, SWITCHED } from "../config/connector.ts";
+import { leavingMoved } from "../config/patternLists.ts";
 import type { ConnectorInfo } from "./rest.ts";
 
 export type ConnectorChange =

@@ -8,9 +8,10 @@ import { inParallel } from "../../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import { count } from "../../../kafka/values/words.ts";
 import type { Connector } from "../../connect/config/connector.ts";
+import { joined } from "../../connect/config/patternLists.ts";
 import type { SourceOffset } from "../../connect/job/rest.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
-import { exactly, joined } from "../filters.ts";
+import { exactly } from "../filters.ts";
 import { AT_A_TIME, arrival, some } from "./arrival.ts";
 import { changeOver, obstacles, removeDenyAcls, resources } from "./changeOver.ts";
 import {

@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { type Connector, MOVED_GROUPS, SWITCHED } from "../../connect/config/connector.ts";
+import { joined, leavingMoved, listed } from "../../connect/config/patternLists.ts";
 import { isSwitched } from "../../connect/job/plan.ts";
 import type { ConnectApi, ConnectorInfo, SourceOffset } from "../../connect/job/rest.ts";
-import { joined, leavingMoved, listed } from "../filters.ts";
 import { type Flow, isCheckpoint } from "./flow.ts";
 
 export interface Workers {

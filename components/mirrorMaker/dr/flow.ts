@@ -4,7 +4,8 @@ import { type ClientSecurity, parseClientConfig } from "../../../kafka/client/cl
 import { propertyLine } from "../../../kafka/properties.ts";
 import { referencedFile } from "../../../kafka/security/secretFiles.ts";
 import type { Connector } from "../../connect/config/connector.ts";
-import { INTERNAL_NAMES, leftOut, listed, nameThere, TOPICS_LEFT_OUT } from "../filters.ts";
+import { listed } from "../../connect/config/patternLists.ts";
+import { INTERNAL_NAMES, leftOut, nameThere, TOPICS_LEFT_OUT } from "../filters.ts";
 
 export interface Flow {
   /** What each cluster is called in it. */
