@@ -13,9 +13,8 @@ import type { Labels } from "../shared/labels.ts";
 import { learned, textOf } from "../shared/learned.ts";
 import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
 import { shardTopics } from "../shared/shards.ts";
-import { teamPassword } from "../teams/request/password.ts";
-import { KEY_FILE, teamKeySecret } from "../teams/request/serving.ts";
 import { platformAcls } from "./platformAcls.ts";
+import { KEY_FILE, teamKeySecret, teamPassword } from "./teamKey.ts";
 
 export interface KafkaUsersArgs {
   /** Namespace of the platform. */

@@ -5,7 +5,7 @@ import { propertyLine } from "../../../kafka/properties.ts";
 import { TLS_FILES, TRUST_STORE, TRUST_STORE_PASSWORD } from "../../../kafka/security/tls.ts";
 import { tokenLogin } from "../../../kafka/security/tokens.ts";
 import { javaTrustStore } from "../../../kafka/security/trustStore.ts";
-import { teamPassword } from "../request/password.ts";
+import { teamPassword } from "../../users/teamKey.ts";
 import type { Login } from "./specs.ts";
 
 /** Keys of single users; whatever else is in the Secret is for all of them. */

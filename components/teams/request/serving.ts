@@ -16,13 +16,10 @@ export const REQUESTS_APP = "kafka-requests";
 export const requestsName = (prefix: string): string => `${prefix}-requests`;
 /** ConfigMap in each namespace of a team that says what came of its requests. */
 export const answerName = (prefix: string): string => `${prefix}-answer`;
-/** Secret with the key that passwords of teams follow from. */
-export const teamKeySecret = (prefix: string): string => `${prefix}-team-key`;
 
 export const RULES_FILE = "platform.json";
 /** Folders where the program finds both. */
 export const SERVING_PATHS = { rules: "/etc/kafka-platform/rules", key: "/etc/kafka-platform/team-key" } as const;
-export const KEY_FILE = "key";
 
 /** A user whose team has a file, and its rights on topics whose team asks in its namespaces. */
 export interface Loan {
