@@ -26,6 +26,7 @@ import {
   type describeUserScramCredentialsV0,
   type findCoordinatorV6,
   type incrementalAlterConfigsV1,
+  type initProducerIdV5,
   kGetApi,
   kGetBootstrapConnection,
   kGetConnection,
@@ -99,6 +100,7 @@ interface Apis {
     describeClientQuotasV0.DescribeClientQuotasResponse,
   ];
   AlterClientQuotas: [alterClientQuotasV1.AlterClientQuotasRequest, alterClientQuotasV1.AlterClientQuotasResponse];
+  InitProducerId: [initProducerIdV5.InitProducerIdRequest, initProducerIdV5.InitProducerIdResponse];
   ListGroups: [listGroupsV5.ListGroupsRequest, listGroupsV5.ListGroupsResponse];
   OffsetFetch: [offsetFetchV9.OffsetFetchRequest, offsetFetchV9.OffsetFetchResponse];
   OffsetCommit: [offsetCommitV9.OffsetCommitRequest, offsetCommitV9.OffsetCommitResponse];
