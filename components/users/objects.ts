@@ -11,7 +11,7 @@ import { renderUserFile, type UserQuotas, type UserState } from "../../kafka/acc
 import { tokenNames } from "../../kafka/security/tokens.ts";
 import type { Labels } from "../shared/labels.ts";
 import { learned, textOf } from "../shared/learned.ts";
-import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
+import type { Issued, ObjectOf, PlatformObject } from "../shared/objects.ts";
 import { shardTopics } from "../shared/shards.ts";
 import { platformAcls } from "./platformAcls.ts";
 import { KEY_FILE, teamKeySecret, teamPassword } from "./teamKey.ts";
@@ -58,6 +58,8 @@ export interface UserArgs {
   readonly subjects?: readonly string[] | undefined;
   /** Whether there is a password. Default true. */
   readonly password?: boolean | undefined;
+  /** Secret that has its passwords, by the name to log in with. Default: they are generated. */
+  readonly passwordFrom?: string | undefined;
   /** The team that declares it. Default none. */
   readonly team?: string | undefined;
 }
@@ -103,10 +105,14 @@ export function usersObjects(args: Omit<KafkaUsersArgs, "namespace">, component 
   };
   const hasTeams = sharesTeamKey || Object.values(args.users).some(({ team }) => team !== undefined);
   const teamKey = hasTeams ? draw("team-key") : undefined;
-  const passwordOf = (user: string, generation: number, team: string | undefined) =>
-    teamKey && team !== undefined
-      ? textOf([teamKey], (key) => teamPassword(key, loginOf(user, generation), generation))
-      : draw(`${user}-${generation}`);
+  const given: Issued[] = [];
+  const passwordOf = (user: string, generation: number, { team, passwordFrom: secret }: UserArgs) => {
+    const login = loginOf(user, generation);
+    if (teamKey && team !== undefined) return textOf([teamKey], (key) => teamPassword(key, login, generation));
+    if (secret === undefined) return draw(`${user}-${generation}`);
+    given.push({ kind: "Issued", id: `given-${login}`, secret, key: login, by: "", isSecret: true });
+    return learned(`${component}-given-${login}`);
+  };
 
   const files: Record<string, string> = {};
   const passwords: Record<string, pulumi.Input<string>> = {};
@@ -117,7 +123,7 @@ export function usersObjects(args: Omit<KafkaUsersArgs, "namespace">, component 
     const accounts = isThere ? tokenNames(settings) : [];
     const own = (isThere && settings.password !== false ? generations(credential) : []).map((generation) => ({
       login: loginOf(user, generation),
-      password: passwordOf(user, generation, team),
+      password: passwordOf(user, generation, settings),
     }));
     files[user] = renderUserFile({
       name: user,
@@ -162,6 +168,7 @@ export function usersObjects(args: Omit<KafkaUsersArgs, "namespace">, component 
   return {
     objects: [
       ...[...drawn].map((id) => ({ kind: "Password", id }) as const),
+      ...given,
       ...(sharesTeamKey && teamKey ? [secret("team-key-file", teamKeySecret(prefix), { [KEY_FILE]: teamKey })] : []),
       ...shards,
       secret("passwords", sources.passwords, passwords),
@@ -170,7 +177,7 @@ export function usersObjects(args: Omit<KafkaUsersArgs, "namespace">, component 
     subject: Object.fromEntries(
       Object.entries(files).map(([user, file]) => [
         user,
-        { file, credential: args.users[user]?.credential ?? platform.passwords },
+        { file, credential: args.users[user]?.credential ?? platform.passwords, from: args.users[user]?.passwordFrom },
       ]),
     ),
     logins,
