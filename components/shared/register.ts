@@ -104,7 +104,7 @@ function namespaceOf(child: string, { name, create, labels, options }: Namespace
 
 function issued(
   child: string,
-  { secret, key }: Issued,
+  { secret, key, isSecret = false }: Issued,
   namespace: Text,
   by: pulumi.Resource | undefined,
   parent: pulumi.Resource,
@@ -115,7 +115,14 @@ function issued(
   const { data } = k8s.core.v1.Secret.get(child, place, { parent });
   // Where nothing is read, as in a rendering, there are no data either.
   const known: pulumi.Output<Readonly<Record<string, string>> | undefined> = data;
-  return pulumi.unsecret(known.apply((keys) => Buffer.from(keys?.[key] ?? "", "base64").toString()));
+  const value = known.apply((keys) => {
+    if (isSecret && keys && !keys[key])
+      throw new Error(
+        `Secret ${secret}: found the keys ${Object.keys(keys).join(", ")}; expected ${key}: add it there`,
+      );
+    return Buffer.from(keys?.[key] ?? "", "base64").toString();
+  });
+  return isSecret ? pulumi.secret(value) : pulumi.unsecret(value);
 }
 
 /** Takes over the keys of a Secret that may be there already. It belongs to no component, so that its name in the state is its own. */
