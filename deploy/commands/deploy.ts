@@ -1,9 +1,11 @@
 #!/usr/bin/env node
 /** `npm run deploy`: the deploy library on the command line. It asks, shows and exits; the library does the work. */
 import "../engine/lightSdk.ts";
+import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { Command, Option } from "commander";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
+import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { connections, connectionsText } from "../cluster/connections.ts";
 import { verify } from "../cluster/verify.ts";
 import { failingParts, waitingParts, waitingText } from "../cluster/waitingParts.ts";
@@ -23,6 +25,7 @@ import {
 import { liveProgress } from "../plan/liveProgress.ts";
 import { doneText, outputsText, planText } from "../plan/progress.ts";
 import { cutsClientsOff } from "../plan/reading.ts";
+import { previewRelease, releaseJson, releaseText } from "../release/preview.ts";
 import { count, runProgram, say } from "./arguments.ts";
 import { addBalanceCommand } from "./balance.ts";
 import { exitCode, exitCodeHelp, REFUSED, STOPPED, UNCONFIRMED, UNHEALTHY } from "./exitCodes.ts";
@@ -50,6 +53,7 @@ interface Flags {
   readonly back?: true;
   readonly to?: SecurityMode;
   readonly set?: readonly string[];
+  readonly release?: string;
 }
 
 class Unconfirmed extends Error {}
@@ -122,8 +126,27 @@ async function cutOff(stack: string, plan: OperationResult, engine: EngineOption
   return `\nConnected to what closes:\n${connectionsText(closing)}`;
 }
 
-async function runPreview(stack: string, flags: Flags): Promise<void> {
+/** Flags as they were typed, for another release's command in another folder. */
+function typed({ kubeconfig, ...others }: Flags): string[] {
+  return Object.entries({ ...others, kubeconfig: kubeconfig && resolve(kubeconfig) }).flatMap(([key, given]) => {
+    const flag = `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+    return [given ?? []].flat().map((value) => (value === true ? flag : `${flag}=${value}`));
+  });
+}
+
+async function runReleasePreview(stack: string, release: string, flags: Flags): Promise<void> {
+  // Before an install that takes a minute.
+  settingsFile(stack);
+  const project = { cwd: PROJECT_ROOT, signal: stopSignal() };
+  const seen = await previewRelease(project, release, [stack, ...typed(flags)], say);
+  show(flags.json && releaseJson(stack, seen), releaseText(seen), flags);
+  process.stderr.write(seen.stderr);
+  process.exitCode = stopped === undefined ? seen.code : STOPPED;
+}
+
+async function runPreview(stack: string, { release, ...flags }: Flags): Promise<void> {
   const set = parseSet(flags.set ?? []);
+  if (release !== undefined) return runReleasePreview(stack, release, flags);
   const base = await options(stack, flags);
   const preview = async (engine: UpOptions) => {
     if (flags.markdown) {
@@ -244,6 +267,10 @@ const FLAGS = {
     "--approved <fingerprint>",
     "apply only if the plan has this fingerprint, which `preview --json` prints",
   ),
+  release: new Option(
+    "--release <release>",
+    "preview with another release of kafka-platform, without installing it: a tag, a git address or an archive",
+  ),
   parallel: new Option("--parallel <n>", "how many resources are changed at a time").argParser(count),
 };
 
@@ -263,7 +290,7 @@ const { yes, refresh, expect, replace, approved, parallel } = FLAGS;
 command(
   "preview",
   "Show what `up` would change. Changes nothing.",
-  [setOption(), FLAGS.markdown, refresh, expect, parallel],
+  [setOption(), FLAGS.release, FLAGS.markdown, refresh, expect, parallel],
   runPreview,
 );
 command("up", "Create or update the stack.", [yes, refresh, expect, replace, approved, parallel], runUp);
