@@ -4,7 +4,7 @@
  * `require` for a CommonJS dependency.
  */
 import { createHash } from "node:crypto";
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, extname, join } from "node:path";
@@ -34,7 +34,8 @@ export interface Programs {
 }
 
 const SELF = fileURLToPath(import.meta.url);
-const BUNDLER = createRequire(import.meta.url).resolve("esbuild/package.json");
+/** A release's archive has the programs ready in this file, and neither their sources nor the bundler. */
+export const PREBUILT = "programs.json";
 const PACKER = join(dirname(SELF), `pack${extname(SELF)}`);
 const COMPONENTS = join(dirname(SELF), "..", "components");
 const REPORTER = new URL("../components/monitoring/reporter/reporter.jar", import.meta.url);
@@ -46,6 +47,8 @@ const LIMIT = 1_000_000;
 
 /** @throws Error when a bundle does not build or is larger than a ConfigMap should carry */
 export async function bundlePrograms(): Promise<Programs> {
+  const prebuilt = join(dirname(SELF), PREBUILT);
+  if (existsSync(prebuilt)) return JSON.parse(await readFile(prebuilt, "utf8")) as Programs;
   const [agent, sidecar, fetcher, jar] = await Promise.all([
     kept(join(CACHE, "agent.json"), packedAgent),
     kept(join(CACHE, "sidecar.json"), () => bundle(SIDECAR)),
@@ -117,7 +120,8 @@ async function bundle(entry: string): Promise<Bundled<Bundle>> {
   const code = built.outputFiles[0]?.text ?? "";
   const inputs = Object.keys(built.metafile.inputs).map((input) => join(folder, input));
   const made = { code, digest: createHash("sha256").update(code).digest("hex") };
-  return { inputs: [SELF, BUNDLER, ...inputs], made };
+  const bundler = createRequire(import.meta.url).resolve("esbuild/package.json");
+  return { inputs: [SELF, bundler, ...inputs], made };
 }
 
 function fitting(entry: string, code: string): string {

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** `kafka-platform`, the one command of the installed package: what the npm scripts of the checkout do, each as a sub-command. */
+import { readFileSync } from "node:fs";
 import { load } from "./load.mjs";
 
 const COMMANDS = {
@@ -22,14 +23,16 @@ const COMMANDS = {
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 const [name = "", ...rest] = process.argv.slice(2);
 const [module] = COMMANDS[name] ?? [];
-if (major < 22 || (major === 22 && minor < 13)) {
+if (name === "--version") {
+  console.log(JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version);
+} else if (major < 22 || (major === 22 && minor < 13)) {
   console.error(`Node ${process.versions.node} is too old: kafka-platform needs 22.13 or later.`);
   process.exitCode = 1;
 } else if (module === undefined) {
   const width = Math.max(...Object.keys(COMMANDS).map(({ length }) => length));
   const lines = Object.entries(COMMANDS).map(([command, [, text]]) => `  ${command.padEnd(width)}  ${text}`);
   const asked = name === "" || name === "help" || name.startsWith("-");
-  const text = `Usage: kafka-platform <command> [options]\n\n${lines.join("\n")}\n\n\`kafka-platform <command> --help\` says more.`;
+  const text = `Usage: kafka-platform <command> [options]\n\n${lines.join("\n")}\n\n\`kafka-platform <command> --help\` says more; \`kafka-platform --version\` prints the version.`;
   if (asked) console.log(text);
   else console.error(`There is no command ${JSON.stringify(name)}.\n\n${text}`);
   process.exitCode = asked ? 0 : 1;

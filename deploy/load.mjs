@@ -3,6 +3,8 @@ import { existsSync } from "node:fs";
 import module from "node:module";
 
 const isPackage = import.meta.url.includes("/node_modules/");
+/** An archive may be unpacked anywhere, as a plugin of Pulumi is. JavaScript in a checkout is left over from an `npm pack`. */
+const isCheckout = existsSync(new URL("../tsconfig.json", import.meta.url));
 
 /**
  * An installed package has them as JavaScript. In a checkout Node takes them as they are, from 22.18 on; tsx reads them for an older one,
@@ -11,7 +13,7 @@ const isPackage = import.meta.url.includes("/node_modules/");
  */
 export async function load(path) {
   const compiled = new URL(`../${path}.js`, import.meta.url);
-  const made = isPackage && existsSync(compiled);
+  const made = !isCheckout && existsSync(compiled);
   if (made || (process.features.typescript && !isPackage)) {
     module.enableCompileCache();
     module.registerHooks?.({ resolve });

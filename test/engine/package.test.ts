@@ -16,6 +16,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { INLINED } from "../../tools/release/inline.ts";
 
 const run = promisify(execFile);
 const ROOT = join(import.meta.dirname, "../..");
@@ -90,6 +91,24 @@ describe("the package", function () {
     }
     const made = await run(process.execPath, ["main.ts"], { cwd: folder });
     assert.match(made.stdout, /^36 components/);
+  });
+
+  it("has in its archive what it needs of the large libraries, and installs none of them", async () => {
+    const folder = join(home, "components");
+    for (const name of [...INLINED, "esbuild"]) assert.ok(!existsSync(join(folder, "node_modules", name)), name);
+    const script = join(folder, "node_modules", "kafka-platform", "deploy", "command.mjs");
+    const command = (cwd: string, file: string, ...args: string[]) => run(process.execPath, [file, ...args], { cwd });
+    await command(folder, script, "init");
+    const rendered = async (name: string, cwd: string, file: string) => {
+      const out = join(home, name);
+      const stack = ["--preset", "selfmonitor", "--env", "dev", "--set", "monitoring.enabled=true"];
+      await command(cwd, file, "render", ...stack, "--out", out);
+      return globSync("**/*.yaml", { cwd: out }).sort();
+    };
+    assert.deepEqual(
+      await rendered("of-archive", folder, script),
+      await rendered("of-checkout", ROOT, "deploy/command.mjs"),
+    );
   });
 
   it("runs from its archive", async () => {

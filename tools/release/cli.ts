@@ -1,0 +1,21 @@
+/** `npm run release`, for maintainers. */
+import { join } from "node:path";
+import { Command } from "commander";
+import { runProgram } from "../../deploy/commands/arguments.ts";
+import { release, releaseNotes } from "./release.ts";
+
+const ROOT = join(import.meta.dirname, "..", "..");
+
+const program = new Command("release")
+  .description(
+    'Make the entry "Unreleased" of CHANGELOG.md a release: set the version, commit and tag. Pushes nothing.',
+  )
+  .argument("<version>", "such as 1.2.3, or its tag", (text) => text.replace(/^v/, ""))
+  .option("--notes", "only print the release's entry; fails unless this checkout has that version")
+  .exitOverride()
+  .action(async (version: string, { notes }: { readonly notes?: true }) => {
+    if (notes) console.log(releaseNotes(ROOT, version));
+    else console.log(`${await release(ROOT, version)} To publish it: git push --atomic origin HEAD v${version}`);
+  });
+
+await runProgram(program);

@@ -1,0 +1,67 @@
+/**
+ * `npm run pack`: makes the archives of both packages in dist/. The program's own comes without what builds the embedded cluster, as
+ * whoever has a Kubernetes needs none of it; that is kafka-platform-embedded.
+ */
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { bundlePrograms, PREBUILT } from "../../agent/bundle.ts";
+import { npm } from "../../deploy/release/run.ts";
+import { INLINED, inline } from "./inline.ts";
+
+const ROOT = join(import.meta.dirname, "..", "..");
+const checkout = { cwd: ROOT };
+const own = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
+  readonly dependencies: Readonly<Record<string, string>>;
+  readonly files: readonly string[];
+} & Readonly<Record<string, unknown>>;
+
+const dependencies = (isKept: (name: string) => boolean) =>
+  Object.fromEntries(Object.entries(own.dependencies).filter(([name]) => isKept(name)));
+const isNoTypeScript = (path: string) => !path.endsWith(".ts");
+const compile = (...args: string[]) => npm(checkout, "exec", "--", "tsc", "-p", ...args);
+
+/** @param fill puts the package's files into its folder, and returns its package.json */
+async function pack(name: string, fill: (folder: string) => Promise<object>): Promise<void> {
+  const folder = join(ROOT, "dist", name);
+  rmSync(folder, { recursive: true, force: true });
+  writeFileSync(join(folder, "package.json"), `${JSON.stringify(await fill(folder), null, 2)}\n`);
+  console.log(await npm(checkout, "pack", "--pack-destination", "dist", folder));
+}
+
+await pack("kafka-platform-embedded", async (folder) => {
+  await compile("tsconfig.embedded.json");
+  // What is built with Go, and the programs in place of providers, are no TypeScript.
+  for (const path of ["local/build", "local/providers", "LICENSE"])
+    cpSync(join(ROOT, path), join(folder, path), { recursive: true, filter: isNoTypeScript });
+  const used = ["@grpc/grpc-js", "@pulumi/kubernetes", "@pulumi/pulumi", "@pulumi/random", "google-protobuf", "yaml"];
+  return {
+    name: "kafka-platform-embedded",
+    version: own["version"],
+    description:
+      "Builds and runs a Kubernetes and a Pulumi engine on a Linux machine that has neither, for kafka-platform",
+    license: own["license"],
+    type: "module",
+    exports: { ".": "./local/embedded.js", "./package.json": "./package.json" },
+    engines: own["engines"],
+    dependencies: dependencies((name) => used.includes(name)),
+  };
+});
+
+await pack("kafka-platform", async (folder) => {
+  const listed = await npm(checkout, "pack", "--dry-run", "--ignore-scripts", "--json");
+  const [{ files }] = JSON.parse(listed) as [{ files: { path: string }[] }];
+  for (const { path } of files)
+    if (isNoTypeScript(path) || path.startsWith("examples/")) cpSync(join(ROOT, path), join(folder, path));
+  await compile("tsconfig.package.json", "--outDir", folder, "--declarationDir", join(folder, "types"));
+  writeFileSync(join(folder, "agent", PREBUILT), JSON.stringify(await bundlePrograms()));
+  await inline(folder);
+  return {
+    ...own,
+    files: [...own.files, "vendor"],
+    // Nothing is left to compile or to bundle.
+    dependencies: dependencies((name) => ![...INLINED, "esbuild", "tsx"].includes(name)),
+    // Pulumi runs `npm install` in the folder of a plugin, which would act on these.
+    devDependencies: undefined,
+    scripts: undefined,
+  };
+});
