@@ -20,6 +20,8 @@ export const versions = {
   pulumiPackage: "3.265.0",
   /** The newest Go module that still holds the Node.js language host. */
   pulumiLanguageHost: "3.68.0",
+  /** For the tests alone: Pulumi's host for YAML. */
+  pulumiYaml: "1.36.0",
   /** The newest Go module of the Kubernetes provider: its code of January 2026. */
   pulumiKubernetes: "4.0.0-20260115033456-f47bc2d6f199",
   /** Images of Kafka: what stacks get that name no version, on ZooKeeper and on KRaft. Others are built when a stack names them. */

@@ -108,6 +108,12 @@ export const goTools = {
     version: versions.pulumiLanguageHost,
     packages: ["github.com/pulumi/pulumi/sdk/v3/nodejs/cmd/pulumi-language-nodejs"],
   },
+  /** For the tests alone: writes SDKs for Python and Go. Beside it the host for YAML programs, which has the same libraries. */
+  "pulumi-sdk": {
+    module: "github.com/pulumi/pulumi-yaml",
+    version: versions.pulumiYaml,
+    packages: [".", "github.com/pulumi/pulumi-yaml/cmd/pulumi-language-yaml"],
+  },
   "pulumi-resource-kubernetes": {
     module: "github.com/pulumi/pulumi-kubernetes/provider/v4",
     version: versions.pulumiKubernetes,
