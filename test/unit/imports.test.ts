@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { grouped } from "../../components/rule.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
-const SOURCES = ["*.ts", "{agent,bench,components,deploy,kafka,local,stacks,tools}/**/*.ts"];
+const SOURCES = ["*.ts", "{agent,bench,components,deploy,kafka,local,provider,stacks,tools}/**/*.ts"];
 const IMPORT = /^(?:import|export)\s(?:[^;]*?from )?"(\.[^"]+)";/gm;
 const FILES = SOURCES.flatMap((pattern) => globSync(pattern, { cwd: ROOT }));
 const textOf = (file: string): string => readFileSync(join(ROOT, file), "utf8");

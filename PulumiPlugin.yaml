@@ -1,0 +1,8 @@
+# Makes this folder a package for programs in YAML, Python and Go: see docs/languages.md. Pulumi starts `main` of package.json.
+runtime:
+  name: nodejs
+  options:
+    # provider/start.mjs loads the TypeScript itself.
+    typescript: false
+    # Newer releases of Pulumi then install no devDependencies.
+    production: true

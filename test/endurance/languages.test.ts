@@ -1,0 +1,217 @@
+/** The examples in YAML, Python and Go, on the real engine. test/support/languages.ts says how each is started. */
+import assert from "node:assert/strict";
+import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { CoreV1Api, KubeConfig } from "@kubernetes/client-node";
+import { Admin } from "@platformatic/kafka";
+import { parse, stringify } from "yaml";
+import { cacheFolder } from "../../local/cache.ts";
+import { layout, net } from "../../local/layout.ts";
+import { useClusterDns } from "../support/clusterDns.ts";
+import { ExampleUnderTest, type Language } from "../support/languages.ts";
+import { SMALL } from "../support/stackUnderTest.ts";
+
+const CREATES = /\+ \d\d+ to create/;
+const NO_CHANGES = /Resources:\s+\d+ unchanged\n/;
+const FEWER_PARTITIONS = /\[partitions-decreased\] topics\.items\.orders\.partitions: found 3, expected .* — /;
+
+/** Opens the example for the tests of a `describe`, with namespaces of the test's own. */
+function exampleIn(language: Language, namespaces: string): () => ExampleUnderTest {
+  let example: ExampleUnderTest | undefined;
+  before(async () => {
+    example = await ExampleUnderTest.open(language);
+    example.edit("shop-", `${namespaces}-`);
+  });
+  after(() => example?.remove());
+  return () => example ?? assert.fail("not opened");
+}
+
+/** What the engine writes where it refuses; never a stack trace of the plugin. */
+async function refusal(example: ExampleUnderTest, operation: "preview" | "up"): Promise<string> {
+  const said = await example.operate(operation).then(
+    (output) => assert.fail(`not refused:\n${output}`),
+    (error: unknown) => String(error),
+  );
+  assert.doesNotMatch(said, /^\s+at .*\.[jt]s:\d+/m);
+  return said;
+}
+
+const rendered = (example: ExampleUnderTest, files: string): string =>
+  globSync(join(example.folder, files))
+    .map((file) => readFileSync(file, "utf8"))
+    .join("---\n");
+
+describe("the YAML example, on pods", function () {
+  this.timeout(900_000);
+  const example = exampleIn("yaml", "test-yaml");
+  before(() => {
+    example().edit(
+      "environment: dev",
+      `environment: dev\n        kafka: ${JSON.stringify({ ...SMALL.kafka, replicas: 1 })}`,
+    );
+  });
+  after(async () => {
+    const kubeconfig = new KubeConfig();
+    kubeconfig.loadFromFile(layout(cacheFolder()).kubeconfig);
+    const core = kubeconfig.makeApiClient(CoreV1Api);
+    for (const name of ["test-yaml-kafka", "test-yaml-apps"])
+      await core.deleteNamespace({ name }).catch(() => undefined);
+  });
+
+  it("previews the whole platform", async () => {
+    assert.match(await example().operate("preview"), CREATES);
+  });
+
+  it("brings up a broker with the topic, at the address that the program exports", async () => {
+    await example().operate("up");
+    const { brokers, clientConfigMap } = await example().outputs();
+    assert.equal(clientConfigMap, "test-yaml-apps/kafka-client");
+    const restoreDns = useClusterDns(net.node);
+    const admin = new Admin({ clientId: "languages", bootstrapBrokers: String(brokers).split(",") });
+    try {
+      const { topics } = await admin.metadata({ topics: ["orders"] });
+      assert.equal(topics.get("orders")?.partitionsCount, 6);
+    } finally {
+      await admin.close();
+      restoreDns();
+    }
+  });
+
+  it("changes nothing in a second up", async () => {
+    assert.match(await example().operate("up"), NO_CHANGES);
+  });
+
+  it("is refused fewer partitions, in the words of the rule", async () => {
+    example().edit("partitions: 6", "partitions: 3");
+    assert.match(await refusal(example(), "up"), FEWER_PARTITIONS);
+  });
+
+  it("is destroyed", async () => {
+    assert.match(await example().pulumi("destroy", "--yes", "--skip-preview"), /- \d\d+ deleted/);
+  });
+});
+
+const WRITING_FILES = [
+  { language: "python", six: '"partitions": 6', three: '"partitions": 3' },
+  { language: "go", six: "pulumi.Int(6)", three: "pulumi.Int(3)" },
+] as const;
+
+for (const { language, six, three } of WRITING_FILES) {
+  describe(`the ${language} example, writing files`, function () {
+    this.timeout(900_000);
+    const example = exampleIn(language, `test-${language}`);
+
+    it("previews the whole platform", async () => {
+      assert.match(await example().operate("preview"), CREATES);
+    });
+
+    it("makes the objects of its settings, of which one is null", async () => {
+      await example().operate("up");
+      assert.match(String((await example().outputs())["brokers"]), new RegExp(`^kafka-0\\..*test-${language}-kafka`));
+      const objects = rendered(example(), "rendered/*/*.yaml");
+      assert.match(objects, /"orders"/);
+      assert.doesNotMatch(objects, /23 \* \* \* \*/, "the default schedule of the drift check");
+      if (language === "python") assert.match(objects, /"name\\*":\\*"Order\\*"/, "the text of order.avsc");
+    });
+
+    it("changes nothing in a second up", async () => {
+      assert.match(await example().operate("up"), NO_CHANGES);
+    });
+
+    it("is refused fewer partitions, in the words of the rule", async () => {
+      example().edit(six, three);
+      assert.match(await refusal(example(), "up"), FEWER_PARTITIONS);
+    });
+
+    if (language === "python")
+      it("is told what a misspelt key may mean", async () => {
+        example().edit('"retention"', '"retension"');
+        assert.match(await refusal(example(), "preview"), /\[unknown-key\] .*retension: .* did you mean retention\?/);
+      });
+  });
+}
+
+describe("other programs in YAML", function () {
+  this.timeout(900_000);
+  const example = exampleIn("yaml", "test-other");
+
+  /** Puts other resources in place of the example's. */
+  function program(resources: object, more: object = {}): void {
+    const path = join(example().folder, "Pulumi.yaml");
+    const { name, runtime, packages } = parse(readFileSync(path, "utf8")) as Record<string, unknown>;
+    writeFileSync(path, stringify({ name, runtime, packages, resources, ...more }, { aliasDuplicateObjects: false }));
+  }
+  const platform = (settings: object, options: object = {}) => ({
+    type: "kafka-platform:KafkaPlatform",
+    properties: { settings },
+    options,
+  });
+  const stash = (input: string) => ({ type: "pulumi:index:Stash", properties: { input } });
+  const writingTo = (folder: string) => ({
+    type: "pulumi:providers:kubernetes",
+    properties: { renderYamlToDirectory: folder },
+  });
+
+  it("are refused a secret, which is not shown", async () => {
+    program({ kafka: platform({ labels: { token: { "fn::secret": "not-for-manifests" } } }) });
+    const said = await refusal(example(), "preview");
+    assert.match(said, /\[setting-is-secret\]/);
+    assert.doesNotMatch(said.slice(said.indexOf("[setting-is-secret]")).split("\n")[0] ?? "", /not-for-manifests/);
+  });
+
+  it("are refused a preview with a setting that is not known yet", async () => {
+    const id = { type: "kubernetes:core/v1:Namespace", options: { provider: "${files}" } };
+    program({ files: writingTo("files"), id, kafka: platform({ labels: { of: "${id.id}" } }) });
+    assert.match(await refusal(example(), "preview"), /\[setting-not-known\]/);
+  });
+
+  it("are refused two platforms in one namespace", async () => {
+    const same = platform({ namespace: { name: "test-other-kafka" } });
+    program({ one: same, two: same });
+    assert.match(await refusal(example(), "preview"), /\[platforms-collide\] namespace\.name/);
+  });
+
+  it("have two platforms, each with its provider, its settings and its memory", async () => {
+    mkdirSync(join(example().folder, "teams"));
+    writeFileSync(join(example().folder, "teams", "shop.yaml"), "topics:\n  shop.carts: { partitions: 2 }\n");
+    const both = (partitions: number) => ({
+      name: stash("test-other-b"),
+      filesOfA: writingTo("a"),
+      filesOfB: writingTo("b"),
+      a: platform(
+        {
+          namespace: { name: "test-other-a" },
+          topics: { items: { orders: { partitions: 6 } } },
+          teams: { items: { shop: {} } },
+          security: { mode: "scram" },
+        },
+        { providers: ["${filesOfA}"] },
+      ),
+      b: platform(
+        {
+          namespace: { name: "${name.output}" },
+          topics: { items: { orders: { partitions } }, drift: { schedule: null } },
+          teams: { folder: "none" },
+        },
+        { providers: ["${filesOfB}"] },
+      ),
+    });
+    program(both(4));
+    await example().operate("up");
+    const [a, b] = ["a", "b"].map((folder) => rendered(example(), `${folder}/*/*.yaml`)) as [string, string];
+    assert.deepEqual(
+      [a, b].map((text) =>
+        [/test-other-a/, /test-other-b/, /shop\.carts/, /23 \* \* \* \*/].map((one) => one.test(text)),
+      ),
+      [
+        [true, false, true, true],
+        [false, true, false, false],
+      ],
+    );
+    assert.match(await example().operate("up"), NO_CHANGES);
+    program(both(3));
+    const said = await refusal(example(), "preview");
+    assert.match(said, FEWER_PARTITIONS);
+    assert.match(said, /Platform "b" is refused/);
+  });
+});
