@@ -2,7 +2,9 @@
  * Says of pods that cannot start or answer why: no node takes them, or their node is dead. The Kubernetes provider waits for their Job or
  * StatefulSet without a word of it: it passes on warnings and errors of pods, and counts this as neither.
  */
+import type { CoreV1Api, V1ContainerStatus } from "@kubernetes/client-node";
 import { ownPods } from "../../components/shared/labels.ts";
+import { reconcileRole } from "../../components/topics/job.ts";
 import { apiServer } from "../../stacks/apiServer/client.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { remediesFor } from "../engine/remedies.ts";
@@ -13,6 +15,8 @@ export interface PodLook {
   readonly stuck: readonly string[];
   /** The platform's pods that are not ready, as `namespace/name`. */
   readonly unready: readonly string[];
+  /** How far the Job is that creates topics and users, while it runs. */
+  readonly progress?: string | undefined;
 }
 
 interface Condition {
@@ -29,7 +33,11 @@ interface Pod {
     readonly labels?: Readonly<Record<string, string>>;
   };
   readonly spec?: { readonly nodeName?: string };
-  readonly status?: { readonly phase?: string; readonly conditions?: readonly Condition[] };
+  readonly status?: {
+    readonly phase?: string;
+    readonly conditions?: readonly Condition[];
+    readonly containerStatuses?: readonly Pick<V1ContainerStatus, "name" | "state">[];
+  };
 }
 /** What is read of a node. */
 interface Node {
@@ -40,7 +48,8 @@ interface Node {
 export async function lookAtPods(access: ClusterAccess, namespaces: readonly string[]): Promise<PodLook> {
   const { core } = apiServer(access);
   const lists = await Promise.all(namespaces.map((namespace) => core.listNamespacedPod({ namespace })));
-  const unready = lists.flatMap(({ items }) => items).filter((pod) => !isReady(pod));
+  const pods = lists.flatMap(({ items }) => items);
+  const unready = pods.filter((pod) => !isReady(pod));
   const names = new Set(unready.map(({ spec }) => spec?.nodeName).filter((name) => name !== undefined));
   // An account of the namespace alone may not read nodes.
   const read = [...names].map((name) => core.readNode({ name }).catch(() => undefined));
@@ -50,7 +59,21 @@ export async function lookAtPods(access: ClusterAccess, namespaces: readonly str
   return {
     stuck: [...deadNodes(unready, nodes), ...unready.flatMap(whyUnscheduled), ...waiting],
     unready: unready.filter(isOwn).map(nameOf),
+    progress: await topicsProgress(core, pods).catch(() => undefined),
   };
+}
+
+/** The last line in the log of the reconcile that runs: its plan, how far it is, or what it waits for. */
+export async function topicsProgress(
+  core: Pick<CoreV1Api, "readNamespacedPodLog">,
+  pods: readonly Pod[],
+): Promise<string | undefined> {
+  const container = reconcileRole.name;
+  const runs = ({ status }: Pod) =>
+    status?.containerStatuses?.some((one) => one.name === container && one.state?.running);
+  const { name, namespace } = pods.filter(isOwn).find(runs)?.metadata ?? {};
+  if (name === undefined || namespace === undefined) return undefined;
+  return (await core.readNamespacedPodLog({ name, namespace, container, tailLines: 1 })).trim() || undefined;
 }
 
 const nameOf = ({ metadata }: Pod): string => `${metadata?.namespace}/${metadata?.name}`;

@@ -16,7 +16,8 @@ export interface PodWatch {
 /**
  * @param look looks at the pods in these namespaces
  * @param tell gets as a warning each pod that is stuck, once, when a second look has found it too: an autoscaler's new node takes a
- * while. And as information, whenever it changes, which pods are not ready: the provider's last word may be of one that is by now.
+ * while. And as information, whenever it changes, how far topics are and which pods are not ready: the provider's last word may be of one
+ * that is by now.
  */
 export function podWatch(
   look: (namespaces: readonly string[]) => Promise<PodLook>,
@@ -34,7 +35,7 @@ export function podWatch(
     // It helps the reader, so that a cluster that does not tell is no failure.
     const found = namespaces.length > 0 ? await look(namespaces).catch(() => undefined) : undefined;
     if (isStopped) return;
-    const { stuck, unready } = found ?? { stuck: [], unready: [] };
+    const { stuck, unready, progress }: PodLook = found ?? { stuck: [], unready: [] };
     for (const text of stuck) {
       if (!last.includes(text) || told.has(text)) continue;
       told.add(text);
@@ -42,13 +43,11 @@ export function podWatch(
     }
     last = stuck;
     const [urn] = long[0] ?? [];
-    if (found && urn !== undefined && unready.join() !== awaited) {
-      awaited = unready.join();
-      tell({
-        severity: "info",
-        text: unready.length > 0 ? `not ready: ${unready.join(", ")}` : "all pods are ready",
-        urn,
-      });
+    const pods = unready.length > 0 ? [`not ready: ${unready.join(", ")}`] : [];
+    const text = [progress ?? [], pods].flat().join("; ");
+    if (found && urn !== undefined && text !== awaited) {
+      awaited = text;
+      tell({ severity: "info", text: text || "all pods are ready", urn });
     }
     timer = setTimeout(() => void lookAgain(), period);
   };
