@@ -1,4 +1,4 @@
-/** An in-memory cluster behind the agent's seam: topics with partitions and configs, and the errors that Kafka gives. */
+/** An in-memory cluster behind the agent's seam: topics with partitions and configs, users, and the errors that Kafka gives. */
 import { randomUUID } from "node:crypto";
 import type { Cluster } from "../../kafka/client/connection.ts";
 
@@ -19,6 +19,10 @@ export interface FakeKafka {
   readonly supported: Map<string, number>;
   /** Values of one broker that hide the cluster-wide ones, `<id> <key>` → value. */
   readonly brokerOwn: Map<string, string>;
+  /** SCRAM credentials by user, ACLs and client quotas, as they were sent. */
+  readonly credentials: Map<string, object>;
+  readonly acls: object[];
+  readonly quotas: QuotaItem[];
   /** API names in the order they were called; a validateOnly call ends in `?`. */
   readonly calls: string[];
   /** Topics named in each call, beside `calls`. */
@@ -74,6 +78,9 @@ export function fakeKafka(topics: Record<string, FakeTopic> = {}, brokers = 3): 
     brokerOwn: new Map(),
     finalised: new Map(),
     supported: new Map(),
+    credentials: new Map(),
+    acls: [],
+    quotas: [],
     calls: [],
     sizes: [],
     moving: [],
@@ -145,6 +152,16 @@ interface AlterItem {
   readonly configs: readonly { readonly name: string; readonly configOperation: number; readonly value?: string }[];
 }
 
+interface CredentialItem {
+  readonly name: string;
+  readonly mechanism: number;
+  readonly iterations: number;
+}
+interface QuotaItem {
+  readonly entities: readonly { readonly entityName: string | null }[];
+  readonly ops: readonly object[];
+}
+
 interface DeleteItem {
   /** Either this or an id. */
   readonly name: string | null;
@@ -202,6 +219,34 @@ const HANDLERS: Record<string, Handler> = {
         isrNodes: replicas,
       }));
       return { name, errorCode: topic ? 0 : UNKNOWN_TOPIC, topicId: idOf(kafka, topic), partitions };
+    }),
+  }),
+  DescribeUserScramCredentials: ({ credentials }) => ({
+    errorCode: 0,
+    results: [...credentials].map(([user, info]) => ({ user, credentialInfos: [info] })),
+  }),
+  DescribeAcls: ({ acls }) => ({ errorCode: 0, resources: acls.map((acl) => ({ ...acl, acls: [acl] })) }),
+  DescribeClientQuotas: ({ quotas }) => ({
+    errorCode: 0,
+    entries: quotas.map(({ entities, ops }) => ({ entity: entities, values: ops })),
+  }),
+  CreateAcls: (kafka, items: readonly object[]) => {
+    kafka.acls.push(...items);
+    return { results: items.map(() => ({ errorCode: 0 })) };
+  },
+  // Kafka answers these two in an order of its own.
+  AlterUserScramCredentials: (kafka, _gone, _validateOnly, _brokers, items: readonly CredentialItem[]) => ({
+    results: items.toReversed().map(({ name: user, mechanism, iterations }) => {
+      const errorCode = kafka.answer("AlterUserScramCredentials", user);
+      if (errorCode === 0) kafka.credentials.set(user, { mechanism, iterations });
+      return { user, errorCode };
+    }),
+  }),
+  AlterClientQuotas: (kafka, items: readonly QuotaItem[]) => ({
+    entries: items.toReversed().map((item) => {
+      const errorCode = kafka.answer("AlterClientQuotas", item.entities[0]?.entityName ?? "");
+      if (errorCode === 0) kafka.quotas.push(item);
+      return { entity: item.entities.toReversed(), errorCode };
     }),
   }),
   ListPartitionReassignments: (kafka) => ({ errorCode: 0, errorMessage: null, topics: kafka.moving }),

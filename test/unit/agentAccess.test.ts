@@ -26,7 +26,7 @@ async function applied(...errors: number[]) {
   const calls: string[] = [];
   const call = (_: unknown, name: string) => {
     calls.push(name);
-    const answers = [{ errorCode: errors.shift() ?? 0, errorMessage: null }];
+    const answers = [{ user: "shop", errorCode: errors.shift() ?? 0, errorMessage: null }];
     return Promise.resolve({ results: answers, filterResults: answers, entries: answers });
   };
   const { failures } = await applyAccess(

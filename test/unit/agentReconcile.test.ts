@@ -88,21 +88,9 @@ describe("reconcile", () => {
     const gone = { name: "gone", state: "absent", logins: [], acls: [], quotas: {} } as const;
     const brokerEndpoint = { brokers: [], security: { protocol: "SASL_PLAINTEXT" as const } };
     const access = { users: [gone], passwords: new Map(), kept: new Set<string>(), brokerEndpoint };
-    const credentialInfos = [{ mechanism: ScramMechanisms.SCRAM_SHA_512, iterations: 4096 }];
-    const none = { errorCode: 0, errorMessage: null };
-    const answers: Readonly<Record<string, unknown>> = {
-      DescribeUserScramCredentials: { ...none, results: [{ user: "gone", credentialInfos }] },
-      DescribeAcls: { ...none, resources: [] },
-      DescribeClientQuotas: { ...none, entries: [] },
-      AlterUserScramCredentials: { results: [none] },
-    };
     const withUser = (kafka: FakeKafka): FakeKafka => {
-      const ofTopics = kafka.cluster as unknown as { call(...request: unknown[]): Promise<unknown> };
-      const call = async (...request: unknown[]) => {
-        const answer = await ofTopics.call(...request);
-        return answers[String(request[1])] ?? answer;
-      };
-      return { ...kafka, cluster: { ...kafka.cluster, call: call as typeof kafka.cluster.call } };
+      kafka.credentials.set("gone", { mechanism: ScramMechanisms.SCRAM_SHA_512, iterations: 4096 });
+      return kafka;
     };
     const shrunk = withUser(fakeKafka({ a: existing({ partitions: 12 }) }));
     const refused = await run(shrunk, [topic("a", { partitions: 6 })], { access });

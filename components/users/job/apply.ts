@@ -18,7 +18,7 @@ import type { DesiredAccess } from "./changes.ts";
 import { encode } from "./codes.ts";
 import { DISABLED_ITERATIONS, ITERATIONS } from "./disabledCredential.ts";
 import { USER } from "./observe.ts";
-import type { AccessAction, Actions } from "./plan.ts";
+import type { AccessAction, Actions, QuotaChange } from "./plan.ts";
 
 const KEY_BYTES = 64;
 const ENTRIES_PER_REQUEST = 1_000;
@@ -43,7 +43,7 @@ export async function applyAccess(
     failures.push({ topic: `user ${login}`, message: explainCode(answer?.errorCode ?? -1, answer?.errorMessage) });
   };
   /** Each request may come twice: what is there already, or gone, is no error. */
-  const ask = (goal: string, send: () => Promise<readonly Answer[]>) =>
+  const ask = <A extends Answer>(goal: string, send: () => Promise<readonly A[]>) =>
     retryUntil(goal, retry, async () => {
       const answers = await send();
       for (const { errorCode, errorMessage } of answers) {
@@ -67,28 +67,27 @@ export async function applyAccess(
     );
     for (const [index, { login }] of batch.entries()) note(login, results[index]);
   }
-  for (const { login, client, changes } of of("quotas")) {
-    const ops = changes.map(({ key, to }) =>
-      to === null ? { key, remove: true as const } : { key, value: to, remove: false as const },
-    );
-    const clientId = client === OTHER_CLIENTS ? null : client;
-    const entities = [
-      { entityType: ClientQuotaEntityTypes.USER, entityName: login },
-      ...(client === ANY_CLIENT ? [] : [{ entityType: ClientQuotaEntityTypes.CLIENT_ID, entityName: clientId }]),
-    ];
+  for (const batch of batchesBy(of("quotas"), (action) => entityKey(entityOf(action)))) {
+    const request = batch.map((action) => ({ entities: entityOf(action), ops: action.changes.map(operation) }));
     const answers = await ask(
-      `quotas of ${login}`,
-      async () => (await cluster.call("controller", "AlterClientQuotas", [{ entities, ops }], false)).entries,
+      "quotas to be set",
+      async () => (await cluster.call("controller", "AlterClientQuotas", request, false)).entries,
     );
-    note(login, answers[0]);
+    const byEntity = new Map(answers.map((answer) => [entityKey(answer.entity), answer]));
+    for (const action of batch) note(action.login, byEntity.get(entityKey(entityOf(action))));
   }
-  for (const { login, change } of of("credential")) {
-    const made = change === "lock" ? locked(login) : await credential(login, passwords.get(login) ?? "");
-    const results = await ask(
-      `credential of ${login}`,
-      async () => (await cluster.call("controller", "AlterUserScramCredentials", [], [made])).results,
+  for (const batch of batchesBy(of("credential"), ({ login }) => login)) {
+    const made = await Promise.all(
+      batch.map(async ({ login, change }) =>
+        change === "lock" ? locked(login) : credential(login, passwords.get(login) ?? ""),
+      ),
     );
-    note(login, results[0]);
+    const results = await ask(
+      "credentials to be set",
+      async () => (await cluster.call("controller", "AlterUserScramCredentials", [], made)).results,
+    );
+    const byUser = new Map(results.map((result) => [result.user, result]));
+    for (const { login } of batch) note(login, byUser.get(login));
   }
   // Last: what is taken away is never missing while something else waits, or was refused.
   for (const batch of chunks(
@@ -104,6 +103,24 @@ export async function applyAccess(
   }
   return { failures, raced: false };
 }
+
+/** For requests in which Kafka refuses a key that comes twice, and which it answers in an order of its own. */
+const batchesBy = <T>(items: readonly T[], keyOf: (item: T) => string): T[][] =>
+  chunks([...new Map(items.map((item) => [keyOf(item), item])).values()], ENTRIES_PER_REQUEST);
+
+function entityOf({ login, client }: Of<"quotas">) {
+  const clientId = client === OTHER_CLIENTS ? null : client;
+  return [
+    { entityType: ClientQuotaEntityTypes.USER, entityName: login },
+    ...(client === ANY_CLIENT ? [] : [{ entityType: ClientQuotaEntityTypes.CLIENT_ID, entityName: clientId }]),
+  ];
+}
+
+const entityKey = (entity: readonly { entityType: string; entityName?: string | null | undefined }[]): string =>
+  String(entity.map(({ entityType, entityName }) => JSON.stringify([entityType, entityName])).sort());
+
+const operation = ({ key, to }: QuotaChange) =>
+  to === null ? { key, remove: true as const } : { key, value: to, remove: false as const };
 
 /** What no password opens. */
 const locked = (name: string) => ({
