@@ -26,7 +26,12 @@ export interface SecurityInput {
     readonly tokens?: Tokens | undefined;
   };
   readonly listeners: ListenerPorts;
-  readonly externalAccess: { readonly enabled: boolean; readonly port: number; readonly mirrorPort?: number | null };
+  readonly externalAccess: {
+    readonly enabled: boolean;
+    readonly port: number;
+    readonly mirrorPort?: number | null;
+    readonly certificate?: object | null;
+  };
 }
 export type Security = Pick<SecurityInput, "security">;
 
@@ -75,6 +80,17 @@ export function listenerSets(input: SecurityInput): ListenerSets {
   const [used, ...beside] = openListeners(input);
   const outside = enabled ? { external: port, mirror: mirrorPort ?? undefined } : {};
   return [{ ...set(used), ...outside }, ...beside.map(set)];
+}
+
+/** Listener → port, for each certificate that a broker serves to clients; undefined without TLS. */
+export function certificatePorts({
+  security,
+  listeners,
+  externalAccess,
+}: SecurityInput): Record<string, number> | undefined {
+  if (security.mode !== "scram-tls") return undefined;
+  const { enabled, certificate, port } = externalAccess;
+  return { client: listeners.client.port, ...(enabled && certificate ? { external: port } : {}) };
 }
 
 /** Whether clients log in, at some listener at least. */

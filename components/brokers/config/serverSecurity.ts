@@ -20,7 +20,7 @@ import {
   type SecurityInput,
 } from "../../../kafka/security/modes.ts";
 import { secretProvider, secretReference } from "../../../kafka/security/secretFiles.ts";
-import { mutualTls, NODE_COMMON_NAME, tlsProperties } from "../../../kafka/security/tls.ts";
+import { mutualTls, NODE_COMMON_NAME, outsideKeystore, tlsProperties } from "../../../kafka/security/tls.ts";
 import { OAUTHBEARER, type TokenListener, type Tokens, tokenProperties } from "../../../kafka/security/tokens.ts";
 
 const SCRAM = "SCRAM-SHA-512";
@@ -45,6 +45,7 @@ export function securityGroups(input: SecurityInput, role: NodeRole, node: NodeC
   const byPassword = spoken((protocol) => protocol.startsWith("SASL"));
   const client = sets.filter(({ protocols }) => protocols.CLIENT.startsWith("SASL"));
   const passwords = passwordsOf(input);
+  const hasOutsideKeystore = role !== "controller" && input.externalAccess.enabled && input.externalAccess.certificate;
   return [
     { why: "Secrets: passwords stand in files that only these references name.", entries: secretProvider() },
     ...(encrypts(input)
@@ -54,6 +55,7 @@ export function securityGroups(input: SecurityInput, role: NodeRole, node: NodeC
             entries: [
               ...tlsProperties(NODE_PATHS),
               ...byCertificate.flatMap(({ name }) => mutualTls(name.toLowerCase())),
+              ...(hasOutsideKeystore ? outsideKeystore("external", NODE_PATHS) : []),
             ],
           },
         ]

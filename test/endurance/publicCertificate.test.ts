@@ -1,0 +1,175 @@
+/** A running stack gets a certificate for clients outside, from a CA that stands in for a public one, and loses it again. */
+import assert from "node:assert/strict";
+import { CustomObjectsApi, PatchStrategy, setHeaderOptions } from "@kubernetes/client-node";
+import { EXPORTER } from "../../components/monitoring/exporter/endpoint.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import { net } from "../../local/layout.ts";
+import { useHosts } from "../support/clusterDns.ts";
+import { handshake } from "../support/handshakes.ts";
+import { newAuthority } from "../support/issuing.ts";
+import { assertUnharmed } from "../support/judge.ts";
+import { brokerSettings } from "../support/kafkaFacts.ts";
+import { kafkaTool } from "../support/kafkaTool.ts";
+import { until } from "../support/kube.ts";
+import { loadRoles, startLoad } from "../support/load.ts";
+import { allowing } from "../support/overrides.ts";
+import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { renewCertificate } from "../support/renewCertificate.ts";
+import { STAGING } from "../support/selfMonitor.ts";
+
+const TOPIC = "user.events";
+const FIRST_PORT = 30_192;
+const [OUTSIDE, NODES] = ["kafka-outside-certificate", "kafka-certificate"];
+const KEYSTORE = "listener.name.external.ssl.keystore.location";
+const hostOf = (broker: number) => `b${broker}.public.test`;
+
+const ON: SettingsInput = { externalAccess: { certificate: { issuer: { name: "public", kind: "Issuer" } } } };
+const TRUSTED = allowing("the test's clients trust both", "outside-authority-changed");
+const MERGE = setHeaderOptions("Content-Type", PatchStrategy.MergePatch);
+
+describe("a certificate for clients outside", function () {
+  this.timeout(900_000);
+  const root = newAuthority("a public root");
+  let platform: PlatformUnderTest;
+  let restoreHosts: () => void;
+
+  const certManager = (plural: string) => {
+    const { kubeconfig, namespace } = platform.stack;
+    return [
+      kubeconfig.makeApiClient(CustomObjectsApi),
+      { group: "cert-manager.io", version: "v1", namespace, plural },
+    ] as const;
+  };
+  const clusterCa = () => String(platform.outputs["ca"]);
+  /** What a client outside gets that trusts this CA alone. */
+  const shown = (broker: number, ca: string) =>
+    handshake(net.node, FIRST_PORT + broker, { servername: hostOf(broker), ca });
+  const loadTrusting = async (ca: string) =>
+    startLoad({
+      ...(await platform.login("kafka-client-app")),
+      brokers: [`${hostOf(0)}:${FIRST_PORT}`],
+      tls: { ca },
+      topic: TOPIC,
+      ratePerSecond: 40,
+    });
+  const starts = async () => {
+    const { metadata, status } = await platform.pods.get("kafka-0");
+    return [metadata?.uid, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount)];
+  };
+  /** Does something, and waits until each of the ports serves another certificate than before. */
+  const untilRenewed = async (
+    ports: readonly (() => ReturnType<typeof handshake>)[],
+    cause: () => Promise<unknown>,
+  ) => {
+    const serials = async () => (await Promise.all(ports.map((port) => port()))).map(({ serial }) => serial);
+    const before = await serials();
+    assert.ok(!before.includes(undefined));
+    await cause();
+    await until("each port serves a new certificate", 180, async () => {
+      // The kubelet updates the files of a pod at once when that changes.
+      const body = { metadata: { annotations: { "test/looked": String(Math.floor(Date.now() / 5_000)) } } };
+      for (const name of ["kafka-0", "kafka-controller-0"])
+        await platform.pods.core.patchNamespacedPod({ name, namespace: platform.stack.namespace, body }, MERGE);
+      return (await serials()).every((serial, index) => serial !== undefined && serial !== before[index]);
+    });
+  };
+
+  before(async () => {
+    restoreHosts = useHosts(new Map([0, 1].map((broker) => [hostOf(broker), net.node])));
+    platform = await PlatformUnderTest.open("public", {
+      ...STAGING,
+      security: { mode: "scram-tls" },
+      controllers: { ...STAGING.controllers, replicas: 1 },
+      kafka: {
+        replicas: 1,
+        replicationFactor: 1,
+        minInSyncReplicas: 1,
+        // A broker starts with the configs of its last snapshot, before it has read what came after.
+        config: { "metadata.log.max.snapshot.interval.ms": "5000" },
+      },
+      externalAccess: {
+        enabled: true,
+        type: "nodePort",
+        hostTemplate: "b{id}.public.test",
+        nodePorts: { first: FIRST_PORT },
+      },
+      // The embedded cluster has no Prometheus Operator.
+      monitoring: { enabled: true, operator: false },
+      users: { items: { app: { roles: loadRoles(TOPIC) } } },
+    });
+    await platform.up();
+    const [api, issuers] = certManager("issuers");
+    const metadata = { name: "public" };
+    const stringData = { "tls.crt": root.cert, "tls.key": root.key };
+    await platform.pods.core.createNamespacedSecret({ namespace: issuers.namespace, body: { metadata, stringData } });
+    const body = { apiVersion: "cert-manager.io/v1", kind: "Issuer", metadata, spec: { ca: { secretName: "public" } } };
+    await api.createNamespacedCustomObject({ ...issuers, body });
+  });
+  after(async () => {
+    await platform.close();
+    restoreHosts();
+  });
+
+  it("R-TLS-04 is served when the up that brings it ends, also by a broker that has stored the nodes' key store", async () => {
+    // As the sidecar of earlier releases did.
+    const stored = `${KEYSTORE}=/run/secrets/kafka-platform/certificates/tls-combined.pem`;
+    await kafkaTool(platform, "kafka-configs.sh", "--alter", "--broker", "0", "--add-config", stored);
+    await assert.rejects(platform.preview(ON), /outside-authority-changed/);
+    await platform.up({ ...ON, ...TRUSTED });
+    assert.equal((await shown(0, root.cert)).refused, undefined);
+    assert.match((await shown(0, clusterCa())).refused ?? "", /UNABLE_TO_VERIFY_LEAF_SIGNATURE/);
+    const inside = await platform.login("kafka-admin", platform.stack.namespace);
+    assert.match((await brokerSettings(inside, 0, [KEYSTORE]))[KEYSTORE] ?? "", /outside\.pem$/);
+  });
+
+  it("R-TLS-03 is renewed beside the nodes', and with another subject, while clients that trust its root alone write on", async () => {
+    const running = await starts();
+    const outside = () => shown(0, root.cert);
+    const inside = (pod: string, port: number) => async () =>
+      handshake((await platform.pods.get(pod)).status?.podIP ?? "", port, { servername: "localhost", ca: clusterCa() });
+    const load = await loadTrusting(root.cert);
+    await untilRenewed([outside, inside("kafka-0", 9092), inside("kafka-controller-0", 9093)], async () => {
+      for (const name of [OUTSIDE, NODES, "kafka-controller-certificate"]) await renewCertificate(platform.stack, name);
+    });
+    await load.more(100);
+    const [api, certificates] = certManager("certificates");
+    const body = { spec: { subject: { organizations: ["another subject"] } } };
+    await untilRenewed([outside], () =>
+      api.patchNamespacedCustomObject({ ...certificates, name: OUTSIDE, body }, MERGE),
+    );
+    await load.more(100);
+    assertUnharmed(await load.stop(), 200, "a public certificate renewed");
+    assert.deepEqual(await starts(), running);
+  });
+
+  it("R-TLS-10 has its expiry reported by the exporter, as it is served", async () => {
+    const [api, certificates] = certManager("certificates");
+    const { status } = (await api.getNamespacedCustomObject({ ...certificates, name: OUTSIDE })) as {
+      status: { notAfter: string };
+    };
+    const line = `not_after_timestamp_seconds{broker="0",listener="external"} ${Date.parse(status.notAfter) / 1000}\n`;
+    await until(line, 60, async () => {
+      const [exporter] = await platform.pods.untilReady("kafka-exporter", 1);
+      const answer = await fetch(`http://${exporter?.status?.podIP ?? ""}:${EXPORTER.port}${EXPORTER.paths.metrics}`);
+      return (await answer.text()).includes(line);
+    });
+  });
+
+  it("R-OPS-02 has the host of a new broker before partitions move to it", async () => {
+    const running = await starts();
+    const load = await loadTrusting(root.cert);
+    await platform.up({ ...ON, kafka: { replicas: 2 } });
+    assert.equal((await shown(1, root.cert)).refused, undefined);
+    await load.more(100);
+    assertUnharmed(await load.stop(), 100);
+    assert.deepEqual(await starts(), running);
+  });
+
+  it("R-TLS-04 can be taken away: brokers start without its file, and serve the nodes' certificate", async () => {
+    await platform.up({ kafka: { replicas: 2 }, ...TRUSTED });
+    for (const broker of [0, 1]) assert.equal((await shown(broker, clusterCa())).refused, undefined);
+    const load = await loadTrusting(clusterCa());
+    await load.more(100);
+    assertUnharmed(await load.stop(), 100);
+  });
+});
