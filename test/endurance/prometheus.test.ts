@@ -15,6 +15,7 @@ import { STAGING } from "../support/selfMonitor.ts";
 const ELSEWHERE: readonly (readonly [RegExp, string])[] = [
   [/^(kubelet_volume_stats|container|kube|node)_/, "the kubelet and kube-state-metrics"],
   [/^certmanager_/, "cert-manager"],
+  [/^kafka_certificate_/, "the exporter, of brokers with TLS"],
   [
     /^(zookeeper|outstanding_requests|num_alive_connections|avg_latency|leader_uptime|election|quorum_size|synced)/,
     "ZooKeeper",

@@ -39,6 +39,11 @@ const worker = (metric: string, pod = "kafka-connect-0") =>
 const FAILED =
   'kafka_connect_connect_worker_metrics_connector_failed_task_count{job="kafka-connect",pod="kafka-connect-0",connector="archive"}';
 const CERTIFICATE = 'certmanager_certificate_expiration_timestamp_seconds{name="kafka-tls"}';
+/** What a listener serves, valid from one day to another. */
+const served = (from: number, to: number): Series => ({
+  'kafka_certificate_not_before_timestamp_seconds{broker="0",listener="external"}': at(from * DAYS),
+  'kafka_certificate_not_after_timestamp_seconds{broker="0",listener="external"}': at(to * DAYS),
+});
 
 export const WELL: Series = {
   ...each(BROKERS, (pod) => ({
@@ -58,6 +63,10 @@ export const WELL: Series = {
   ...each(MEMBERS, (pod) => ({ [up("zookeeper", pod)]: at(1), [member("num_alive_connections", pod)]: at(3) })),
   [up("kafka-exporter", "kafka-exporter-abc")]: at(1),
   "kafka_brokers{}": at(3),
+  // A certificate of six days, a day before its renewal.
+  ...served(-3, 3),
+  'certmanager_certificate_expiration_timestamp_seconds{name="short"}': at(3 * DAYS),
+  'certmanager_certificate_renewal_timestamp_seconds{name="short"}': at(DAYS),
   [broker("kafka_controller_controllerstats_uncleanleaderelectionspersec_total")]: at(2),
   [broker("kafka_server_replicamanager_underminisrpartitioncount")]: at(0),
   [broker("kafka_server_replicafetchermanager_maxlag")]: at(100),
@@ -196,6 +205,7 @@ export const WRONG: Readonly<Record<string, Series>> = {
   ZookeeperLatencyHigh: { [member("updatelatency_sum")]: growing(2000) },
   ZookeeperConnectionsHigh: { [member("num_alive_connections")]: at(60) },
   KafkaCertificateExpiring: { [CERTIFICATE]: at(5 * DAYS) },
+  KafkaServedCertificateExpiring: served(-42, 5),
   KafkaExporterDown: { [up("kafka-exporter", "kafka-exporter-abc")]: at(0) },
   KafkaMetricsMissing: { [up("kafka", "kafka-2")]: at(0) },
   ...Object.fromEntries(PART_CASES.flatMap(({ alerts = {} }) => Object.entries(alerts))),

@@ -8,6 +8,7 @@ import type { Recorded } from "../../components/monitoring/alerts/recorded.ts";
 import { families } from "../../components/monitoring/exporter/families.ts";
 import { EndHistory } from "../../components/monitoring/exporter/history.ts";
 import { provenRestores } from "../../components/monitoring/exporter/provenRestores.ts";
+import { ServedCertificates } from "../../components/monitoring/exporter/servedCertificates.ts";
 import { teamFamilies } from "../../components/monitoring/exporter/topicList.ts";
 import { ALLOW_LIST, metricsGroup } from "../../kafka/metrics.ts";
 import { PART_CASES } from "./partCases.ts";
@@ -32,6 +33,7 @@ const OF_OTHERS: Readonly<Record<string, string>> = {
   kubelet_volume_stats_available_bytes: "the kubelet, for every mounted claim",
   kubelet_volume_stats_capacity_bytes: "the kubelet, for every mounted claim",
   certmanager_certificate_expiration_timestamp_seconds: "cert-manager, which makes the certificates",
+  certmanager_certificate_renewal_timestamp_seconds: "cert-manager, which makes the certificates",
   kube_statefulset_status_update_revision: "kube-state-metrics",
   kube_statefulset_status_current_revision: "kube-state-metrics",
   kube_statefulset_status_replicas_updated: "kube-state-metrics",
@@ -48,6 +50,7 @@ export function toldNames(stack: AlertStack, recorded: readonly Recorded[]): (na
     provenRestores(undefined).name,
     ...teamFamilies(nothing, []).map(({ name }) => name),
     ...new DiskMetrics(() => undefined).families().map(({ name }) => name),
+    ...new ServedCertificates(() => undefined).families().map(({ name }) => name),
     ...recorded.map(({ record }) => record),
   ]);
   const [, list = ""] = metricsGroup(stack).entries.find(([key]) => key === ALLOW_LIST) ?? [];

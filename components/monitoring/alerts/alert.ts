@@ -32,8 +32,8 @@ export interface AlertStack extends WorkersStack {
     readonly nodes: { readonly exporter: "reporter" | "jmx" };
   };
   readonly zookeeper: { readonly replicas: number };
-  /** Milliseconds before its end at which a certificate is renewed. */
-  readonly certificates: { readonly renewBefore: number };
+  /** Milliseconds: before its end at which a certificate is renewed, and for which it is asked. */
+  readonly certificates: { readonly renewBefore: number; readonly duration?: number };
   readonly kafka: PartStack["kafka"] & { readonly terminationGrace: number };
   readonly backup: Pick<BackupSettings, "enabled" | "schedule" | "topics" | "archiveEvery" | "drill">;
 }

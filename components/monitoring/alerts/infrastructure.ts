@@ -124,11 +124,30 @@ export const INFRASTRUCTURE = {
     for: "1h",
     severity: "warning",
     when: (stack) => encrypts(stack) || certifiesEnsemble(stack),
-    // The second is how Prometheus calls the label where that of cert-manager's own pod has taken its place.
     expr: ({ of, stack }, threshold) => {
-      const ends = "certmanager_certificate_expiration_timestamp_seconds";
-      const other = `${ends}{exported_namespace="${stack.namespace.name}"}`;
-      return `(min by (name) (${of(ends)} or ${other}) - time()) / ${DAY} < ${threshold}`;
+      // The second is how Prometheus calls the label where that of cert-manager's own pod has taken its place.
+      const [expiry, renewal] = ["expiration", "renewal"]
+        .map((what) => `certmanager_certificate_${what}_timestamp_seconds`)
+        .map((name) => `min by (name) (${of(name)} or ${name}{exported_namespace="${stack.namespace.name}"})`);
+      // An issuer may grant so short a lifetime that the renewal is not due by then.
+      return `(${expiry} - time()) / ${DAY} < ${threshold} unless ${renewal} > time()`;
+    },
+  },
+  KafkaServedCertificateExpiring: {
+    summary:
+      "Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }} % of its lifetime left",
+    runbook: "alerts.md#certificates",
+    // A share fits every lifetime: half of that at which certificates are renewed, a third for clients outside.
+    threshold: ({ certificates: { renewBefore, duration = renewBefore } }) =>
+      Math.min(16, Number(((50 * renewBefore) / duration).toPrecision(2))),
+    unit: "percent",
+    below: true,
+    for: "15m",
+    severity: "critical",
+    when: encrypts,
+    expr: ({ of }, threshold) => {
+      const [start, end] = ["before", "after"].map((what) => of(`kafka_certificate_not_${what}_timestamp_seconds`));
+      return `min by (broker, listener) (100 * (${end} - time()) / (${end} - ${start})) < ${threshold}`;
     },
   },
   KafkaExporterDown: {

@@ -6169,12 +6169,23 @@ resources:
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#certificates
                   summary: The certificate {{ $labels.name }} expires in {{ $value | humanize }} days
-                expr: (min by (name) (certmanager_certificate_expiration_timestamp_seconds{namespace="kafka"} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace="kafka"}) - time()) / 86400 < 14
+                expr: (min by (name) (certmanager_certificate_expiration_timestamp_seconds{namespace="kafka"} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace="kafka"}) - time()) / 86400 < 14 unless min by (name) (certmanager_certificate_renewal_timestamp_seconds{namespace="kafka"} or certmanager_certificate_renewal_timestamp_seconds{exported_namespace="kafka"}) > time()
                 for: 1h
                 labels:
                   namespace: kafka
                   environment: dev
                   severity: warning
+                  system: kafka
+              - alert: KafkaServedCertificateExpiring
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#certificates
+                  summary: Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }} % of its lifetime left
+                expr: min by (broker, listener) (100 * (kafka_certificate_not_after_timestamp_seconds{namespace="kafka"} - time()) / (kafka_certificate_not_after_timestamp_seconds{namespace="kafka"} - kafka_certificate_not_before_timestamp_seconds{namespace="kafka"})) < 16
+                for: 15m
+                labels:
+                  namespace: kafka
+                  environment: dev
+                  severity: critical
                   system: kafka
               - alert: KafkaExporterDown
                 annotations:

@@ -2514,12 +2514,23 @@ resources:
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#certificates
                   summary: The certificate {{ $labels.name }} expires in {{ $value | humanize }} days
-                expr: (min by (name) (certmanager_certificate_expiration_timestamp_seconds{namespace="llm-analytics-hub"} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace="llm-analytics-hub"}) - time()) / 86400 < 14
+                expr: (min by (name) (certmanager_certificate_expiration_timestamp_seconds{namespace="llm-analytics-hub"} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace="llm-analytics-hub"}) - time()) / 86400 < 14 unless min by (name) (certmanager_certificate_renewal_timestamp_seconds{namespace="llm-analytics-hub"} or certmanager_certificate_renewal_timestamp_seconds{exported_namespace="llm-analytics-hub"}) > time()
                 for: 1h
                 labels:
                   namespace: llm-analytics-hub
                   environment: prod
                   severity: warning
+                  system: llm-analytics-hub
+              - alert: KafkaServedCertificateExpiring
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#certificates
+                  summary: Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }} % of its lifetime left
+                expr: min by (broker, listener) (100 * (kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub"} - time()) / (kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub"} - kafka_certificate_not_before_timestamp_seconds{namespace="llm-analytics-hub"})) < 16
+                for: 15m
+                labels:
+                  namespace: llm-analytics-hub
+                  environment: prod
+                  severity: critical
                   system: llm-analytics-hub
               - alert: KafkaExporterDown
                 annotations:

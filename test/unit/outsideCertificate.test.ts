@@ -1,0 +1,87 @@
+/** The certificate of the external listener: what is asked for, who gets it, and what the exporter reports of it. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { createServer } from "node:tls";
+import { ServedCertificates } from "../../components/monitoring/exporter/servedCertificates.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import { valueAt } from "../../components/shared/settings/path.ts";
+import { renderStack } from "../../deploy/render/objects.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
+import { mergeTrees } from "../../stacks/settings/merge.ts";
+import { newAuthority, serverCertificate } from "../support/issuing.ts";
+import { load } from "../support/settings.ts";
+
+const DAY = 86_400;
+const STACK: SettingsInput = {
+  security: { mode: "scram-tls", networkPolicies: true },
+  kafka: { replicas: 3 },
+  controllers: { mode: "dedicated" },
+  monitoring: { enabled: true },
+  externalAccess: {
+    enabled: true,
+    hostTemplate: "b{id}.main.corp.test",
+    bootstrapHost: "kafka.main.corp.test",
+    sharedHost: "kafka.corp.test",
+    certificate: { issuer: { name: "public", kind: "ClusterIssuer" } },
+  },
+};
+
+async function render(externalAccess: SettingsInput["externalAccess"] = {}) {
+  const all = await renderStack(load(mergeTrees(STACK, { externalAccess })).settings);
+  const named = all.map(
+    ({ kind, object }) => [`${kind} ${String(valueAt(object, ["metadata", "name"]))}`, object] as const,
+  );
+  return {
+    names: valueAt(new Map(named).get("Certificate kafka-outside-certificate"), ["spec", "dnsNames"]),
+    /** The objects that have a text. */
+    having: (text: RegExp) =>
+      named
+        .filter(([, object]) => text.test(JSON.stringify(object)))
+        .map(([name]) => name)
+        .sort(),
+  };
+}
+
+describe("a certificate for clients outside", () => {
+  it("R-TLS-06 names each host, or a wildcard and the hosts that it does not cover", async () => {
+    const brokers = [0, 1, 2].map((id) => `b${id}.main.corp.test`);
+    assert.deepEqual((await render()).names, [...brokers, "kafka.main.corp.test", "kafka.corp.test"]);
+    const issuer = { name: "public", kind: "ClusterIssuer" };
+    const { names } = await render({ certificate: { issuer, wildcard: true } });
+    assert.deepEqual(names, ["*.main.corp.test", "kafka.corp.test"]);
+  });
+
+  it("R-TLS-04 is mounted and served by brokers alone, and by nobody where the setting or the access is off", async () => {
+    assert.deepEqual((await render()).having(/outside\.pem/), ["ConfigMap kafka-config", "StatefulSet kafka"]);
+    for (const off of [{ certificate: null }, { enabled: false, sharedHost: null }])
+      assert.deepEqual((await render(off)).having(/outside\.pem|outside-certificate/), []);
+  });
+
+  it("R-TLS-10 is reported as it is served, also when it has expired; a closed port is said once", async () => {
+    const server = createServer({ ...serverCertificate(newAuthority("test"), "kafka", ["b0.corp.test"], [-47, -1]) });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const lines: string[] = [];
+    const served = new ServedCertificates((line) => lines.push(line), {
+      external: (server.address() as AddressInfo).port,
+    });
+    const cluster = {
+      call: () => Promise.resolve({ brokers: [{ nodeId: 4, host: "127.0.0.1" }] }),
+    } as unknown as Cluster;
+    const days = async () => {
+      await served.look(cluster);
+      const samples = served.families().flatMap((family) => family.samples);
+      return samples.map(([labels, seconds]) => [labels, Math.round((seconds - Date.now() / 1000) / DAY)]);
+    };
+    const labels = { broker: "4", listener: "external" };
+    try {
+      assert.deepEqual(await days(), [
+        [labels, -47],
+        [labels, -1],
+      ]);
+    } finally {
+      server.close();
+    }
+    assert.deepEqual([await days(), await days(), lines.length], [[], [], 1]);
+  });
+});
