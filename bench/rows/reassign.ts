@@ -2,8 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { planDrain, planSpread } from "../../components/rollout/reassign/plan.ts";
-import { observeCluster, targets } from "../../components/rollout/reassign/state.ts";
+import { planDrain, planSpread } from "../../components/rollout/planner/plan.ts";
+import { observeSizes } from "../../components/rollout/reassign/load.ts";
+import { observeCluster } from "../../components/rollout/reassign/state.ts";
 import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
 import { withAdmin } from "../../test/support/kafkaFacts.ts";
 import { preflightArgs, settleArgs } from "../../test/support/orders.ts";
@@ -43,12 +44,12 @@ async function measure(folder: string, say: (line: string) => void): Promise<Mea
     return (await timed(process.execPath, [agent, ...role, ...flags])).milliseconds;
   };
   const theirs: Mover = async (address, brokers) => {
-    const state = await connected(address, observeCluster);
-    const stay = state.brokers.filter(({ id }) => id < brokers);
+    const load = await connected(address, async (cluster) => observeSizes(cluster, await observeCluster(cluster)));
+    const stay = load.brokers.filter(({ id }) => id < brokers);
     const moves =
       brokers < BROKERS
-        ? planDrain(targets(state), stay, (id) => id >= brokers).moves
-        : planSpread(targets(state), stay);
+        ? planDrain(stay, load.partitions, (id) => id >= brokers).moves
+        : planSpread(stay, load.partitions, [BROKERS - 1]);
     const partitions = moves.map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));
     const plan = join(folder, "plan.json");
     writeFileSync(plan, JSON.stringify({ version: 1, partitions }));

@@ -1,5 +1,6 @@
 /** When brokers count as uneven. */
-import type { Goals, Plan } from "./planner/model.ts";
+import type { Goals, Plan } from "../rollout/planner/model.ts";
+import { MIN_RATE } from "../rollout/planner/plan.ts";
 
 /**
  * @param within percent that a broker may be over the average
@@ -8,7 +9,7 @@ import type { Goals, Plan } from "./planner/model.ts";
 export const goalsOf = (within: number, isUnattended: boolean): Goals => ({
   within: within / 100,
   minDisk: isUnattended ? 0.4 : 0.01,
-  minRate: 2 ** 20,
+  minRate: MIN_RATE,
 });
 
 /** A plan ends right at the limit. Were that its trigger too, each night would move a little: so it begins half as far again over it. */

@@ -3,7 +3,7 @@ import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { EXIT } from "../shared/runtime/exit.ts";
 import { orderedRole } from "../shared/runtime/role.ts";
-import type { Job } from "./job/otherJobs.ts";
+import type { Job, NodeSet } from "./job/otherJobs.ts";
 import type { BalanceOrder, GuardOrder } from "./order.ts";
 
 export const balanceRole = orderedRole<BalanceOrder>({
@@ -12,13 +12,18 @@ export const balanceRole = orderedRole<BalanceOrder>({
   async run(order, { env, deadline, connected, stopped, out }) {
     const signal = stopped();
     const { balance } = await import("./job/balance.ts");
-    const { reasonToGiveWay } = await import("./job/otherJobs.ts");
-    const { accepted, ownApi } = await import("../shared/runtime/apiServer.ts");
+    const { reasonToGiveWay, rollingRestart } = await import("./job/otherJobs.ts");
+    const { accepted, acceptedOrNone, ownApi } = await import("../shared/runtime/apiServer.ts");
     const giveWay = async () => {
       if (signal.aborted) return "the pod was stopped";
       if (order.jobs === null) return undefined;
-      const answer = await ownApi(env).send<{ items: Job[] }>("GET", { api: "apis/batch/v1", plural: "jobs" });
-      return reasonToGiveWay(accepted(answer, "Jobs").items, order.jobs, order.replicas, hostname());
+      const { send } = ownApi(env);
+      const jobs = accepted(await send<{ items: Job[] }>("GET", { api: "apis/batch/v1", plural: "jobs" }), "Jobs");
+      const sets = order.nodeSets.map(async (name) =>
+        acceptedOrNone(await send<NodeSet>("GET", { api: "apis/apps/v1", plural: "statefulsets", name }), name),
+      );
+      const restart = rollingRestart(await Promise.all(sets));
+      return reasonToGiveWay(jobs.items, order.jobs, order.replicas, hostname()) ?? restart;
     };
     return connected((cluster) => balance(cluster, order, { deadline, giveWay }, out));
   },

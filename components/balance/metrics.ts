@@ -2,13 +2,13 @@
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { explain } from "../../kafka/client/retry.ts";
 import { describeTopics } from "../../kafka/client/topicConfigs.ts";
+import { loadsOf } from "../rollout/planner/plan.ts";
+import { type Load, observeLoad } from "../rollout/reassign/load.ts";
 import { observeCluster, partitionName } from "../rollout/reassign/state.ts";
 import { RETENTION_KEYS, secondsUntilFull, sizeLimit } from "./forecast.ts";
 import { goalsOf } from "./goals.ts";
 import { readQuotas } from "./guard/guard.ts";
 import { guardRate } from "./guard/quotas.ts";
-import { type Load, observeLoad } from "./observe.ts";
-import { loadsOf } from "./planner/plan.ts";
 
 type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
 
@@ -19,13 +19,16 @@ const LONGEST_SECONDS = 30 * 86_400;
 
 export class DiskMetrics {
   readonly #say: (line: string) => void;
+  readonly #volumeBytes: number | undefined;
   #rate: Sample[] = [];
   #untilFull: Sample[] = [];
   #overAverage: Sample[] = [];
   #forecastAt = 0;
   #failure: string | undefined;
 
-  constructor(say: (line: string) => void) {
+  /** @param volumeBytes what the stack declares for each data volume: as for a balance, it counts where brokers share a disk */
+  constructor(say: (line: string) => void, volumeBytes?: number) {
+    this.#volumeBytes = volumeBytes;
     this.#say = say;
   }
 
@@ -45,7 +48,8 @@ export class DiskMetrics {
     const state = await observeCluster(cluster);
     const up = new Set(state.brokers.map(({ id }) => id));
     if (!state.partitions.every(({ target }) => target.every((id) => up.has(id)))) return;
-    const load = await observeLoad(cluster, state, new Map(), Number.POSITIVE_INFINITY);
+    const load = await observeLoad(cluster, state, this.#volumeBytes);
+    if (load.volumes.length < up.size) return;
     this.#untilFull = await untilFull(cluster, load);
     const loads = loadsOf(load.brokers, load.partitions, goalsOf(0, true));
     this.#overAverage = loads.map(({ id, ofLimit }) => [

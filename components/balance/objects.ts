@@ -1,10 +1,11 @@
 /** The CronJob that balances, and the Deployment of the disk guard. */
 import { quantityBytes } from "../../kafka/values/units.ts";
+import { renewalsName } from "../rollout/renewals/restarts.ts";
 import { seconds } from "../shared/availability.ts";
 import { agentPod } from "../shared/jobs/agentPod.ts";
 import { apiAccountObjects } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject, jobSpec } from "../shared/jobs/contentJob.ts";
-import { cronJobSpec } from "../shared/jobs/cronJob.ts";
+import { cronJobSpec, NEVER } from "../shared/jobs/cronJob.ts";
 import { JOB_OVERHEAD_MS, throttleOf } from "../shared/jobs/rebalance.ts";
 import { selector, WITHOUT_MESH } from "../shared/labels.ts";
 import { idsOf, type PlatformObject } from "../shared/objects.ts";
@@ -16,19 +17,21 @@ import { BALANCE, type BalanceStack, GUARD_APP } from "./stack.ts";
 
 type Input = PartInput<BalanceStack>;
 
-/** Of a CronJob that is suspended: `deploy balance` starts its pod. */
-const NEVER = "0 0 31 2 *";
 const UNGUARD_MS = 3_600_000;
 
 const claimsOf = ({ names, kafka }: BalanceStack): string[] =>
   Array.from({ length: kafka.replicas }, (_, ordinal) => `data-${names.brokers}-${ordinal}`);
 
+/** Whether they exist or not. */
+const nodeSetsOf = ({ names }: BalanceStack): string[] => [names.brokers, names.controllers, names.zookeeper];
+
 export function balanceObjects(input: Input): PlatformObject[] {
   const { stack, imagePullSecrets } = input;
   const name = BALANCE;
   const account = apiAccountObjects({ name, labels: input.labels("kafka-agent"), imagePullSecrets }, [
-    // A balance gives way to the Jobs of an `up`.
+    // A balance gives way to the Jobs of an `up`, and to a rolling restart.
     { apiGroups: ["batch"], resources: ["jobs"], verbs: ["list"] },
+    { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: nodeSetsOf(stack), verbs: ["get"] },
     ...(stack.kafka.storage.max === null
       ? []
       : [
@@ -47,6 +50,7 @@ export function balanceObjects(input: Input): PlatformObject[] {
 
 function cronJob({ stack, agent, brokers, labels }: Input, after: readonly string[]): PlatformObject {
   const { replicas, storage, rebalance, diskGuard } = stack.kafka;
+  const { preflightJob, settleJob } = stack.names;
   const name = BALANCE;
   const order = balanceRole.order(
     {
@@ -57,7 +61,8 @@ function cronJob({ stack, agent, brokers, labels }: Input, after: readonly strin
       throttle: throttleOf(rebalance),
       // No copy makes the guard throttle producers.
       keepFree: Math.max(10, 1.5 * (diskGuard?.free ?? 0)) / 100,
-      jobs: { preflight: stack.names.preflightJob, settle: stack.names.settleJob, balance: name },
+      jobs: { preflight: preflightJob, settle: settleJob, renewals: renewalsName(stack.names.brokers), balance: name },
+      nodeSets: nodeSetsOf(stack),
     },
     rebalance.timeout,
   );

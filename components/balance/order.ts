@@ -15,8 +15,10 @@ export interface BalanceOrder {
   readonly throttle: number | null;
   /** Share of a volume that no copy may take. */
   readonly keepFree: number;
-  /** Names of Jobs, before their suffix, that also move replicas; null outside Kubernetes. */
-  readonly jobs: Readonly<Record<"preflight" | "settle" | "balance", string>> | null;
+  /** Names of Jobs, before their suffix, that also move replicas or restart brokers; null outside Kubernetes. */
+  readonly jobs: Readonly<Record<"preflight" | "settle" | "renewals" | "balance", string>> | null;
+  /** Names of the StatefulSets whose rolling restart a balance gives way to. */
+  readonly nodeSets: readonly string[];
 }
 
 export interface GuardOrder {

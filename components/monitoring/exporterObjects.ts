@@ -18,6 +18,8 @@ export interface ExporterArgs {
   readonly brokers: string;
   /** Consumer groups that nothing is told of. */
   readonly groupExclude: readonly string[];
+  /** Bytes that the stack declares for each data volume, if it declares any. */
+  readonly volumeBytes?: number | undefined;
   /** ConfigMap that says when restores were last proven; undefined where nobody tries any. */
   readonly provenRestores: string | undefined;
   /** ConfigMaps with the catalogues of teams. */
@@ -34,6 +36,7 @@ export function exporterSpec({
   agent,
   brokers,
   groupExclude,
+  volumeBytes,
   provenRestores,
   catalogues,
 }: ExporterArgs): types.input.apps.v1.DeploymentSpec {
@@ -44,6 +47,7 @@ export function exporterSpec({
       port: EXPORTER.port,
       interval: 15_000,
       excludeGroup: groupExclude,
+      volumeBytes,
       ...(provenRestores !== undefined && { provenRestores: PROVEN_RESTORES }),
       ...(catalogues.length > 0 && { catalogues: CATALOGUES }),
     }),

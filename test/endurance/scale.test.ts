@@ -3,9 +3,11 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Producer } from "@platformatic/kafka";
+import { observeSizes } from "../../components/rollout/reassign/load.ts";
 import { observeCluster } from "../../components/rollout/reassign/state.ts";
 import { CancelledError } from "../../deploy/index.ts";
-import { openCluster } from "../../kafka/client/connection.ts";
+import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
+import { sum } from "../../kafka/values/lists.ts";
 import { assertUnharmed } from "../support/judge.ts";
 import { topicFacts, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
 import { until } from "../support/kube.ts";
@@ -19,6 +21,9 @@ const SMALL = {
   ...STAGING,
   kafka: { heap: "224m", resources: { requests: { cpu: "50m", memory: "512Mi" }, limits: { memory: "704Mi" } } },
 } as const;
+
+/** A topic whose partitions hold from 1.25 to 7 MiB. */
+const UNEVEN = { topic: "uneven", partitions: 24, records: (partition: number) => 20 + 4 * partition };
 
 describe("three brokers, five, and three again", function () {
   this.timeout(900_000);
@@ -37,17 +42,36 @@ describe("three brokers, five, and three again", function () {
   });
   after(() => platform.close());
 
-  const observed = async () => {
+  const asked = async <T>(question: (cluster: Cluster) => Promise<T>) => {
     const cluster = openCluster({ ...platform.client, security: { protocol: "PLAINTEXT" } });
     try {
-      return await observeCluster(cluster);
+      return await question(cluster);
     } finally {
       await cluster.close();
     }
   };
-  /** How many replicas, and how many leaders, each broker has. */
+  const observed = () => asked(observeCluster);
+  /** The partitions of the uneven topic, and the bytes of it that each broker holds. */
+  const uneven = async () => {
+    const sized = await asked(async (cluster) => observeSizes(cluster, await observeCluster(cluster)));
+    const partitions = sized.partitions.filter(({ topic }) => topic === UNEVEN.topic);
+    const held = sized.brokers.map(({ id }) =>
+      sum(partitions.map((one) => (one.replicas.includes(id) ? one.size : 0))),
+    );
+    return { partitions, held, average: sum(held) / held.length };
+  };
+  type Uneven = Awaited<ReturnType<typeof uneven>>;
+  const copiedBetween = (before: Uneven, after: Uneven) =>
+    sum(
+      before.partitions.map(({ partition, replicas, size }) => {
+        const now = after.partitions.find((one) => one.partition === partition)?.replicas ?? [];
+        return size * now.filter((id) => !replicas.includes(id)).length;
+      }),
+    );
+  /** How many replicas, and how many leaders, each broker has of the other topics. */
   const shares = async () => {
-    const { brokers, partitions } = await observed();
+    const { brokers, partitions: all } = await observed();
+    const partitions = all.filter(({ topic }) => topic !== UNEVEN.topic);
     return brokers
       .map(({ id }) => ({
         id,
@@ -56,15 +80,13 @@ describe("three brokers, five, and three again", function () {
       }))
       .sort((a, b) => a.id - b.id);
   };
-  /** Writes a megabyte to each partition of a topic. */
-  const fill = async (topic: string, partitions: number) => {
+  /** @param records how many of 64 KiB a partition gets; default a megabyte of them */
+  const fill = async (topic: string, partitions: number, records: (partition: number) => number = () => 16) => {
     const producer = new Producer({ clientId: "fill", bootstrapBrokers: [...platform.client.brokers] });
     const value = randomBytes(65_536);
-    for (let round = 0; round < 16; round += 1) {
-      await producer.send({
-        messages: Array.from({ length: partitions }, (_, partition) => ({ topic, partition, value })),
-      });
-    }
+    const all = Array.from({ length: partitions }, (_, partition) => ({ topic, partition, value }));
+    for (let round = 0; all.some(({ partition }) => round < records(partition)); round += 1)
+      await producer.send({ messages: all.filter(({ partition }) => round < records(partition)) });
     await producer.close();
   };
   const uids = async () => (await platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
@@ -76,10 +98,25 @@ describe("three brokers, five, and three again", function () {
   });
 
   it("R-OPS-01 R-OPS-02 two more brokers join and take their share, with writes all along and nothing lost", async () => {
+    const assignments = Array.from({ length: UNEVEN.partitions }, (_, partition) => ({
+      partition,
+      brokers: [partition % 3, (partition + 1) % 3],
+    }));
+    const configs = [{ name: "min.insync.replicas", value: "1" }];
+    await withAdmin(platform.client, (admin) =>
+      admin.createTopics({ topics: [UNEVEN.topic], partitions: -1, replicas: -1, assignments, configs }),
+    );
+    await untilInSync(platform.client, [UNEVEN.topic]);
+    await fill(UNEVEN.topic, UNEVEN.partitions, UNEVEN.records);
     load = await startLoad({ ...platform.client, topic: "user.events" });
     await load.more(300);
-    const before = await uids();
+    const [before, onThree] = [await uids(), await uneven()];
     await platform.up({ kafka: { replicas: 5 } });
+    const onFive = await uneven();
+    for (const bytes of onFive.held) assert.ok(Math.abs(bytes / onFive.average - 1) < 0.11, onFive.held.join());
+    // No plan that fills two brokers to 90 % of the average copies less.
+    const times = copiedBetween(onThree, onFive) / (2 * 0.9 * onFive.average);
+    assert.ok(times < 1.1, `${times} times the fewest bytes`);
     assert.deepEqual((await uids()).slice(0, 3), before, "brokers that were there have not been restarted");
     const five = await shares();
     assert.equal(five.length, 5);
@@ -99,6 +136,7 @@ describe("three brokers, five, and three again", function () {
   it("R-OPS-02 two brokers go, emptied first, with writes all along and nothing lost", async () => {
     load = await startLoad({ ...platform.client, topic: "user.events" });
     await load.more(300);
+    const onFive = await uneven();
     let left: readonly { id: number; replicas: number }[] = [];
     const end = new AbortController();
     // What the brokers that go hold at the last look that still finds both: their pods begin to stop before it.
@@ -121,6 +159,10 @@ describe("three brokers, five, and three again", function () {
       [3, 4].map((id) => [id, 0]),
       "what brokers held when they were last seen",
     );
+    const onThree = await uneven();
+    assert.equal(copiedBetween(onFive, onThree), sum(onFive.held.slice(3)));
+    for (const bytes of onThree.held) assert.ok(bytes < 1.1 * onThree.average, onThree.held.join());
+    await withAdmin(platform.client, (admin) => admin.deleteTopics({ topics: [UNEVEN.topic] }));
     const three = await shares();
     assert.deepEqual(
       three.map(({ id }) => id),

@@ -162,6 +162,7 @@ const HANDLERS: Record<string, (fake: FakeBrokers, args: readonly unknown[], tar
     const sizes = { totalBytes: BigInt(fake.volume), usableBytes: BigInt(Math.max(0, fake.volume - used)) };
     return { errorCode: 0, results: [{ errorCode: 0, topics: held, ...sizes }] };
   },
+  ListOffsets: () => ({ topics: [] }),
   AlterPartitionReassignments: (fake, args) => {
     const topics = args[2] as { name: string; partitions: { partitionIndex: number; replicas: number[] }[] }[];
     return {

@@ -1,5 +1,5 @@
 /** Made-up clusters with skewed loads, the same for the same seed. */
-import type { Broker, Partition } from "../../components/balance/planner/model.ts";
+import type { Broker, Partition } from "../../components/rollout/planner/model.ts";
 
 export const GIB = 2 ** 30;
 

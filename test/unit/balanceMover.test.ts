@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { NetworkError } from "@platformatic/kafka";
 import { executePlan, type MoverOptions, unhealthy } from "../../components/balance/job/mover.ts";
-import { type Job, reasonToGiveWay } from "../../components/balance/job/otherJobs.ts";
+import { type Job, reasonToGiveWay, rollingRestart } from "../../components/balance/job/otherJobs.ts";
 import { MoveQueue, stepsOf } from "../../components/balance/job/queue.ts";
-import type { SizedMove } from "../../components/balance/planner/model.ts";
+import type { Move } from "../../components/rollout/planner/model.ts";
 import type { ClusterState, PartitionState } from "../../components/rollout/reassign/state.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 
-const move = (partition: number, from: number[], replicas: number[], bytes = 10): SizedMove => ({
+const move = (partition: number, from: number[], replicas: number[], bytes = 10): Move => ({
   topic: "t",
   partition,
   from,
@@ -34,7 +34,7 @@ const stateOf = (...all: (number[] | Partial<PartitionState>)[]): ClusterState =
   }),
 });
 const ROOM = new Map([0, 1, 2, 3].map((id) => [id, 1_000]));
-const numbers = (moves: readonly SizedMove[]) => moves.map(({ partition }) => partition);
+const numbers = (moves: readonly Move[]) => moves.map(({ partition }) => partition);
 
 describe("the queue of a balance", () => {
   it("moves one replica of a partition at a time", () => {
@@ -89,7 +89,7 @@ describe("the queue of a balance", () => {
     queue.update(state, 1_000);
     assert.deepEqual([queue.skipped, queue.next(state, ROOM)], [["t-2"], []]);
     queue.update(state, 20_000);
-    assert.deepEqual([queue.skipped, queue.size, queue.moved], [["t-2", "t-0", "t-1"], 0, 0]);
+    assert.deepEqual([queue.skipped, queue.open(state).length, queue.moved], [["t-2", "t-0", "t-1"], 0, 0]);
   });
 });
 
@@ -170,7 +170,12 @@ describe("when a balance gives way", () => {
     status: { conditions: type ? [{ type, status: "True" }] : [] },
   });
   const reason = (...jobs: Job[]) =>
-    reasonToGiveWay([job("b-own", 50), ...jobs], { preflight: "p", settle: "s", balance: "b" }, 3, "b-own-x1");
+    reasonToGiveWay(
+      [job("b-own", 50), ...jobs],
+      { preflight: "p", settle: "s", renewals: "r", balance: "b" },
+      3,
+      "b-own-x1",
+    );
 
   it("to the Jobs of an up while they run", () => {
     assert.match(reason(job("p-1", 55)) ?? "", /`up` is under way \(Job p-1\)/);
@@ -181,6 +186,25 @@ describe("when a balance gives way", () => {
   it("to an up that has drained a broker, and not to one that was refused", () => {
     assert.match(reason(job("p-1", 55, "Complete", 2)) ?? "", /Job p-1/);
     assert.equal(reason(job("p-1", 55, "Failed", 2)), undefined);
+  });
+
+  it("to a rolling restart, also between two of its brokers", () => {
+    const set = (observedGeneration: number, updatedReplicas: number) =>
+      rollingRestart([
+        undefined,
+        {
+          metadata: { name: "kafka", generation: 2 },
+          spec: { replicas: 3 },
+          status: { observedGeneration, updatedReplicas },
+        },
+      ]);
+    const rolling = "a rolling restart is under way (StatefulSet kafka)";
+    assert.deepEqual([set(1, 3), set(2, 1), set(2, 3)], [rolling, rolling, undefined]);
+  });
+
+  it("to restarts for renewed certificates, and not to the Job's short look for them", () => {
+    assert.match(reason(job("r-1", 55)) ?? "", /renewed certificates \(Job r-1\)/);
+    assert.equal(reason(job("r-1", 55, "Complete"), job("r-2", Date.now() / 60_000)), undefined);
   });
 
   it("to an older balance, and not to a younger one", () => {

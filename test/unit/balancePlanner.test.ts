@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { goalsOf, isWorthBalancing } from "../../components/balance/goals.ts";
 import { planLines } from "../../components/balance/job/table.ts";
-import type { Broker, BrokerLoad, Partition, SizedMove } from "../../components/balance/planner/model.ts";
-import { planBalance } from "../../components/balance/planner/plan.ts";
+import type { Broker, BrokerLoad, Move, Partition } from "../../components/rollout/planner/model.ts";
+import { planBalance } from "../../components/rollout/planner/plan.ts";
 import { runs } from "../support/runs.ts";
 import { GIB, type Shape, seeded, unevenCluster } from "../support/unevenClusters.ts";
 
@@ -14,7 +14,7 @@ const SHAPES: Readonly<Record<string, Shape>> = {
   "3 of 12 brokers have just joined": { brokers: 12, racks: 3, replicationFactor: 3, partitions: 600, joined: 3 },
 };
 
-const after = (partitions: readonly Partition[], moves: readonly SizedMove[]): Partition[] => {
+const after = (partitions: readonly Partition[], moves: readonly Move[]): Partition[] => {
   const moved = new Map(moves.map(({ partition, replicas }) => [partition, replicas]));
   return partitions.map((one) => ({ ...one, replicas: moved.get(one.partition) ?? one.replicas }));
 };

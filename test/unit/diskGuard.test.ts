@@ -13,8 +13,7 @@ import {
   quotaChanges,
   withoutGuardQuotas,
 } from "../../components/balance/guard/quotas.ts";
-import { capacityOf } from "../../components/balance/observe.ts";
-import type { Volume } from "../../components/balance/volumes.ts";
+import { capacitiesOf, type Volume } from "../../components/rollout/reassign/volumes.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
@@ -215,6 +214,8 @@ describe("expansion of a volume that fills", () => {
 
   it("is not asked for a folder on a larger disk, which plans count by its declared size", () => {
     assert.equal(size(250, "20Gi", "20Gi", 999), undefined);
+    const capacityOf = (one: Volume, declared: number) =>
+      capacitiesOf([{ id: 0, rack: null }], [one], declared).map(({ capacity, other }) => ({ capacity, other }))[0];
     assert.deepEqual(capacityOf(volume(250 * GIB, 80 * GIB, GIB), 20 * GIB), { capacity: 20 * GIB, other: 0 });
     assert.deepEqual(capacityOf(volume(250 * GIB, 80 * GIB, 160 * GIB), 20 * GIB), {
       capacity: 250 * GIB,

@@ -1,31 +1,45 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { type Held, type Placement, planReplicationFactors } from "../../components/rollout/reassign/plan.ts";
-import { after, brokersOf, clusters, copied, loads, name, racksOf } from "../support/placements.ts";
+import type { Partition } from "../../components/rollout/planner/model.ts";
+import { planReplicationFactors } from "../../components/rollout/planner/plan.ts";
+import {
+  after,
+  brokersOf,
+  clusters,
+  copied,
+  empty,
+  filledClusters,
+  loads,
+  name,
+  racksOf,
+} from "../support/placements.ts";
+
+type Held = Partition & { readonly isr: readonly number[] };
 
 /** Clusters of which a seed says who is in sync, and how many copies each topic is to have. */
-const changes = fc.tuple(clusters, fc.infiniteStream(fc.nat(1000))).map(([{ brokers, placements }, deal]) => {
-  const next = (): number => deal.next().value as number;
-  const held = placements.map((one): Held => {
-    const isr = one.replicas.filter(() => next() % 4 > 0);
-    return { ...one, isr: isr.length > 0 ? isr : one.replicas.slice(-1) };
+const changes = fc
+  .tuple(fc.oneof(clusters, filledClusters), fc.infiniteStream(fc.nat(1000)))
+  .map(([{ brokers, placements }, deal]) => {
+    const next = (): number => deal.next().value as number;
+    const held = placements.map((one): Held => {
+      const isr = one.replicas.filter(() => next() % 4 > 0);
+      return { ...one, isr: isr.length > 0 ? isr : one.replicas.slice(-1) };
+    });
+    const copies = new Map(
+      [...new Set(placements.map(({ topic }) => topic))].map((topic) => [topic, 1 + (next() % 5)]),
+    );
+    return { brokers, placements: held, copies };
   });
-  const copies = new Map([...new Set(placements.map(({ topic }) => topic))].map((topic) => [topic, 1 + (next() % 5)]));
-  return { brokers, placements: held, copies };
-});
-/** The same partitions a while later: who is in sync stays so. */
-const carried = (placements: readonly Held[], moves: Parameters<typeof after>[1]): Held[] =>
-  after(placements, moves).map((one, index) => ({ ...one, isr: placements[index]?.isr ?? [] }));
 const subsets = (ids: readonly number[], size: number): number[][] =>
   size === 0 ? [[]] : ids.flatMap((id, at) => subsets(ids.slice(at + 1), size - 1).map((rest) => [id, ...rest]));
-const held = (replicas: number[], isr = replicas): Held => ({ topic: "a", partition: 0, replicas, isr });
+const held = (replicas: number[], isr = replicas): Held => ({ ...empty("a", 0, replicas), isr });
 
 describe("plans for another number of copies", () => {
   it("R-OPS-02 give each partition its number, or name it where there are fewer brokers, and leave other topics alone", () => {
     fc.assert(
       fc.property(changes, ({ brokers, placements, copies }) => {
         copies.delete("t0");
-        const { moves, impossible } = planReplicationFactors(placements, brokers, copies);
+        const { moves, impossible } = planReplicationFactors(brokers, placements, copies);
         const short = placements.filter(({ topic }) => (copies.get(topic) ?? 0) > brokers.length);
         assert.deepEqual(impossible, short);
         for (const { topic, replicas } of after(placements, moves)) {
@@ -43,7 +57,7 @@ describe("plans for another number of copies", () => {
   it("R-OPS-02 move nothing that is there, and go on from wherever an earlier run was cut short", () => {
     fc.assert(
       fc.property(changes, fc.nat(40), ({ brokers, placements, copies }, done) => {
-        const { moves } = planReplicationFactors(placements, brokers, copies);
+        const { moves } = planReplicationFactors(brokers, placements, copies);
         for (const { replicas, from } of moves) {
           const [fewer, more] = replicas.length < from.length ? [replicas, from] : [from, replicas];
           assert.deepEqual(
@@ -52,10 +66,10 @@ describe("plans for another number of copies", () => {
             "the others keep their places",
           );
         }
-        const half = carried(placements, moves.slice(0, done));
-        const rest = planReplicationFactors(half, brokers, copies).moves;
+        const half = after(placements, moves.slice(0, done));
+        const rest = planReplicationFactors(brokers, half, copies).moves;
         assert.equal(copied(moves.slice(0, done)) + copied(rest), copied(moves));
-        assert.deepEqual(planReplicationFactors(carried(half, rest), brokers, copies).moves, []);
+        assert.deepEqual(planReplicationFactors(brokers, after(half, rest), copies).moves, []);
       }),
     );
   });
@@ -63,7 +77,7 @@ describe("plans for another number of copies", () => {
   it("cover as many racks as they can, keep the preferred leader, and one that is in sync", () => {
     fc.assert(
       fc.property(changes, ({ brokers, placements, copies }) => {
-        const { moves } = planReplicationFactors(placements, brokers, copies);
+        const { moves } = planReplicationFactors(brokers, placements, copies);
         const all = new Set(brokers.map(({ rack }) => rack).filter((rack) => rack !== null)).size;
         const isrOf = new Map(placements.map((one) => [name(one), one.isr]));
         for (const move of moves) {
@@ -93,9 +107,10 @@ describe("plans for another number of copies", () => {
 
   it("put no new copy where a broker with two fewer could have taken it", () => {
     fc.assert(
-      fc.property(changes, ({ brokers: places, placements, copies }) => {
-        const brokers = places.map(({ id }) => ({ id, rack: null }));
-        const { moves, impossible } = planReplicationFactors(placements, brokers, copies);
+      fc.property(changes, ({ brokers: places, placements: filled, copies }) => {
+        const brokers = brokersOf(places.length, 0);
+        const placements = filled.map((one) => ({ ...one, size: 0 }));
+        const { moves, impossible } = planReplicationFactors(brokers, placements, copies);
         const possible = placements.filter((one) => !impossible.includes(one));
         const now = loads(after(possible, moves), brokers);
         for (const { replicas, from } of moves) {
@@ -123,7 +138,7 @@ describe("plans for another number of copies", () => {
   ];
   for (const { what, racks, from, copies, to } of TABLE) {
     it(`[${from.replicas.join()}] → ${copies}: ${what}`, () => {
-      const { moves } = planReplicationFactors([from], brokersOf(4, racks), new Map([["a", copies]]));
+      const { moves } = planReplicationFactors(brokersOf(4, racks), [from], new Map([["a", copies]]));
       assert.deepEqual(
         moves.map(({ replicas }) => replicas),
         [to],
@@ -132,17 +147,14 @@ describe("plans for another number of copies", () => {
   }
 
   it("take copies from the fullest brokers", () => {
-    const three = (partition: number): Placement => ({
-      topic: "a",
-      partition,
-      replicas: [partition % 3, (partition + 1) % 3, (partition + 2) % 3],
-    });
-    const other = Array.from({ length: 6 }, (_, partition) => ({ topic: "b", partition, replicas: [2] }));
+    const three = (partition: number) =>
+      empty("a", partition, [partition % 3, (partition + 1) % 3, (partition + 2) % 3]);
+    const other = Array.from({ length: 6 }, (_, partition) => empty("b", partition, [2]));
     const placements = [...Array.from({ length: 6 }, (_, partition) => three(partition)), ...other].map((one) => ({
       ...one,
       isr: one.replicas,
     }));
-    const { moves } = planReplicationFactors(placements, brokersOf(3, 0), new Map([["a", 2]]));
+    const { moves } = planReplicationFactors(brokersOf(3, 0), placements, new Map([["a", 2]]));
     assert.deepEqual(loads(after(placements, moves), brokersOf(3, 0)), [5, 5, 8]);
   });
 });

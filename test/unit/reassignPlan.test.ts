@@ -1,13 +1,23 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import type { Broker, BrokerPlace, Move, Partition, Placement } from "../../components/rollout/planner/model.ts";
+import { planDrain, planSpread } from "../../components/rollout/planner/plan.ts";
 import {
-  type BrokerPlace,
-  type Move,
-  type Placement,
-  planDrain,
-  planSpread,
-} from "../../components/rollout/reassign/plan.ts";
-import { after, brokersOf, clusters, copied, gap, loads, name, racksOf } from "../support/placements.ts";
+  after,
+  brokersOf,
+  clusters,
+  copied,
+  empty,
+  filledClusters,
+  gap,
+  loads,
+  name,
+  racksOf,
+} from "../support/placements.ts";
+
+/** Small partitions are spread over all brokers, whichever have joined. */
+const spreadEmpty = (placements: readonly Partition[], brokers: readonly Broker[]) =>
+  planSpread(brokers, placements, []);
 
 /** What holds of every plan: the same partitions, the same replication factor, known brokers, none twice. */
 function expectSound(before: readonly Placement[], moves: readonly Move[], brokers: readonly BrokerPlace[]): void {
@@ -27,8 +37,8 @@ describe("reassignment plans", () => {
     it("evens brokers out to within one replica, with as few copies as can be, where there are no racks", () => {
       fc.assert(
         fc.property(clusters, ({ brokers: all, placements }) => {
-          const brokers = all.map(({ id }) => ({ id, rack: null }));
-          const moves = planSpread(placements, brokers);
+          const brokers = brokersOf(all.length, 0);
+          const moves = spreadEmpty(placements, brokers);
           expectSound(placements, moves, brokers);
           const now = loads(after(placements, moves), brokers);
           assert.ok(gap(now) <= 1, now.join());
@@ -47,26 +57,28 @@ describe("reassignment plans", () => {
     it("never takes a partition out of a rack, and never makes the brokers more uneven", () => {
       fc.assert(
         fc.property(clusters, ({ brokers, placements }) => {
-          const moves = planSpread(placements, brokers);
+          const moves = spreadEmpty(placements, brokers);
           expectSound(placements, moves, brokers);
           for (const { replicas, from } of moves) assert.ok(racksOf(replicas, brokers) >= racksOf(from, brokers));
           const done = after(placements, moves);
           assert.ok(gap(loads(done, brokers)) <= Math.max(1, gap(loads(placements, brokers))));
-          assert.deepEqual(planSpread(done, brokers), [], "a plan that is carried out leaves nothing to do");
+          assert.deepEqual(spreadEmpty(done, brokers), [], "a plan that is carried out leaves nothing to do");
         }),
       );
     });
 
     it("gives two new brokers of five their share of replicas, of leaders and of each topic", () => {
       const placements = [0, 1, 2].flatMap((topic) =>
-        Array.from({ length: 20 }, (_, partition) => ({
-          topic: `t${topic}`,
-          partition,
-          replicas: [0, 1, 2].map((_id, at) => (partition + at) % 3),
-        })),
+        Array.from({ length: 20 }, (_, partition) =>
+          empty(
+            `t${topic}`,
+            partition,
+            [0, 1, 2].map((_id, at) => (partition + at) % 3),
+          ),
+        ),
       );
       const brokers = brokersOf(5, 0);
-      const moves = planSpread(placements, brokers);
+      const moves = spreadEmpty(placements, brokers);
       const done = after(placements, moves);
       assert.deepEqual(loads(done, brokers), [36, 36, 36, 36, 36]);
       assert.equal(copied(moves), 72);
@@ -80,25 +92,26 @@ describe("reassignment plans", () => {
           ) <= 2,
         );
       }
-      const leaders = brokers.map(({ id }) => done.filter(({ replicas }) => replicas[0] === id).length);
-      assert.ok(gap(leaders) <= 2, leaders.join());
+      for (const topics of [["t0"], ["t1"], ["t2"], ["t0", "t1", "t2"]]) {
+        const leaders = done.filter(({ topic }) => topics.includes(topic)).map(({ replicas }) => replicas[0]);
+        const led = brokers.map(({ id }) => leaders.filter((leader) => leader === id).length);
+        assert.ok(gap(led) <= 2, `${topics.join()}: ${led.join()}`);
+      }
     });
 
     it("keeps a replica of every partition on the one broker of a zone", () => {
-      const placements = Array.from({ length: 1_000 }, (_, n) => ({
-        topic: `t${n % 50}`,
-        partition: Math.floor(n / 50),
-        replicas: [n % 3, (n + 1) % 3, (n + 2) % 3],
-      }));
-      const moves = planSpread(placements, brokersOf(5, 0));
+      const placements = Array.from({ length: 1_000 }, (_, n) =>
+        empty(`t${n % 50}`, Math.floor(n / 50), [n % 3, (n + 1) % 3, (n + 2) % 3]),
+      );
+      const moves = spreadEmpty(placements, brokersOf(5, 0));
       assert.equal(gap(loads(after(placements, moves), brokersOf(5, 0))), 0);
-      const zoned = after(placements, planSpread(placements, brokersOf(5, 3)));
+      const zoned = after(placements, spreadEmpty(placements, brokersOf(5, 3)));
       assert.deepEqual(loads(zoned, brokersOf(5, 3)), [500, 500, 1_000, 500, 500]);
     });
   });
 
   describe("R-OPS-02 drain", () => {
-    const drains = fc.tuple(clusters, fc.nat(8)).map(([cluster, left]) => {
+    const drains = fc.tuple(fc.oneof(clusters, filledClusters), fc.nat(8)).map(([cluster, left]) => {
       const stay = cluster.brokers.slice(0, Math.max(1, Math.min(cluster.brokers.length, left)));
       return { ...cluster, stay, gone: cluster.brokers.slice(stay.length).map(({ id }) => id) };
     });
@@ -106,7 +119,7 @@ describe("reassignment plans", () => {
     it("leaves nothing on the brokers that go, moves nothing else, and covers as many racks as it can", () => {
       fc.assert(
         fc.property(drains, ({ placements, stay, gone }) => {
-          const { moves, impossible } = planDrain(placements, stay, (id) => gone.includes(id));
+          const { moves, impossible } = planDrain(stay, placements, (id) => gone.includes(id));
           expectSound(placements, moves, stay);
           for (const { replicas } of impossible) assert.ok(replicas.length > stay.length);
           const possible = placements.filter((one) => !impossible.includes(one));
@@ -126,9 +139,10 @@ describe("reassignment plans", () => {
 
     it("puts no moved replica where a broker with two fewer could have taken it", () => {
       fc.assert(
-        fc.property(drains, ({ placements, stay: places, gone }) => {
-          const stay = places.map(({ id }) => ({ id, rack: null }));
-          const { moves, impossible } = planDrain(placements, stay, (id) => gone.includes(id));
+        fc.property(drains, ({ placements: filled, stay: places, gone }) => {
+          const placements = filled.map((one) => ({ ...one, size: 0 }));
+          const stay = brokersOf(places.length, 0);
+          const { moves, impossible } = planDrain(stay, placements, (id) => gone.includes(id));
           const now = after(
             placements.filter((one) => !impossible.includes(one)),
             moves,
@@ -146,24 +160,18 @@ describe("reassignment plans", () => {
     });
 
     it("leaves a broker that stays what it has, though it is down", () => {
-      const placements = [
-        { topic: "leaves", partition: 0, replicas: [1, 3] },
-        { topic: "stays", partition: 0, replicas: [0, 1] },
-      ];
+      const placements = [empty("leaves", 0, [1, 3]), empty("stays", 0, [0, 1])];
       const up = brokersOf(3, 0).filter(({ id }) => id !== 1);
-      const { moves, impossible } = planDrain(placements, up, (id) => id >= 3);
+      const { moves, impossible } = planDrain(up, placements, (id) => id >= 3);
       assert.deepEqual([moves.map(({ topic }) => topic), impossible], [["leaves"], []]);
       assert.ok(moves[0]?.replicas.includes(1));
     });
 
     it("names partitions that fewer brokers cannot hold, and moves the others", () => {
-      const placements = [
-        { topic: "three", partition: 0, replicas: [0, 1, 2] },
-        { topic: "one", partition: 0, replicas: [2] },
-      ];
-      const { moves, impossible } = planDrain(placements, brokersOf(2, 0), (id) => id >= 2);
+      const placements = [empty("three", 0, [0, 1, 2]), empty("one", 0, [2])];
+      const { moves, impossible } = planDrain(brokersOf(2, 0), placements, (id) => id >= 2);
       assert.deepEqual(impossible, [placements[0]]);
-      assert.deepEqual(moves, [{ topic: "one", partition: 0, replicas: [0], from: [2] }]);
+      assert.deepEqual(moves, [{ topic: "one", partition: 0, replicas: [0], from: [2], bytes: 0 }]);
     });
   });
 });

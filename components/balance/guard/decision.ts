@@ -1,7 +1,8 @@
 /** When the disk guard throttles producers, and when it expands a volume: pure. */
+
+import type { Volume } from "../../rollout/reassign/volumes.ts";
 import type { Claim } from "../../rollout/volumes/claims.ts";
 import { claimBytes } from "../../rollout/volumes/claims.ts";
-import type { Volume } from "../volumes.ts";
 import { GUARD_RATES } from "./quotas.ts";
 
 /** What the guard keeps of a volume. The sizes of all replicas of a large cluster would not fit into its heap. */

@@ -5,11 +5,12 @@ import { chunks } from "../../../kafka/client/chunks.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explain, explainCode, isTransient, TransientError } from "../../../kafka/client/retry.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
-import { some } from "../../../kafka/values/words.ts";
+import { count, some } from "../../../kafka/values/words.ts";
+import { readVolume, replicaBytes } from "../../rollout/reassign/volumes.ts";
 import type { Claims } from "../../rollout/volumes/kubernetes.ts";
 import type { GuardOrder } from "../order.ts";
-import { readVolume, replicaBytes } from "../volumes.ts";
 import { expandedSize, isFilling, needsSizes, pause, producerRate, threshold, type Usage } from "./decision.ts";
+import { Leftovers } from "./leftovers.ts";
 import { exempt, guardRate, type QuotaEntry, quotaChanges } from "./quotas.ts";
 
 /** A broker that hangs must not keep the guard from the others. */
@@ -50,6 +51,7 @@ export class DiskGuard {
   readonly #say: (line: string) => void;
   /** By broker. One that is down counts as it was last seen for a while: it may come back as full as it was. */
   readonly #volumes = new Map<number, Usage & { readonly seenAt: number }>();
+  readonly #leftovers = new Leftovers();
   readonly #claimAskedAt = new Map<number, number>();
 
   /** @param claims undefined where volumes are not expanded */
@@ -73,6 +75,8 @@ export class DiskGuard {
           if (failure !== undefined)
             this.#say(`watching the volumes of brokers ${[...this.#volumes.keys()].sort((a, b) => a - b).join(", ")}`);
           failure = undefined;
+          // Not waited for: a broker that hangs must not delay the quotas.
+          void this.#unthrottle(cluster);
           await wait(next);
         }
       }).catch((error: unknown) => {
@@ -128,6 +132,16 @@ export class DiskGuard {
     );
     const others = exempt(quotas);
     if (others.length > 0) this.#say(`not throttled, as their client ids have quotas of their own: ${some(others)}`);
+  }
+
+  async #unthrottle(cluster: Cluster): Promise<void> {
+    try {
+      const brokers = await this.#leftovers.remove(cluster);
+      if (brokers > 0)
+        this.#say(`replication throttles removed from ${count(brokers, "broker")}: no reassignment runs`);
+    } catch (error) {
+      if (!isTransient(error)) this.#say(`replication throttles were not checked: ${explain(error)}`);
+    }
   }
 
   async #expand(volume: Usage): Promise<void> {

@@ -3,14 +3,14 @@ import type { Cluster } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { count } from "../../../kafka/values/words.ts";
+import type { Plan } from "../../rollout/planner/model.ts";
+import { planBalance } from "../../rollout/planner/plan.ts";
+import { observeLoad } from "../../rollout/reassign/load.ts";
 import { observeCluster } from "../../rollout/reassign/state.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { goalsOf, isWorthBalancing } from "../goals.ts";
-import { observeLoad } from "../observe.ts";
 import type { BalanceOrder } from "../order.ts";
-import type { Plan } from "../planner/model.ts";
-import { planBalance } from "../planner/plan.ts";
 import { executePlan, type Moved, type MoverOptions, unhealthy } from "./mover.ts";
 import { readersOf } from "./readers.ts";
 import { planLines } from "./table.ts";
@@ -38,15 +38,18 @@ export async function balance(
     out.document(report);
     return code;
   };
+  const refuse = (reason: string) =>
+    end(EXIT.refused, { outcome: "refused", reason }, `refused: ${reason}; try again once that is over`);
   const state = await retryUntil("an answer about replicas", briefly, () => observeCluster(cluster));
   // With a broker missing, a plan would give the others too much.
   const reason = unhealthy(state, replicas) ?? (await retryUntil("the API server", briefly, giveWay));
-  if (reason !== undefined)
-    return end(EXIT.refused, { outcome: "refused", reason }, `refused: ${reason}; try again once that is over`);
+  if (reason !== undefined) return refuse(reason);
 
-  const { brokers, partitions } = await retryUntil("sizes and offsets", briefly, async () =>
-    observeLoad(cluster, state, await readersOf(cluster, state), order.volumeBytes),
+  const { brokers, volumes, partitions } = await retryUntil("sizes and offsets", briefly, async () =>
+    observeLoad(cluster, state, order.volumeBytes, await readersOf(cluster, state)),
   );
+  const silent = brokers.find(({ id }) => !volumes.some((volume) => volume.id === id));
+  if (silent) return refuse(`broker ${silent.id} reports no volume: its log directory may be offline`);
   const full = planBalance(brokers, partitions, goalsOf(within, action === "scheduled"));
   const isLeft = action === "finish" || (action === "scheduled" && !isWorthBalancing(full, within));
   const { moves, ...figures } = isLeft ? { ...full, moves: [], bytes: 0, after: full.before } : full;

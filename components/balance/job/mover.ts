@@ -1,27 +1,13 @@
-/**
- * Carries a plan out, a few throttled copies at a time. It keeps no state of its own: Kafka finishes what has begun, and a run that is
- * killed is simply run again, with a new plan for what is left.
- */
-import { setTimeout as sleep } from "node:timers/promises";
-import { chunks } from "../../../kafka/client/chunks.ts";
-import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
-import {
-  explain,
-  explainCode,
-  isTransient,
-  type RetryOptions,
-  retryUntil,
-  TransientError,
-} from "../../../kafka/client/retry.ts";
+/** How a balance paces its moves: a few copies at a time, and none while the cluster is unhealthy or somebody else needs it. */
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import { explain, isTransient, type RetryOptions } from "../../../kafka/client/retry.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { count, some } from "../../../kafka/values/words.ts";
-import type { BrokerPlace } from "../../rollout/reassign/layout.ts";
+import { added, type BrokerPlace, type Move } from "../../rollout/planner/model.ts";
+import { beginMoves, cancelMoves, UnfinishedError, untilMoved } from "../../rollout/reassign/mover.ts";
 import { type ClusterState, observeCluster, partitionName } from "../../rollout/reassign/state.ts";
-import { throttle, throttleRunning, unthrottle } from "../../rollout/reassign/throttle.ts";
+import { readVolume } from "../../rollout/reassign/volumes.ts";
 import { electPreferred } from "../../rollout/settle/leaders.ts";
-import { groupBy } from "../groupBy.ts";
-import type { SizedMove } from "../planner/model.ts";
-import { readVolume } from "../volumes.ts";
 import { MoveQueue } from "./queue.ts";
 
 export interface MoverOptions {
@@ -45,14 +31,12 @@ export interface Moved {
   readonly bytes: number;
 }
 
-const LOOK_MS = 1_000;
-const SAY_MS = 10_000;
 const TOLERANCE_MS = 30_000;
 /** A replica that has left frees its space a minute later (`file.delete.delay.ms`). */
 const ROOM_MS = 120_000;
-const PARTITIONS_PER_REQUEST = 5_000;
-/** UNKNOWN_TOPIC_OR_PARTITION, NO_REASSIGNMENT_IN_PROGRESS: deleted or finished meanwhile. */
-const HARMLESS = [0, 3, 85];
+
+/** Ends a balance at once. Throttles stay for the copies that run; whoever comes next waits for those and removes them. */
+class PausedError extends Error {}
 
 /** Why no copy should run now: it would compete with replicas that have to catch up. */
 export function unhealthy({ brokers, partitions }: ClusterState, replicas: number): string | undefined {
@@ -64,53 +48,50 @@ export function unhealthy({ brokers, partitions }: ClusterState, replicas: numbe
 }
 
 /** Without moves it waits for those that run, elects preferred leaders and removes throttles. */
-export async function executePlan(
-  cluster: Cluster,
-  moves: readonly SizedMove[],
-  options: MoverOptions,
-): Promise<Moved> {
+export async function executePlan(cluster: Cluster, moves: readonly Move[], options: MoverOptions): Promise<Moved> {
   const { retry, tolerance = TOLERANCE_MS } = options;
-  const ask = <T>(attempt: () => Promise<T>) => retryUntil("an answer about reassignments", retry, attempt);
   const queue = new MoveQueue(moves, options.brokers, Date.now());
   const end = (outcome: Moved["outcome"], reason?: string): Moved => {
     if (queue.skipped.length > 0) retry.say(`left alone, as others changed them meanwhile: ${some(queue.skipped)}`);
     return { outcome, ...(reason === undefined ? {} : { reason }), partitions: queue.moved, bytes: queue.copied };
   };
-  await ask(async () => throttleRunning(cluster, await observeCluster(cluster), options.throttle));
-  let [healthyAt, busyAt, saidAt] = [Date.now(), Date.now(), Date.now()];
-  for (let pause = 0; Date.now() < retry.deadline; pause = LOOK_MS) {
-    await sleep(pause);
-    const state = await ask(() => observeCluster(cluster));
+  let [healthyAt, busyAt] = [Date.now(), Date.now()];
+  let said: string | undefined;
+  let cancelled: string | undefined;
+  const step = async (state: ClusterState) => {
+    if (cancelled !== undefined) return [];
     const now = Date.now();
     queue.update(state, now);
-    const other = await ask(options.giveWay);
-    // Throttles stay for the copies that run; whoever comes next waits for those and removes them.
-    if (other !== undefined) return end("paused", other);
+    const other = await options.giveWay();
+    if (other !== undefined) throw new PausedError(other);
 
     // Not retried on this state: a broker that has crashed is listed for some seconds more, and may never answer again.
     const problem =
       unhealthy(state, options.brokers.length) ?? (await failureOf(beginNext(cluster, state, queue, options)));
+    if (problem !== undefined && problem !== said) retry.say(problem);
+    said = problem;
     if (problem === undefined) healthyAt = now;
     else if (now - healthyAt > tolerance) {
-      await ask(() => cancel(cluster, queue));
-      await ask(() => removeThrottles(cluster));
-      return end("cancelled", problem);
+      await cancelMoves(cluster, queue.cancellable(await observeCluster(cluster)));
+      cancelled = problem;
     }
-
+    const open = queue.open(state);
     if (problem !== undefined || queue.running.length > 0 || state.partitions.some(({ moving }) => moving))
       busyAt = now;
-    else if (queue.size === 0 || now - busyAt > ROOM_MS) {
-      await ask(() => removeThrottles(cluster));
-      await electPreferred(cluster, retry);
-      const full = `no room for ${count(queue.size, "partition")} beside what is there; raise kafka.storage.data`;
-      return queue.size === 0 ? end("done") : end("cancelled", full);
-    }
-    if (now - saidAt < SAY_MS) continue;
-    saidAt = now;
-    const progress = `moved ${queue.moved}/${count(moves.length, "partition")}, ${humanBytes(queue.copied)}`;
-    retry.say(problem ?? (queue.size > 0 ? progress : "waiting for the reassignments that run"));
+    else if (now - busyAt > ROOM_MS && open.length > 0)
+      cancelled = `no room for ${count(open.length, "partition")} beside what is there; raise kafka.storage.data`;
+    return open;
+  };
+  try {
+    await untilMoved(cluster, options, step);
+  } catch (error) {
+    if (error instanceof PausedError) return end("paused", error.message);
+    if (error instanceof UnfinishedError) return end("paused", "kafka.rebalance.timeout is over");
+    throw error;
   }
-  return end("paused", "kafka.rebalance.timeout is over");
+  if (cancelled !== undefined) return end("cancelled", cancelled);
+  await electPreferred(cluster, retry);
+  return end("done");
 }
 
 /** Why an attempt has failed, where a later one may succeed. */
@@ -133,43 +114,10 @@ async function beginNext(
   const volumes = await Promise.all(state.brokers.map((broker) => readVolume(cluster, broker, false)));
   const room = volumes.flatMap((one) => (one ? [[one.id, one.free - options.keepFree(one.id)] as const] : []));
   const steps = queue.next(state, new Map(room));
-  const copies = steps.filter(({ from, replicas }) => replicas.some((id) => !from.includes(id)));
-  if (options.throttle !== null && copies.length > 0) await throttle(cluster, state, copies, options.throttle);
-  await reassign(cluster, steps);
+  await beginMoves(cluster, state, steps, options.throttle);
   queue.begun(steps, Date.now());
-  for (const { topic, partition, from, replicas, bytes } of copies)
+  for (const { topic, partition, from, replicas, bytes } of steps.filter((step) => added(step).length > 0))
     options.retry.say(
       `~ ${partitionName(topic, partition)}  [${from.join(", ")}] → [${replicas.join(", ")}]  ${humanBytes(bytes)}`,
     );
-}
-
-async function cancel(cluster: Cluster, queue: MoveQueue): Promise<void> {
-  const steps = queue.cancellable(await observeCluster(cluster)).map((step) => ({ ...step, replicas: null }));
-  await reassign(cluster, steps);
-}
-
-async function removeThrottles(cluster: Cluster): Promise<void> {
-  const state = await observeCluster(cluster);
-  // Somebody else's reassignment may still need them.
-  if (!state.partitions.some(({ moving }) => moving)) await unthrottle(cluster, state);
-}
-
-/** Replicas of null cancel a reassignment: Kafka deletes what was copied. */
-async function reassign(
-  cluster: Cluster,
-  moves: readonly (Pick<SizedMove, "topic" | "partition"> & { readonly replicas: readonly number[] | null })[],
-): Promise<void> {
-  for (const batch of chunks(moves, PARTITIONS_PER_REQUEST)) {
-    const topics = [...groupBy(batch, ({ topic }) => topic)].map(([name, all]) => ({
-      name,
-      partitions: all.map(({ partition, replicas }) => ({
-        partitionIndex: partition,
-        replicas: replicas && [...replicas],
-      })),
-    }));
-    const answer = await cluster.call("controller", "AlterPartitionReassignments", CHANGE_TIMEOUT, true, topics);
-    const results = [answer, ...answer.responses.flatMap(({ partitions }) => partitions)];
-    const refused = results.find(({ errorCode }) => !HARMLESS.includes(errorCode));
-    if (refused) throw new TransientError(`reassignment: ${explainCode(refused.errorCode, refused.errorMessage)}`);
-  }
 }

@@ -1,4 +1,4 @@
-/** Whether an `up` or another balance needs the cluster: two that move replicas at once could put one on a broker that is about to go. */
+/** Whether an `up`, a rolling restart or another balance needs the cluster: two that move replicas at once could put one on a broker that is about to go. */
 import type { PreflightOrder } from "../../rollout/job.ts";
 import type { BalanceOrder } from "../order.ts";
 
@@ -10,6 +10,16 @@ export interface Job {
   };
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
 }
+
+/** What is read of a StatefulSet. */
+export interface NodeSet {
+  readonly metadata: { readonly name: string; readonly generation: number };
+  readonly spec: { readonly replicas: number };
+  readonly status?: { readonly observedGeneration?: number; readonly updatedReplicas?: number };
+}
+
+/** The Job that looks for renewed certificates ends within seconds, unless it has nodes to restart. */
+const RENEWAL_LOOK_MS = 60_000;
 
 /** The first of each pair comes as soon as its pod has ended. */
 const [SUCCEEDED, FAILED] = [
@@ -45,10 +55,22 @@ export function reasonToGiveWay(
   const up =
     [...named(names.preflight), ...named(names.settle)].find(isActive) ?? named(names.preflight).find(hasDrained);
   if (up) return `an \`up\` is under way (Job ${up.metadata.name})`;
+  const renewal = named(names.renewals).find(
+    (job) => isActive(job) && Date.now() - Date.parse(job.metadata.creationTimestamp) > RENEWAL_LOOK_MS,
+  );
+  if (renewal) return `nodes restart for renewed certificates (Job ${renewal.metadata.name})`;
   const [first] = named(names.balance)
     .filter(isActive)
     .sort((a, b) => (age(a) < age(b) ? -1 : 1));
   return first && !pod.startsWith(`${first.metadata.name}-`)
     ? `Job ${first.metadata.name} balances already`
     : undefined;
+}
+
+/** Between two brokers of a rolling restart Kafka looks healthy, and no Job runs: only the StatefulSet shows that more are to come. */
+export function rollingRestart(sets: readonly (NodeSet | undefined)[]): string | undefined {
+  const isRolling = ({ metadata, spec, status }: NodeSet) =>
+    (status?.observedGeneration ?? 0) < metadata.generation || (status?.updatedReplicas ?? 0) < spec.replicas;
+  const rolling = sets.find((set) => set && isRolling(set));
+  return rolling && `a rolling restart is under way (StatefulSet ${rolling.metadata.name})`;
 }

@@ -1,7 +1,7 @@
 /** A plan as people read it. */
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { count } from "../../../kafka/values/words.ts";
-import type { BrokerLoad, Plan } from "../planner/model.ts";
+import { added, type BrokerLoad, incoming, type Plan } from "../../rollout/planner/model.ts";
 
 const COLUMNS: readonly (readonly [title: string, text: (load: BrokerLoad) => string])[] = [
   ["broker", ({ id }) => String(id)],
@@ -23,10 +23,11 @@ export function planLines(plan: Plan, within: number, throttle: number | null): 
 }
 
 function summary({ moves, bytes, leastBytes, unbalanced }: Plan, within: number, throttle: number | null): string[] {
-  const copies = moves.filter(({ from, replicas }) => replicas.some((id) => !from.includes(id)));
+  const copies = moves.filter((move) => added(move).length > 0);
+  const busiest = Math.max(0, ...incoming(copies).values());
   const leaders = moves.length - copies.length;
   const time =
-    throttle === null ? "" : `, at least ${duration(busiest(copies) / throttle)} at ${humanBytes(throttle)}/s a broker`;
+    throttle === null ? "" : `, at least ${duration(busiest / throttle)} at ${humanBytes(throttle)}/s a broker`;
   const least =
     unbalanced.length === 0 && leastBytes <= bytes ? ` No plan copies less than ${humanBytes(leastBytes)}.` : "";
   const lines = [
@@ -36,16 +37,6 @@ function summary({ moves, bytes, leastBytes, unbalanced }: Plan, within: number,
       `No move evens out broker ${unbalanced.join(", ")}: racks, the replication factor or large partitions prevent it. More partitions or brokers would help.`,
   ].filter((line) => line !== false);
   return lines.length > 0 ? lines : [`Nothing to move: no busy broker is more than ${within} % over the average.`];
-}
-
-/** Bytes that come to the broker which gets the most. */
-function busiest(copies: Plan["moves"]): number {
-  const coming = new Map<number, number>();
-  for (const { from, replicas, bytes } of copies) {
-    const added = replicas.filter((id) => !from.includes(id));
-    for (const id of added) coming.set(id, (coming.get(id) ?? 0) + bytes / added.length);
-  }
-  return Math.max(0, ...coming.values());
 }
 
 const duration = (seconds: number): string =>

@@ -24,6 +24,8 @@ export interface ServeOptions {
   readonly stopped: AbortSignal;
   /** Consumer groups that nothing is told of: regular expressions of their names. */
   readonly excludeGroup: readonly string[];
+  /** Bytes that the stack declares for each data volume; default unknown. */
+  readonly volumeBytes?: number | undefined;
   /** Folder that says when restores were last proven. */
   readonly provenRestores?: string;
   /** Folder with the catalogues of teams; default none. */
@@ -43,7 +45,7 @@ export async function serve(
   const say = (line: string): void => {
     out.line(`${new Date().toISOString()} ${line}`);
   };
-  const disks = new DiskMetrics(say);
+  const disks = new DiskMetrics(say, options.volumeBytes);
   const further = () => [provenRestores(options.provenRestores), ...disks.families()];
   const catalogues = () => readCatalogues(options.catalogues, say);
   const exporter = new Exporter(timeout, say, Date.now, excluded(options.excludeGroup), further, catalogues);

@@ -232,10 +232,9 @@ async function arrivals(cluster: Cluster, options: PreflightOptions, retry: Retr
     if (names.length > 0) throw new TransientError(`${count(names.length, "partition")} still to move: ${some(names)}`);
   });
   // Left by a run that was cut short, they would hold up replicas that have to catch up now.
-  await retryUntil("removal of throttles", briefly(options, retry), async () => {
-    const state = await observeCluster(cluster);
-    if (!state.partitions.some(({ moving }) => moving)) await unthrottle(cluster, state);
-  });
+  await retryUntil("removal of throttles", briefly(options, retry), async () =>
+    unthrottle(cluster, await observeCluster(cluster)),
+  );
 }
 
 /** The problems that are still there after the wait, which begins anew with each replica that is back; none as soon as there are none. */

@@ -25,7 +25,7 @@ export interface Change {
  */
 export async function onBrokers(
   cluster: Cluster,
-  brokers: readonly BrokerNode[],
+  brokers: readonly Omit<BrokerNode, "rack">[],
   keys: readonly string[],
   change: (set: ReadonlySet<string>, known: ReadonlySet<string>) => Change["configs"],
 ): Promise<number> {

@@ -1,37 +1,30 @@
 /**
- * Carries moves out: throttled, with progress, and so that a run which is cut short is taken up by the next one. Kafka
- * itself keeps what was begun (KIP-455); what is still to begin follows from where replicas are.
+ * The moves of an `up`: emptying brokers that go, and filling those that have joined. A whole plan is handed to Kafka at once, so
+ * that it is finished even if the Job is not.
  */
-import { setTimeout as sleep } from "node:timers/promises";
-import { weighed } from "../../../kafka/client/chunks.ts";
-import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+
+import type { Cluster } from "../../../kafka/client/connection.ts";
+import { retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { sum } from "../../../kafka/values/lists.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { count, some } from "../../../kafka/values/words.ts";
-import type { Move, Placement } from "./layout.ts";
-import { planDrain, planSpread } from "./plan.ts";
-import { withoutRoom } from "./room.ts";
-import { type ClusterState, observeCluster, partitionName, targets } from "./state.ts";
-import { throttle, throttleRunning, unthrottle } from "./throttle.ts";
+import type { Broker, Move, Placement } from "../planner/model.ts";
+import { planDrain, planSpread } from "../planner/plan.ts";
+import { observeLoad, observeSizes } from "./load.ts";
+import { beginMoves, type MoveOptions, untilMoved } from "./mover.ts";
+import { type ClusterState, observeCluster, partitionName } from "./state.ts";
+import { withoutRoom } from "./volumes.ts";
 
-export interface ReassignOptions {
-  readonly retry: RetryOptions;
-  /** Bytes a second and broker; null for no limit. Undefined leaves moves alone that run already. */
-  readonly throttle: number | null | undefined;
+export interface DrainOptions extends MoveOptions {
   /** Take brokers as they are: do not ask whether they have room for what moves, nor wait for those that are down; default false. */
   readonly asTheyAre?: boolean;
   /** How late a broker may hear what the controller has done, in ms; default 5 s. */
   readonly lag?: number | undefined;
 }
 
-/** A KRaft controller takes 10,000 records a request; half of that leaves room for its own. */
-const PARTITIONS_PER_REQUEST = 5_000;
-const UNKNOWN_TOPIC = 3;
 const LAG_MS = 5_000;
 /** The Job that grows volumes runs beside the one that spreads replicas. */
 const GROWTH_MS = 300_000;
-const LOOK_MS = 1_000;
-const SAY_MS = 10_000;
 
 /** What a request of this kind ends with where it cannot be done at all. */
 export class ImpossibleError extends Error {}
@@ -41,19 +34,21 @@ export class ImpossibleError extends Error {}
  * @returns partitions that were moved
  * @throws ImpossibleError where a partition has more replicas than brokers stay, or they have no room; TransientError at the deadline
  */
-export async function drain(cluster: Cluster, replicas: number, options: ReassignOptions): Promise<number> {
+export async function drain(cluster: Cluster, replicas: number, options: DrainOptions): Promise<number> {
   const { lag = LAG_MS } = options;
   const goes = (id: number) => id >= replicas;
   let moved = 0;
   let still = new Map<string, number>();
-  await untilDone(cluster, options, async (state) => {
+  await untilMoved(cluster, options, async (state) => {
     const open = state.partitions.filter((one) => one.replicas.some(goes) || one.target.some(goes));
     still = stillSince(still, open);
-    if (!open.some(({ target }) => target.some(goes))) return open;
     // The broker that was asked may not know yet what the controller has just finished, for this run or for one before it.
-    const isKnown = (one: Placement) => Date.now() - (still.get(partitionName(one.topic, one.partition)) ?? 0) >= lag;
-    const stay = state.brokers.filter(({ id }) => !goes(id));
-    const { moves, impossible } = planDrain(targets(state).filter(isKnown), stay, goes);
+    const now = Date.now();
+    const isKnown = (one: Placement) => now - (still.get(partitionName(one.topic, one.partition)) ?? 0) >= lag;
+    if (!open.some((one) => one.target.some(goes) && isKnown(one))) return open;
+    const { brokers, volumes, partitions } = await observeSizes(cluster, state);
+    const stay = brokers.filter(({ id }) => !goes(id));
+    const { moves, impossible } = planDrain(stay, partitions.filter(isKnown), goes);
     if (impossible.length > 0 && stay.length < replicas && !options.asTheyAre) {
       throw new TransientError(`${stay.length}/${replicas} brokers that stay are up, too few for what others hold`);
     }
@@ -66,14 +61,14 @@ export async function drain(cluster: Cluster, replicas: number, options: Reassig
           "keep more brokers, or delete those topics, or give them fewer replicas",
       );
     }
-    const full = options.asTheyAre ? [] : await withoutRoom(cluster, state.brokers, moves);
+    const full = options.asTheyAre ? [] : withoutRoom(volumes, moves);
     if (full.length > 0) {
       const remedy =
         "grow kafka.storage.data in an `up` before, keep more brokers, or shorten retention; where that disk holds other things as well, allow the rule preflight";
       throw new ImpossibleError(`too little room on brokers that stay: ${some(full)}; ${remedy}`);
     }
+    await beginAll(cluster, state, moves, options);
     moved += moves.length;
-    await beginMoves(cluster, state, moves, options);
     for (const { topic, partition } of moves) still.delete(partitionName(topic, partition));
     return open;
   });
@@ -89,135 +84,57 @@ function stillSince(before: ReadonlyMap<string, number>, partitions: ClusterStat
 }
 
 /**
- * Evens out how many replicas the brokers with ids below `replicas` hold, once. Volumes that are about to grow get a while for it.
+ * Gives the brokers that have joined their share, once. Volumes that are about to grow get a while for it.
  * @returns partitions that were moved
  * @throws TransientError where brokers have no room for what would move, or at the deadline
  */
-export async function spread(cluster: Cluster, replicas: number, options: ReassignOptions): Promise<number> {
+export async function spread(
+  cluster: Cluster,
+  replicas: number,
+  joined: readonly number[],
+  options: MoveOptions,
+): Promise<number> {
   const { retry } = options;
-  const plan = (state: ClusterState) =>
-    planSpread(
-      targets(state),
-      state.brokers.filter(({ id }) => id < replicas),
-    );
   const growth = { ...retry, deadline: Math.min(retry.deadline, Date.now() + GROWTH_MS) };
-  await retryUntil("room on brokers that joined", growth, async () => {
-    const state = await observeCluster(cluster);
-    const full = await withoutRoom(cluster, state.brokers, plan(state));
-    if (full.length === 0) return;
+  const moves = await retryUntil("room on brokers that joined", growth, async () => {
+    const { brokers, volumes, partitions } = await observeLoad(cluster, await observeCluster(cluster));
+    const stay = brokers.filter(({ id }) => id < replicas);
+    if (stay.length < replicas) throw new TransientError(`${stay.length}/${replicas} brokers are up`);
+    const planned = planSpread(expanded(stay, joined), partitions, joined);
+    const full = withoutRoom(volumes, planned);
+    if (full.length === 0) return planned;
     const remedy = "grow kafka.storage.data, or leave replicas where they are by kafka.rebalance.onScaleUp";
     throw new TransientError(`too little room for an even share: ${some(full)}; ${remedy}`);
   });
-  return executeMoves(cluster, plan, options);
+  await executeMoves(cluster, moves, options);
+  return moves.length;
 }
 
-/**
- * Makes one plan, begins its moves, and waits until nothing moves any more.
- * @returns partitions that were moved
- */
-export async function executeMoves(
-  cluster: Cluster,
-  plan: (state: ClusterState) => readonly Move[],
-  options: ReassignOptions,
-): Promise<number> {
-  let moves: readonly Move[] | undefined;
-  await untilDone(cluster, options, async (state) => {
-    if (moves === undefined) {
-      const planned = plan(state);
-      await beginMoves(cluster, state, planned, options);
-      moves = planned;
-      const begun = new Set(planned.map(({ topic, partition }) => partitionName(topic, partition)));
-      return state.partitions.filter((one) => one.moving || begun.has(partitionName(one.topic, one.partition)));
-    }
-    return state.partitions.filter(({ moving }) => moving);
+/** A new broker's volume starts with the size that the StatefulSet was created with, and may not have been expanded yet. */
+function expanded(brokers: readonly Broker[], joined: readonly number[]): Broker[] {
+  const least = Math.min(...brokers.filter(({ id }) => !joined.includes(id)).map(({ capacity }) => capacity));
+  return brokers.map((broker) => ({ ...broker, capacity: Math.max(broker.capacity, least) }));
+}
+
+/** Begins moves, and waits until nothing moves any more; that includes reassignments which ran already. */
+export async function executeMoves(cluster: Cluster, moves: readonly Move[], options: MoveOptions): Promise<void> {
+  let waiting = moves;
+  await untilMoved(cluster, options, async (state) => {
+    await beginAll(cluster, state, waiting, options);
+    const open = [...waiting, ...state.partitions.filter(({ moving }) => moving)];
+    waiting = [];
+    return open;
   });
-  return moves?.length ?? 0;
 }
 
-/** Waits for reassignments that run already. */
-export async function awaitRunning(cluster: Cluster, options: ReassignOptions): Promise<void> {
-  await executeMoves(cluster, () => [], options);
-}
-
-/** Repeats a step until it leaves no partition to wait for, and tells how far it is; then takes throttles away. */
-async function untilDone(
-  cluster: Cluster,
-  { retry, throttle: limit }: ReassignOptions,
-  step: (state: ClusterState) => Promise<ClusterState["partitions"]>,
-): Promise<void> {
-  const start = Date.now();
-  let [said, most] = [0, 0];
-  let quiet = 0;
-  const rate = limit ?? null;
-  for (let isFirst = limit !== undefined; ; isFirst = false) {
-    const { state, open } = await retryUntil("an answer about reassignments", retry, async () => {
-      const seen = await observeCluster(cluster);
-      if (isFirst) await throttleRunning(cluster, seen, rate);
-      return { state: seen, open: await step(seen) };
-    });
-    // Metadata of one broker may be a moment behind: only a second look in a row ends the wait.
-    quiet = open.length === 0 ? quiet + 1 : 0;
-    if (open.length === 0 && (quiet > 1 || most === 0)) {
-      await retryUntil("removal of throttles", retry, () => finish(cluster, state, retry));
-      return;
-    }
-    most = Math.max(most, open.length);
-    const seconds = Math.round((Date.now() - start) / 1000);
-    const names = some(open.map(({ topic, partition }) => partitionName(topic, partition)));
-    if (Date.now() > retry.deadline) {
-      const limit =
-        rate === null
-          ? ""
-          : `. Where brokers take in more than the throttle of ${humanBytes(rate)}/s no replica gets there`;
-      throw new TransientError(
-        `after ${seconds} s ${count(open.length, "partition")} still to move: ${names}; the next run goes on from here${limit}`,
-      );
-    }
-    if (open.length > 0 && Date.now() - said > SAY_MS) {
-      said = Date.now();
-      retry.say(`moved ${most - open.length}/${count(most, "partition")} (${seconds} s), next ${names}`);
-    }
-    await sleep(Math.min(LOOK_MS, 100 + (Date.now() - start) / 10));
-  }
-}
-
-async function finish(cluster: Cluster, state: ClusterState, retry: RetryOptions): Promise<void> {
-  // Somebody else's reassignment may still need its throttle.
-  if (state.partitions.some(({ moving }) => moving)) return;
-  const lifted = await unthrottle(cluster, state);
-  if (lifted > 0) retry.say(`throttles taken away from ${count(lifted, "topic or broker")}`);
-}
-
-export async function beginMoves(
+async function beginAll(
   cluster: Cluster,
   state: ClusterState,
   moves: readonly Move[],
-  options: ReassignOptions,
+  { retry, throttle = null }: MoveOptions,
 ): Promise<void> {
   if (moves.length === 0) return;
-  const rate = options.throttle ?? null;
-  options.retry.say(
-    `moving ${count(moves.length, "partition")}${rate === null ? "" : `, at most ${rate} bytes a second and broker`}`,
-  );
-  if (rate !== null) await throttle(cluster, state, moves, rate);
-  for (const batch of weighed(moves, () => 1, PARTITIONS_PER_REQUEST)) {
-    const topics = new Map<string, { partitionIndex: number; replicas: number[] }[]>();
-    for (const { topic, partition, replicas } of batch) {
-      topics.set(topic, [...(topics.get(topic) ?? []), { partitionIndex: partition, replicas: [...replicas] }]);
-    }
-    const answer = await cluster.call(
-      "controller",
-      "AlterPartitionReassignments",
-      CHANGE_TIMEOUT,
-      true,
-      [...topics].map(([name, partitions]) => ({ name, partitions })),
-    );
-    const results = answer.responses.flatMap(({ name, partitions }) =>
-      partitions.map((one) => ({ ...one, name: partitionName(name, one.partitionIndex) })),
-    );
-    // A topic that was deleted meanwhile needs no move.
-    const refused = results.find(({ errorCode }) => errorCode !== 0 && errorCode !== UNKNOWN_TOPIC);
-    if (answer.errorCode !== 0) throw new TransientError(explainCode(answer.errorCode, answer.errorMessage));
-    if (refused) throw new TransientError(`${refused.name}: ${explainCode(refused.errorCode, refused.errorMessage)}`);
-  }
+  const limit = throttle === null ? "" : `, at most ${humanBytes(throttle)}/s a broker`;
+  retry.say(`moving ${count(moves.length, "partition")}, ${humanBytes(sum(moves.map(({ bytes }) => bytes)))}${limit}`);
+  await beginMoves(cluster, state, moves, throttle);
 }

@@ -1,7 +1,7 @@
 /** Where replicas are, and where running reassignments take them. */
 import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
 import { explainCode, TransientError } from "../../../kafka/client/retry.ts";
-import type { BrokerPlace, Placement } from "./layout.ts";
+import type { BrokerPlace, Placement } from "../planner/model.ts";
 
 export interface BrokerNode extends BrokerPlace {
   readonly host: string;
@@ -66,7 +66,3 @@ export async function observeCluster(cluster: Cluster): Promise<ClusterState> {
 
 /** `topic-partition`, as Kafka's own tools write it. */
 export const partitionName = (topic: string, partition: number): string => `${topic}-${partition}`;
-
-/** Where replicas will be once nothing moves any more: what plans are made from. */
-export const targets = (state: ClusterState): Placement[] =>
-  state.partitions.map(({ topic, partition, target }) => ({ topic, partition, replicas: target }));

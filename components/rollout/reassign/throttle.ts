@@ -5,9 +5,9 @@
 import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
+import { added, type Move } from "../planner/model.ts";
 import { alter, type Change, onBrokers } from "./configs.ts";
-import type { Move } from "./layout.ts";
-import type { ClusterState } from "./state.ts";
+import type { BrokerNode, ClusterState } from "./state.ts";
 
 const RATES = ["leader.replication.throttled.rate", "follower.replication.throttled.rate"] as const;
 const [LEADER, FOLLOWER] = [
@@ -31,11 +31,12 @@ export async function throttle(
   const value = String(rate);
   await onBrokers(cluster, brokers, RATES, () => RATES.map((name) => ({ name, configOperation: SET, value })));
   const topics = new Map<string, { leader: string[]; follower: string[] }>();
-  for (const { topic, partition, replicas, from } of moves) {
+  for (const move of moves) {
+    const { topic, partition, from } = move;
     const entry = topics.get(topic) ?? { leader: [], follower: [] };
     topics.set(topic, entry);
     entry.leader.push(...from.map((id) => `${partition}:${id}`));
-    entry.follower.push(...replicas.filter((id) => !from.includes(id)).map((id) => `${partition}:${id}`));
+    entry.follower.push(...added(move).map((id) => `${partition}:${id}`));
   }
   const sizes = new Map<string, number>();
   for (const { topic } of partitions) sizes.set(topic, (sizes.get(topic) ?? 0) + 1);
@@ -44,14 +45,12 @@ export async function throttle(
     (sizes.get(topic) ?? 0) > MOST_LISTED
       ? { configOperation: SET, value: "*" }
       : { configOperation: APPEND, value: replicas.join(",") };
-  const changes = [...topics]
-    .filter(([, { follower }]) => follower.length > 0)
-    .map(([topic, { leader, follower }]) =>
-      ofTopic(topic, [
-        { name: LEADER, ...held(topic, leader) },
-        { name: FOLLOWER, ...held(topic, follower) },
-      ]),
-    );
+  const changes = [...topics].map(([topic, { leader, follower }]) =>
+    ofTopic(topic, [
+      { name: LEADER, ...held(topic, leader) },
+      { name: FOLLOWER, ...held(topic, follower) },
+    ]),
+  );
   await alter(cluster, "controller", changes);
 }
 
@@ -72,8 +71,12 @@ export async function throttleRunning(
   );
 }
 
-/** @returns how many topics and brokers had a limit */
+/**
+ * Removes nothing while a reassignment runs: somebody else's may still need its throttle.
+ * @returns how many topics and brokers had a limit
+ */
 export async function unthrottle(cluster: Cluster, state: ClusterState): Promise<number> {
+  if (state.partitions.some(({ moving }) => moving)) return 0;
   const names = [...new Set(state.partitions.map(({ topic }) => topic))];
   const described = await describeTopics(cluster, names, [LEADER, FOLLOWER]);
   const topics = described.flatMap(({ resourceName, configs }) => {
@@ -90,11 +93,14 @@ export async function unthrottle(cluster: Cluster, state: ClusterState): Promise
       : [];
   });
   await alter(cluster, "controller", topics);
-  const brokers = await onBrokers(cluster, state.brokers, RATES, (set) =>
+  return topics.length + (await removeRates(cluster, state.brokers));
+}
+
+/** Without rates the lists on topics limit nothing. @returns how many brokers had one */
+export const removeRates = (cluster: Cluster, brokers: readonly Omit<BrokerNode, "rack">[]): Promise<number> =>
+  onBrokers(cluster, brokers, RATES, (set) =>
     RATES.filter((name) => set.has(name)).map((name) => ({ name, configOperation: DELETE })),
   );
-  return topics.length + brokers;
-}
 
 const ofTopic = (resourceName: string, configs: Change["configs"]): Change => ({
   resourceType: ConfigResourceTypes.TOPIC,

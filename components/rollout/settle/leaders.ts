@@ -3,6 +3,7 @@
 import { chunks } from "../../../kafka/client/chunks.ts";
 import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
 import { observeCluster, type PartitionState, partitionName } from "../reassign/state.ts";
 
 const PARTITIONS_PER_REQUEST = 1_000;
@@ -30,9 +31,8 @@ function elsewhere(partitions: readonly PartitionState[]): PartitionState[] {
 }
 
 async function elect(cluster: Cluster, batch: readonly PartitionState[]): Promise<void> {
-  const topics = new Map<string, number[]>();
-  for (const { topic, partition } of batch) topics.set(topic, [...(topics.get(topic) ?? []), partition]);
-  const request = [...topics].map(([name, partitions]) => ({ name, partitions }));
+  const topics = [...groupBy(batch, ({ topic }) => topic)];
+  const request = topics.map(([name, all]) => ({ name, partitions: all.map(({ partition }) => partition) }));
   const answer = await cluster.call("controller", "ElectLeaders", request, CHANGE_TIMEOUT);
   if (answer.errorCode !== 0) throw new TransientError(explainCode(answer.errorCode, null));
   for (const { name, partitions } of answer.topics) {

@@ -10,8 +10,8 @@ import { count, some } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { uncordon } from "../reassign/cordon.ts";
-import { awaitRunning, drain, spread } from "../reassign/reassign.ts";
-import { type ClusterState, observeCluster, partitionName, targets } from "../reassign/state.ts";
+import { drain, executeMoves, spread } from "../reassign/reassign.ts";
+import { type ClusterState, observeCluster, partitionName } from "../reassign/state.ts";
 import { electPreferred } from "./leaders.ts";
 import { prepareQuorum } from "./prepareQuorum.ts";
 import { unregister } from "./unregister.ts";
@@ -54,7 +54,7 @@ export async function settle(cluster: Cluster, options: SettleOptions, out: Outp
   const voters = options.voters ? await addVoters(cluster, options.voters, retry) : [];
   // Brokers that dedicated controllers have taken over from.
   const left = options.voters ? await removeVoters(cluster, { stay: [...options.voters.keys()] }, retry) : [];
-  await awaitRunning(cluster, moving);
+  await executeMoves(cluster, [], moving);
   // One that was about to go and stays after all, or that has the id of one that went.
   await retryUntil("brokers that stay", retry, async () =>
     uncordon(
@@ -72,7 +72,7 @@ export async function settle(cluster: Cluster, options: SettleOptions, out: Outp
     out.line(`${brokers(joined)} hold few replicas; kafka.rebalance.onScaleUp says to leave it so`);
   if (joined.length > 0 && options.spread) {
     out.progress(`spreading onto ${brokers(joined)}`);
-    moved = await spread(cluster, replicas, moving);
+    moved = await spread(cluster, replicas, joined, moving);
     await inSync(cluster, retry);
   }
   const elected = await electPreferred(cluster, retry);
@@ -127,7 +127,7 @@ async function inSync(cluster: Cluster, retry: RetryOptions): Promise<void> {
 /** Brokers that hold less than half of what a broker holds on average. */
 export function newcomers(state: ClusterState): number[] {
   const load = new Map(state.brokers.map(({ id }) => [id, 0]));
-  for (const { replicas } of targets(state)) for (const id of replicas) load.set(id, (load.get(id) ?? 0) + 1);
+  for (const { target } of state.partitions) for (const id of target) load.set(id, (load.get(id) ?? 0) + 1);
   const mean = [...load.values()].reduce((sum, one) => sum + one, 0) / Math.max(1, load.size);
   return [...load].filter(([, held]) => held < mean / 2).map(([id]) => id);
 }

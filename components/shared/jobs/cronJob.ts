@@ -2,6 +2,9 @@
 import type { types } from "@pulumi/kubernetes";
 import type { jobSpec } from "./contentJob.ts";
 
+/** The schedule of a suspended CronJob, whose Jobs only a command starts: it needs one, and February 31 never comes. */
+export const NEVER = "0 0 31 2 *";
+
 /** @param suspend only a person starts its Jobs; default false */
 export const cronJobSpec = (schedule: string, job: ReturnType<typeof jobSpec>, suspend?: boolean) =>
   ({

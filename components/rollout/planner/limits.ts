@@ -1,5 +1,6 @@
 /** The range that each broker should be in, and the fewest bytes that any plan must copy to get there. */
-import { type Assignment, type Item, type Node, RESOURCES, type Resource, sum } from "./assignment.ts";
+import { sum } from "../../../kafka/values/lists.ts";
+import { type Assignment, type Item, type Node, RESOURCES, type Resource } from "./assignment.ts";
 import type { Goals } from "./model.ts";
 
 /** A broker with less than this share of the average is filled. Evening out the lower end too would copy up to a quarter more. */
@@ -9,20 +10,20 @@ const MAX_REPLICAS = 1.5;
 /** So little outside a limit counts as within it. */
 export const NEGLIGIBLE = 1e-4;
 
-export function setLimits(assignment: Assignment, { within, minDisk, minRate }: Goals): void {
+export function setLimits(assignment: Assignment, { within, fill = LOW, minDisk, minRate }: Goals): void {
   const { nodes } = assignment;
   for (const resource of RESOURCES) {
     const capacity = ({ broker }: Node) => (resource === "size" ? broker.capacity : 1);
-    const least = resource === "size" ? minDisk : minRate;
+    const [least, low] = resource === "size" ? [minDisk, fill] : [minRate, LOW];
     const averages = reachable(assignment, resource, capacity);
     for (const node of nodes) {
       const average = averages.get(node.rack) ?? 0;
       const high = average * (1 + within);
       node[resource].high = Math.max(1, capacity(node) * Math.max(high, least));
-      node[resource].low = high < least ? 0 : capacity(node) * average * LOW;
+      node[resource].low = high < least ? 0 : capacity(node) * average * low;
     }
   }
-  const replicas = sum(nodes, ({ held }) => held.size) / nodes.length;
+  const replicas = sum(nodes.map(({ held }) => held.size)) / nodes.length;
   for (const node of nodes) node.maxReplicas = Math.max(node.held.size, Math.ceil(replicas * MAX_REPLICAS));
 }
 
@@ -34,13 +35,13 @@ function reachable({ nodes, items }: Assignment, resource: Resource, capacity: (
   const names = [...new Set(nodes.map(({ rack }) => rack))];
   const isEverywhere = ({ replicas }: Item) =>
     replicas.length >= names.length && new Set(replicas.map(({ rack }) => rack)).size === names.length;
-  const pinned = sum(items.filter(isEverywhere), (item) => item[resource]);
+  const pinned = sum(items.filter(isEverywhere).map((item) => item[resource]));
   const racks = names.map((name) => {
     const own = nodes.filter(({ rack }) => rack === name);
-    const other = resource === "size" ? sum(own, ({ broker }) => broker.other) : 0;
-    return { name, fixed: pinned + other, room: sum(own, capacity) };
+    const other = resource === "size" ? sum(own.map(({ broker }) => broker.other)) : 0;
+    return { name, fixed: pinned + other, room: sum(own.map(capacity)) };
   });
-  let [load, room] = [sum(nodes, (node) => node[resource].load), sum(nodes, capacity)];
+  let [load, room] = [sum(nodes.map((node) => node[resource].load)), sum(nodes.map(capacity))];
   const averages = new Map<string, number>();
   for (const rack of racks.sort((a, b) => b.fixed / b.room - a.fixed / a.room)) {
     const average = Math.max(rack.fixed / rack.room, load / room);
@@ -53,8 +54,8 @@ function reachable({ nodes, items }: Assignment, resource: Resource, capacity: (
 /** What has to leave brokers that are over their limit, or to come to those that are under it, whatever the plan. */
 export function leastBytes({ nodes }: Assignment): number {
   const excess = (node: Node, resource: Resource) => node[resource].load - node[resource].high * (1 + NEGLIGIBLE);
-  const leaving = sum(nodes, (node) => Math.max(0, excess(node, "size"), bytesToShed(node, excess(node, "write"))));
-  const coming = sum(nodes, ({ size }) => Math.max(0, size.low - size.high * NEGLIGIBLE - size.load));
+  const leaving = sum(nodes.map((node) => Math.max(0, excess(node, "size"), bytesToShed(node, excess(node, "write")))));
+  const coming = sum(nodes.map(({ size }) => Math.max(0, size.low - size.high * NEGLIGIBLE - size.load)));
   return Math.max(leaving, coming);
 }
 

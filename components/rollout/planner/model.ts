@@ -1,5 +1,17 @@
 /** What the planner is given, and what it answers. */
-import type { BrokerPlace, Move, Placement } from "../../rollout/reassign/layout.ts";
+
+export interface BrokerPlace {
+  readonly id: number;
+  /** `broker.rack`; null where brokers have none. */
+  readonly rack: string | null;
+}
+
+export interface Placement {
+  readonly topic: string;
+  readonly partition: number;
+  /** Broker ids; the first is the preferred leader. */
+  readonly replicas: readonly number[];
+}
 
 export interface Broker extends BrokerPlace {
   /** Bytes of its volume. */
@@ -9,6 +21,8 @@ export interface Broker extends BrokerPlace {
 }
 
 export interface Partition extends Placement {
+  /** Replicas that have every acknowledged record; default all. */
+  readonly isr?: readonly number[];
   /** Bytes of one replica. */
   readonly size: number;
   /** Bytes a second that producers write. */
@@ -20,15 +34,30 @@ export interface Partition extends Placement {
 export interface Goals {
   /** How far over the average a broker may be: 0.1 for 10 %. */
   readonly within: number;
+  /** Share of the average disk usage that a broker is filled to at least; default a half. */
+  readonly fill?: number;
   /** Share of a volume under which its usage is no reason to move anything. */
   readonly minDisk: number;
   /** Bytes a second under which a broker's traffic is no reason to move anything. */
   readonly minRate: number;
 }
 
-export interface SizedMove extends Move {
+/** A partition's new replicas. */
+export interface Move extends Placement {
+  readonly from: readonly number[];
   /** To copy; 0 where only the preferred leader changes. */
   readonly bytes: number;
+}
+
+/** Brokers that get a copy by a move. */
+export const added = ({ replicas, from }: Move): number[] => replicas.filter((id) => !from.includes(id));
+
+/** By broker, the bytes that moves copy to it. */
+export function incoming(moves: readonly Move[]): Map<number, number> {
+  const bytes = new Map<number, number>();
+  for (const move of moves)
+    for (const id of added(move)) bytes.set(id, (bytes.get(id) ?? 0) + move.bytes / added(move).length);
+  return bytes;
 }
 
 export interface BrokerLoad {
@@ -46,7 +75,7 @@ export interface BrokerLoad {
 
 export interface Plan {
   /** In the order to begin them. */
-  readonly moves: readonly SizedMove[];
+  readonly moves: readonly Move[];
   readonly bytes: number;
   /** No plan that brings all brokers within their limits copies less. */
   readonly leastBytes: number;
@@ -54,4 +83,10 @@ export interface Plan {
   readonly after: readonly BrokerLoad[];
   /** Brokers that stay outside their limits: racks, the replication factor or large partitions leave no way. */
   readonly unbalanced: readonly number[];
+}
+
+export interface BoundedPlan {
+  readonly moves: readonly Move[];
+  /** Partitions with more replicas than the brokers could hold. */
+  readonly impossible: readonly Placement[];
 }

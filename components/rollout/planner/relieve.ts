@@ -1,10 +1,10 @@
 /** Moves replicas until every broker is within its limits: from the one that is furthest outside, whatever helps most for each byte. */
-import { type Assignment, type Item, mayMove, type Node, RESOURCES, sum, violation } from "./assignment.ts";
+import { sum } from "../../../kafka/values/lists.ts";
+import { type Assignment, EPSILON, type Item, mayMove, type Node, RESOURCES, violation } from "./assignment.ts";
 import { NEGLIGIBLE } from "./limits.ts";
 
-const EPSILON = 1e-9;
 /** Bytes that one more reassignment counts as: a few large moves are better than many small ones. */
-const MOVE_COST = 2 ** 20;
+export const MOVE_COST = 2 ** 20;
 /** A broker that has too little is filled from so many of the fullest. */
 const SOURCES = 5;
 
@@ -23,7 +23,7 @@ const fullness = ({ size }: Node): number => size.load / size.high;
 
 export function relieve(assignment: Assignment): void {
   const { nodes } = assignment;
-  const total = () => sum(nodes, (node) => violation(node));
+  const total = () => sum(nodes.map((node) => violation(node)));
   // What was impossible for a broker may have become possible by the moves of others.
   for (let before = Number.POSITIVE_INFINITY; total() < before * 0.99; ) {
     before = total();
