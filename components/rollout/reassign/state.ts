@@ -27,12 +27,12 @@ export interface ClusterState {
   readonly partitions: readonly PartitionState[];
 }
 
-/** One look at all partitions. */
-export async function observeCluster(cluster: Cluster): Promise<ClusterState> {
+/** One look at the partitions of these topics, as far as they exist; default all. */
+export async function observeCluster(cluster: Cluster, topics?: readonly string[]): Promise<ClusterState> {
   // In this order: what ends in between then still counts as running, instead of as never begun.
   const running = await cluster.call("controller", "ListPartitionReassignments", CHANGE_TIMEOUT, null);
   if (running.errorCode !== 0) throw new TransientError(explainCode(running.errorCode, running.errorMessage));
-  const metadata = await cluster.call("any", "Metadata", null, false, false);
+  const metadata = await cluster.call("any", "Metadata", topics ? [...topics] : null, false, false);
   const moving = new Map(
     running.topics.flatMap(({ name, partitions }) =>
       partitions.map((partition) => [partitionName(name, partition.partitionIndex), partition] as const),
