@@ -93,6 +93,12 @@ describe("which node holds an older certificate", () => {
     assert.equal(findings([set("kafka", [pod(RENEWED + 1)], uncounted)], TIMING).older.length, 1);
   });
 
+  it("R-TLS-03 is restarted before the former certificate ends, where the issuer grants only six days", () => {
+    const short = certificate({ notAfter: at(RENEWED + 6 * DAY), renewalTime: at(RENEWED + 4 * DAY) });
+    assert.equal(step([set("kafka", [old], short)], RENEWED + DAY / 5 - 1), "done");
+    assert.equal(step([set("kafka", [old], short)], RENEWED + DAY / 5), "restart kafka-0");
+  });
+
   it("is restarted from the end of the grace on, and never so early that it counts as old again", () => {
     assert.equal(step([set("kafka", [old])], DUE - 1), "done");
     assert.equal(step([set("kafka", [old])], DUE), "restart kafka-0");

@@ -3,12 +3,15 @@
  * a server holds is told by when it started: a node's channel to the controllers, and all that a member of a ZooKeeper ensemble
  * does, keep the certificate of that moment.
  */
+import { renewalTimes } from "./restarts.ts";
 
 /** The part of cert-manager's Certificate that this is about. */
 export interface Certificate {
   readonly status?: {
     /** Start of the newest one. */
     readonly notBefore?: string;
+    readonly notAfter?: string;
+    readonly renewalTime?: string;
     /** Counts what was issued, from 1. */
     readonly revision?: number;
     readonly conditions?: readonly Condition[];
@@ -84,6 +87,7 @@ export function findings(sets: readonly FoundSet[], timing: Timing, asked: Reado
   for (const { certificate, nodes } of sets) {
     const issued = newest(certificate);
     if (typeof issued === "string") unknown.push(issued);
+    const times = forLifetime(timing, certificate.found);
     // The last one first, as a StatefulSet does.
     for (const { name, pod } of [...nodes].reverse()) {
       const stopping = pod?.metadata?.deletionTimestamp !== undefined || asked.has(pod?.metadata?.uid ?? "");
@@ -94,10 +98,10 @@ export function findings(sets: readonly FoundSet[], timing: Timing, asked: Reado
       const uid = pod?.metadata?.uid;
       if (stopping || started === undefined || uid === undefined || typeof issued === "string") continue;
       // Before the first one there was none that a node could have been given.
-      const settle = issued.first ? 0 : timing.settle;
+      const settle = issued.first ? 0 : times.settle;
       if (started >= issued.at + settle) continue;
       // Not before it has settled: whoever started then would count as old again.
-      const due = issued.at + Math.max(timing.grace, settle);
+      const due = issued.at + Math.max(times.grace, settle);
       older.push({ name, uid, started, certificate: certificate.name, due });
     }
   }
@@ -118,6 +122,15 @@ export function nextStep({ older, away, unknown }: Findings, now: number, restar
   const node = due.find(({ name }) => [...away.keys()].every((other) => other === name));
   if (node) return { kind: "restart", node };
   return { kind: "wait", why: [...away].map(([name, why]) => `${name} ${why}`).join("; ") };
+}
+
+/** An issuer may grant a shorter lifetime than was asked for. The former certificate then ends sooner after a renewal. */
+function forLifetime(asked: Timing, certificate: Certificate | undefined): Timing {
+  const { notAfter = "", renewalTime = "" } = certificate?.status ?? {};
+  const left = Date.parse(notAfter) - Date.parse(renewalTime);
+  if (!(left > 0)) return asked;
+  const granted = renewalTimes(left);
+  return { grace: Math.min(asked.grace, granted.grace), settle: Math.min(asked.settle, granted.settle) };
 }
 
 /** When the newest certificate starts; else why that cannot be told. */

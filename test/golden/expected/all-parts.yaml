@@ -1125,7 +1125,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - balance
-                      - '{"action":"scheduled","replicas":3,"volumeBytes":21474836480,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","balance":"kafka-balance"}}'
+                      - '{"action":"scheduled","replicas":3,"volumeBytes":21474836480,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","renewals":"kafka-renewals","balance":"kafka-balance"},"nodeSets":["kafka","kafka-controller","zookeeper"]}'
                       - --timeout
                       - 14400000ms
                       - --client-config
@@ -1248,6 +1248,16 @@ resources:
             - jobs
           verbs:
             - list
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+            - kafka-controller
+            - zookeeper
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::balance-binding:
     parent: balance
     provider: kubernetes
@@ -5184,7 +5194,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
-                  - '{"port":9308,"interval":15000,"excludeGroup":[],"provenRestores":"/etc/kafka-platform/proven-restores","catalogues":"/etc/kafka-platform/catalogues"}'
+                  - '{"port":9308,"interval":15000,"excludeGroup":[],"volumeBytes":21474836480,"provenRestores":"/etc/kafka-platform/proven-restores","catalogues":"/etc/kafka-platform/catalogues"}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:

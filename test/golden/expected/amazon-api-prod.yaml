@@ -220,7 +220,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - balance
-                      - '{"action":"scheduled","replicas":3,"volumeBytes":10737418240,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","balance":"kafka-balance"}}'
+                      - '{"action":"scheduled","replicas":3,"volumeBytes":10737418240,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","renewals":"kafka-renewals","balance":"kafka-balance"},"nodeSets":["kafka","kafka-controller","zookeeper"]}'
                       - --timeout
                       - 14400000ms
                     env:
@@ -335,6 +335,16 @@ resources:
             - jobs
           verbs:
             - list
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+            - kafka-controller
+            - zookeeper
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::balance-binding:
     parent: balance
     provider: kubernetes

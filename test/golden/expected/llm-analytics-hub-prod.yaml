@@ -232,7 +232,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - balance
-                      - '{"action":"scheduled","replicas":3,"volumeBytes":536870912000,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","balance":"kafka-balance"}}'
+                      - '{"action":"scheduled","replicas":3,"volumeBytes":536870912000,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","renewals":"kafka-renewals","balance":"kafka-balance"},"nodeSets":["kafka","kafka-controller","zookeeper"]}'
                       - --timeout
                       - 14400000ms
                       - --client-config
@@ -356,6 +356,16 @@ resources:
             - jobs
           verbs:
             - list
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+            - kafka-controller
+            - zookeeper
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::balance-binding:
     parent: balance
     provider: kubernetes
@@ -1718,7 +1728,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
-                  - '{"port":9308,"interval":15000,"excludeGroup":[]}'
+                  - '{"port":9308,"interval":15000,"excludeGroup":[],"volumeBytes":536870912000}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:

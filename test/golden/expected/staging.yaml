@@ -220,7 +220,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - balance
-                      - '{"action":"scheduled","replicas":3,"volumeBytes":53687091200,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","balance":"kafka-balance"}}'
+                      - '{"action":"scheduled","replicas":3,"volumeBytes":53687091200,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","renewals":"kafka-renewals","balance":"kafka-balance"},"nodeSets":["kafka","kafka-controller","zookeeper"]}'
                       - --timeout
                       - 14400000ms
                     env:
@@ -335,6 +335,16 @@ resources:
             - jobs
           verbs:
             - list
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+            - kafka-controller
+            - zookeeper
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::balance-binding:
     parent: balance
     provider: kubernetes
@@ -2645,7 +2655,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
-                  - '{"port":9308,"interval":15000,"excludeGroup":[]}'
+                  - '{"port":9308,"interval":15000,"excludeGroup":[],"volumeBytes":53687091200}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
