@@ -9,14 +9,14 @@ import type { LastUp } from "../read.ts";
 /** The resources that the cluster serves in v1 of the Gateway API, such as `httproutes`. */
 export type FindResources = (settings: Settings) => Promise<readonly string[]>;
 
-const resourcesInCluster: FindResources = async ({ kubernetes }) => {
+export const resourcesInCluster: FindResources = async ({ kubernetes }) => {
   const { custom, ignoring } = await lazyClient(kubernetes);
   const list = await custom.getAPIResources(GATEWAY_API).catch(ignoring(404));
   return (list?.resources ?? []).map(({ name }) => name);
 };
 
 /** @throws SettingsError where a stack is to get its first routes, and the cluster has no TLSRoute v1 */
-export async function checkGatewayApi(last: LastUp, next: Settings, find = resourcesInCluster): Promise<void> {
+export async function checkGatewayApi(last: LastUp, next: Settings, find: FindResources): Promise<void> {
   const { enabled, gateway } = next.externalAccess;
   const applied = (key: string) => appliedValue(last.applied, `externalAccess.${key}`);
   if (!enabled || gateway === null || (applied("enabled") === true && applied("gateway.name") !== null)) return;

@@ -1,0 +1,235 @@
+/** From load balancers to a real gateway and on, by the settings of docs/external-access.md, while two applications outside write and read. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { connect, createServer, type Socket } from "node:net";
+import { join } from "node:path";
+import { KubernetesObjectApi, PatchStrategy, setHeaderOptions } from "@kubernetes/client-node";
+import { parse } from "yaml";
+import type { SettingsInput } from "../../components/schema.ts";
+import type { DeployEvent } from "../../deploy/index.ts";
+import { ignoring } from "../../stacks/apiServer/retry.ts";
+import { type GatewayListener, type RunningGateway, startGateway } from "../support/gateway.ts";
+import { handshake } from "../support/handshakes.ts";
+import { newAuthority } from "../support/issuing.ts";
+import { until } from "../support/kube.ts";
+import { loadRoles } from "../support/load.ts";
+import { type OutsideClients, type OutsideReport, startOutsideClients } from "../support/outsideClients.ts";
+import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { recordEvent } from "../support/reliability.ts";
+import { renewCertificate } from "../support/renewCertificate.ts";
+import { STAGING } from "../support/selfMonitor.ts";
+
+const PAGE = readFileSync(join(import.meta.dirname, "../../docs/external-access.md"), "utf8");
+const [ofGateway = "", ofListeners = "", ofBalancers = ""] = [...PAGE.matchAll(/```yaml\n([^`]*)```/g)].map(
+  ([, text]) => text,
+);
+const settingsIn = (block: string) => parse(block.replaceAll("kafka-platform:", "")) as SettingsInput;
+const listenersFor = (namespace: string) =>
+  (
+    parse(ofListeners.replace("metadata.name: kafka", `metadata.name: ${namespace}`)) as {
+      listeners: GatewayListener[];
+    }
+  ).listeners;
+const [THROUGH_GATEWAY, THROUGH_BALANCERS] = [settingsIn(ofGateway), settingsIn(ofBalancers)];
+
+const TOPIC = "user.events";
+const NAMESPACE = "test-gateway";
+const EDGE = { name: "edge", namespace: "gateways" };
+const [ADDRESS, PORT] = ["127.0.0.21", 443];
+const hostOf = (name: string) => `${name}.kafka.example.com`;
+const HOSTS = ["bootstrap", "b0", "b1", "b2"].map(hostOf);
+const balancerAddress = (index: number) => `127.0.0.${31 + index}`;
+const GATEWAY_API = "gateway.networking.k8s.io/v1";
+
+/** Stands in for a cloud's load balancer. @returns what deletes it, which cuts its connections */
+function loadBalancer(address: string, service: string): () => void {
+  const open = new Set<Socket>();
+  const server = createServer((client) => {
+    const pair = [client, connect(PORT, service)] as const;
+    for (const socket of pair) {
+      open.add(socket);
+      socket.on("error", () => undefined).on("close", () => pair.map((one) => one.destroy()));
+    }
+    client.pipe(pair[1]).pipe(client);
+  }).listen(PORT, address);
+  return () => {
+    server.close();
+    for (const socket of open) socket.resetAndDestroy();
+    open.clear();
+  };
+}
+
+describe("clients outside, through a gateway", function () {
+  this.timeout(900_000);
+  const root = newAuthority("a public root");
+  // The embedded cert-manager reads the Secrets of ClusterIssuers there.
+  const rootSecret = { apiVersion: "v1", kind: "Secret", metadata: { name: NAMESPACE, namespace: "cert-manager" } };
+  const issuer = { apiVersion: "cert-manager.io/v1", kind: "ClusterIssuer", metadata: { name: NAMESPACE } };
+  let platform: PlatformUnderTest;
+  let api: KubernetesObjectApi;
+  let gateway: RunningGateway | undefined;
+  let clients: OutsideClients | undefined;
+  let balancers: (() => void)[] = [];
+
+  const removeIssuer = () => Promise.allSettled([api.delete(issuer), api.delete(rootSecret)]);
+  const admit = (namespace: string) => {
+    const body = {
+      apiVersion: GATEWAY_API,
+      kind: "Gateway",
+      metadata: EDGE,
+      spec: { listeners: listenersFor(namespace) },
+    };
+    return api.patch(body, undefined, undefined, undefined, undefined, PatchStrategy.MergePatch);
+  };
+  const routes = async () =>
+    (await api.list(GATEWAY_API, "TLSRoute", NAMESPACE)).items.map(({ metadata }) => metadata?.name);
+  const uids = async () => (await platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
+  const shown = (name: string) => handshake(ADDRESS, PORT, { servername: hostOf(name), ca: root.cert });
+  const assertUnharmed = (reports: readonly OutsideReport[] = []) => {
+    assert.equal(reports.length, 2);
+    for (const { client, acknowledged, longestGapMs, failed, ...findings } of reports) {
+      console.log(`      ${client}: ${acknowledged} records so far, longest gap ${longestGapMs} ms`);
+      assert.deepEqual(
+        { client, failed: failed.slice(0, 3), ...findings },
+        { client, failed: [], lost: [], duplicates: [], outOfOrder: [] },
+      );
+    }
+  };
+  const clientsGoOn = async () => {
+    assertUnharmed(await clients?.more(30));
+  };
+
+  before(async () => {
+    platform = await PlatformUnderTest.open("gateway", {
+      ...STAGING,
+      security: { mode: "scram-tls" },
+      controllers: { ...STAGING.controllers, replicas: 1 },
+      kafka: { replicas: 2, replicationFactor: 2, minInSyncReplicas: 1 },
+      externalAccess: { certificate: { issuer: { name: NAMESPACE, kind: "ClusterIssuer" }, wildcard: true } },
+      users: { items: { app: { roles: loadRoles(TOPIC) } } },
+    });
+    api = KubernetesObjectApi.makeApiClient(platform.stack.kubeconfig);
+    await removeIssuer();
+    await api.create({ apiVersion: "v1", kind: "Namespace", metadata: { name: "cert-manager" } }).catch(ignoring(409));
+    await api.create({ ...rootSecret, stringData: { "tls.crt": root.cert, "tls.key": root.key } });
+    await api.create({ ...issuer, spec: { ca: { secretName: NAMESPACE } } });
+    gateway = await startGateway({
+      ...EDGE,
+      address: ADDRESS,
+      listeners: listenersFor("another"),
+      watches: [NAMESPACE],
+    });
+    await platform.up(THROUGH_BALANCERS);
+
+    const { core } = platform.pods;
+    const services = ["kafka", "kafka-0", "kafka-1"].map((of) =>
+      core.readNamespacedService({ namespace: NAMESPACE, name: `${of}-external` }),
+    );
+    balancers = (await Promise.all(services)).map(({ spec }, index) =>
+      loadBalancer(balancerAddress(index), spec?.clusterIP ?? ""),
+    );
+    const { data = {} } = await core.readNamespacedSecret({
+      namespace: platform.clientNamespace,
+      name: "kafka-client-app",
+    });
+    const hosts = new Map(HOSTS.map((host, index) => [host, balancerAddress(index)]));
+    clients = await startOutsideClients({ secret: data, topic: TOPIC, roots: root.cert, hosts });
+    await clientsGoOn();
+  });
+  after(async () => {
+    await clients?.close();
+    for (const remove of balancers) remove();
+    await Promise.all([gateway?.close(), removeIssuer(), platform.close()]);
+  });
+
+  it("creates routes beside load balancers, and says why the gateway refuses them until it admits the namespace", async () => {
+    let admitted: Promise<unknown> | undefined;
+    const onEvent = (event: DeployEvent) => {
+      if (event.kind === "message" && /refuses TLSRoute .*: NotAllowedByListeners/.test(event.message.text))
+        admitted ??= admit(NAMESPACE);
+    };
+    const running = await uids();
+    const beside = { ...THROUGH_BALANCERS.externalAccess, gateway: THROUGH_GATEWAY.externalAccess?.gateway ?? null };
+    await platform.up({ externalAccess: beside }, { onEvent });
+    assert.ok(await admitted, "the up has waited for its routes");
+    assert.deepEqual(await uids(), running);
+    assert.equal((await shown("b1")).refused, undefined);
+    await clientsGoOn();
+  });
+
+  it("changes the type to gateway without a restart, once DNS leads there", async () => {
+    clients?.resolve(new Map(HOSTS.map((host) => [host, ADDRESS])));
+    const running = await uids();
+    await platform.up(THROUGH_GATEWAY);
+    const { items } = await platform.pods.core.listNamespacedService({ namespace: NAMESPACE });
+    assert.deepEqual(new Set(items.map(({ spec }) => spec?.type)), new Set(["ClusterIP"]));
+    for (const remove of balancers.splice(0)) remove();
+    assert.deepEqual(await uids(), running);
+    await clientsGoOn();
+  });
+
+  it("R-OPS-02 has the route of a new broker before its pod", async () => {
+    const from = platform.events.length;
+    await platform.up({ ...THROUGH_GATEWAY, kafka: { replicas: 3 } });
+    const at = (kind: string, end: string) =>
+      platform.events
+        .slice(from)
+        .findIndex((event) => event.kind === kind && "step" in event && event.step.urn.endsWith(end));
+    const [accepted, scaled] = [at("done", "brokers-external-broker-2-route"), at("started", "brokers-nodes")];
+    assert.ok(accepted >= 0 && accepted < scaled, `events ${accepted} and ${scaled}`);
+    assert.equal((await shown("b2")).refused, undefined);
+    await clientsGoOn();
+  });
+
+  it("R-OPS-02 keeps the route of a removed broker, so that its host shows no foreign certificate", async () => {
+    await platform.up(THROUGH_GATEWAY);
+    assert.equal((await uids()).length, 2);
+    assert.ok((await routes()).includes("kafka-2-external"));
+    assert.equal((await shown("b2")).refused, "ECONNRESET");
+    await clientsGoOn();
+  });
+
+  it("R-TLS-03 serves a renewed public certificate without a restart", async () => {
+    const serials = async () => (await Promise.all(["b0", "b1"].map(shown))).map(({ serial }) => serial);
+    const [running, before] = [await uids(), await serials()];
+    await renewCertificate(platform.stack, "kafka-outside-certificate");
+    await until("both brokers serve a new certificate", 180, async () => {
+      // The kubelet updates the files of a pod at once when that changes.
+      const body = { metadata: { annotations: { "test/looked": String(Math.floor(Date.now() / 5_000)) } } };
+      const merge = setHeaderOptions("Content-Type", PatchStrategy.MergePatch);
+      for (const name of ["kafka-0", "kafka-1"])
+        await platform.pods.core.patchNamespacedPod({ name, namespace: NAMESPACE, body }, merge);
+      return (await serials()).every((serial) => serial !== undefined && !before.includes(serial));
+    });
+    assert.deepEqual(await uids(), running);
+    await clientsGoOn();
+  });
+
+  it("rolls the brokers, and then deletes the route of the removed one", async () => {
+    const running = await uids();
+    await platform.up({ ...THROUGH_GATEWAY, kafka: { heap: "240m" } });
+    assert.ok((await uids()).every((uid) => !running.includes(uid)));
+    assert.deepEqual(await routes(), ["kafka-0-external", "kafka-1-external", "kafka-external"]);
+    await clientsGoOn();
+  });
+
+  it("has lost and failed nothing in all that", async () => {
+    const reports = (await clients?.stop()) ?? [];
+    assertUnharmed(reports);
+    for (const report of reports)
+      recordEvent(
+        `${report.client.replace("load-", "")} outside: to a gateway, a broker more and less, a renewal, a roll`,
+        report,
+      );
+  });
+
+  it("fails the verification, with the reason, where the gateway refuses routes later", async () => {
+    await admit("another");
+    const { healthy, lines } = await platform.stack.verify();
+    assert.equal(healthy, false);
+    assert.match(
+      lines.join("\n"),
+      /Gateway gateways\/edge refuses TLSRoute test-gateway\/kafka-0-external: NotAllowedByListeners/,
+    );
+  });
+});

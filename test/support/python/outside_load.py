@@ -1,0 +1,54 @@
+"""librdkafka's side of outsideClients.ts. Arguments: the folder of a user's Secret, topic, its own name, the most records to write."""
+
+import sys
+import threading
+import time
+from pathlib import Path
+
+from confluent_kafka import Consumer, Producer
+
+folder, topic, name, most = Path(sys.argv[1]), sys.argv[2], sys.argv[3], int(sys.argv[4])
+connection = {
+    "bootstrap.servers": (folder / "external.bootstrap.servers").read_text(),
+    "security.protocol": "SASL_SSL",
+    "sasl.mechanism": "SCRAM-SHA-512",
+    "sasl.username": (folder / "username").read_text(),
+    "sasl.password": (folder / "password").read_text(),
+    "ssl.ca.location": str(folder / "roots.pem"),
+    "connections.max.idle.ms": 240000,
+}
+
+
+def say(line):
+    # One write, as two threads print.
+    sys.stdout.write(f"{line}\n")
+    sys.stdout.flush()
+
+
+def read():
+    consumer = Consumer(connection | {"group.id": name, "auto.offset.reset": "earliest"})
+    consumer.subscribe([topic])
+    while True:
+        record = consumer.poll(1)
+        if record is None:
+            continue
+        if record.error():
+            say(f"failed consumer: {record.error()}")
+        else:
+            say(f"read {record.key().decode()} {record.value().decode()} {record.partition()} {record.offset()}")
+
+
+def delivered(error, record):
+    say(f"failed {error}" if error else f"written {record.key().decode()} {record.value().decode()}")
+
+
+threading.Thread(target=read).start()
+producer = Producer(connection | {"enable.idempotence": True})
+for number in range(most):
+    if (folder / "stop").exists():
+        break
+    producer.produce(topic, key=f"{name}-{number % 50}", value=str(number), on_delivery=delivered)
+    producer.poll(0)
+    time.sleep(0.1)
+producer.flush()
+say("flushed")
