@@ -101,7 +101,7 @@ describe("access from outside", () => {
       addresses: { bootstrap: "203.0.113.10", brokers: ["203.0.113.11", "203.0.113.12", "203.0.113.13"] },
       sourceRanges: ["198.51.100.0/24"],
       trafficPolicy: "Local",
-      annotations: { "external-dns.alpha.kubernetes.io/hostname": "{host}", scheme: "internal" },
+      annotations: { "external-dns.kubernetes.io/hostname": "{host}", scheme: "internal" },
     });
     const services = outside(all("Service"));
     const last = [10, 11, 12, 13].map((number) => `203.0.113.${number}`);
@@ -111,7 +111,7 @@ describe("access from outside", () => {
       assert.equal(at(service, "spec.externalTrafficPolicy"), "Local");
       assert.equal(at(service, "metadata.annotations.scheme"), "internal");
     }
-    assert.deepEqual(column(services, "metadata.annotations[external-dns.alpha.kubernetes.io/hostname]"), [
+    assert.deepEqual(column(services, "metadata.annotations[external-dns.kubernetes.io/hostname]"), [
       "kafka.corp.test",
       "kafka-0.corp.test",
       "kafka-1.corp.test",

@@ -52,6 +52,17 @@ describe("what npm start says at its end", () => {
     assert.match(said, / port-forward kafka-0 30000:9094 &\n.* port-forward kafka-1 30001:9094$/m);
   });
 
+  it("gives clients outside their address and settings", () => {
+    const access = { enabled: true, hostTemplate: "b{id}.main.corp.test", sharedHost: "kafka.corp.test" };
+    const said = guide(false, { security: { mode: "scram-tls" }, externalAccess: access });
+    assert.match(
+      said,
+      /^ {2}bootstrap\.servers=kafka\.corp\.test:9094\n {2}connections\.max\.idle\.ms=240000\n {2}metadata\./m,
+    );
+    assert.match(said, /external\.properties of Secret kafka-client-<user> .* and the CA certificate\.$/m);
+    assert.doesNotMatch(guide(false, { externalAccess: { enabled: false } }), /Outside/);
+  });
+
   it("says of combined nodes that their number stays, unless their quorum is dynamic", () => {
     const one = (quorum: "static" | "dynamic") =>
       guide(false, { preset: "selfmonitor", environment: "dev", coordination: { mode: "kraft", quorum } });
