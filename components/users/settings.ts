@@ -6,7 +6,7 @@ import { ROLES } from "../../kafka/access/roles.ts";
 import { USER_STATES } from "../../kafka/access/userFile.ts";
 import { section } from "../shared/settings/section.ts";
 import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
-import { count, rate } from "../shared/settings/values.ts";
+import { count, existingSecret, rate } from "../shared/settings/values.ts";
 import { serviceAccounts, subjects } from "./tokenSettings.ts";
 
 const names = (description: string) => z.array(z.string().min(1)).optional().meta({ description });
@@ -88,6 +88,10 @@ const user = z.strictObject({
   subjects,
   password: z.boolean().optional().meta({
     description: "false: no password, for a user whose applications authenticate by tokens alone; default true",
+  }),
+  passwordFrom: existingSecret.optional().meta({
+    description:
+      "Secret in the platform's namespace with its password, under the name that it authenticates by; default a generated password",
   }),
   namespaces: names("Client namespaces whose applications get its Secret; default all"),
   state: z.enum(USER_STATES).optional().meta({

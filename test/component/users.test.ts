@@ -53,6 +53,12 @@ describe("KafkaUsers", () => {
     for (const secret of [passwords, one("Secret", "clients-shop-user-reader")]) expectSecret(secret, "stringData");
   });
 
+  it("draws no password for a user that takes it from a Secret, and keeps that one secret too", async () => {
+    const { all, one } = await users({ passwordFrom: "main-passwords" });
+    assert.deepEqual(all("RandomPassword"), []);
+    expectSecret(one("Secret", "users-passwords"), "stringData");
+  });
+
   it("R-USR-03 shows in a ConfigMap what a user may do, and no password", async () => {
     const { one } = await users();
     const files = one("ConfigMap", "users-files");
