@@ -12,6 +12,8 @@ interface FlowFlags {
   readonly here: string;
   readonly cluster?: string;
   readonly topics?: string;
+  readonly sharedHost?: string | false;
+  readonly ownHost?: string;
   readonly timeout: number;
 }
 
@@ -21,7 +23,10 @@ const flowFlags = (command: Command) =>
     .requiredOption("--url <url>", "REST API of the workers, such as http://kafka-mirror-maker:8083")
     .requiredOption("--here <alias>", "what the stack's own cluster is called in copies")
     .option("--cluster <alias>", "the other cluster; default the only one")
-    .option("--topics <patterns>", "some of the copied topics, separated by commas; default all");
+    .option("--topics <patterns>", "some of the copied topics, separated by commas; default all")
+    .option("--shared-host <host>", "DNS name by which clients outside move between the clusters; default none")
+    .option("--no-shared-host", "clients don't move by that name")
+    .option("--own-host <host>", "what that name leads to while clients are at the stack's own cluster");
 
 /** Runs a body for one replication flow after the other. */
 async function eachFlow(flags: FlowFlags, { connected, out }: RoleContext, body: (scene: Scene) => Promise<ExitCode>) {

@@ -12,6 +12,7 @@ import { copyKeyProblem } from "./config.ts";
 import { changesOver, clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
 import { leftOut, nameThere } from "./filters.ts";
 import { LOSS_RULES } from "./lossRules.ts";
+import { SHARED_HOST_RULES } from "./sharedHostRules.ts";
 import { at, copied, meant, namesIn, once, topicsPath } from "./topicChoice.ts";
 
 /** Settings that hold patterns as Kafka has them: in one text, with commas between them. */
@@ -205,6 +206,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
     },
   },
   ...LOSS_RULES,
+  ...SHARED_HOST_RULES,
   {
     id: "mirror-record-limit",
     severity: WARNING,

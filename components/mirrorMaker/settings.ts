@@ -88,5 +88,9 @@ export type OtherCluster = MirrorMakerSettings["clusters"][string];
 
 export interface MirrorMakerStack extends PartStack {
   readonly kafka: PartStack["kafka"] & { readonly config: Readonly<Record<string, string>> };
+  readonly externalAccess: PartStack["externalAccess"] & {
+    readonly bootstrapHost?: string | null;
+    readonly sharedHost?: string | null;
+  };
   readonly mirrorMaker: MirrorMakerSettings;
 }

@@ -17,6 +17,7 @@ interface Flags extends PlatformFlags {
   readonly within?: string;
   readonly undo?: true;
   readonly sourceLost?: true;
+  readonly sharedHost?: boolean;
   readonly yes?: true;
 }
 
@@ -53,7 +54,8 @@ async function run(role: Role, args: readonly string[], flags: Flags): Promise<v
   const named = Object.entries({ cluster, topics }).flatMap(([key, value]) =>
     value === undefined ? [] : [`--${key}`, value],
   );
-  const command = [node, program, role, ...told, ...named, ...args];
+  const byHand = flags.sharedHost === false ? ["--no-shared-host"] : [];
+  const command = [node, program, role, ...told, ...named, ...byHand, ...args];
   if (container) container.command = command;
   const heard = teller();
   const about = { namespace, seconds: LONGEST[role], tailLines: WHOLE_LOG, say, heard };
@@ -88,7 +90,8 @@ function verb(name: string, text: string): Command {
   const command = program
     .command(name)
     .description(text)
-    .option("--cluster <alias>", "the source cluster, as mirrorMaker.clusters names it; default: the only one");
+    .option("--cluster <alias>", "the source cluster, as mirrorMaker.clusters names it; default: the only one")
+    .option("--no-shared-host", "clients don't move by externalAccess.sharedHost, as in a migration: skip its steps");
   return withPlatformFlags(command);
 }
 const TOPICS = ["--topics <patterns>", "only these replicated topics, separated by commas; default: all"] as const;

@@ -27,7 +27,37 @@ const both = (): SettingsInput => {
   return { mirrorMaker: { enabled: true, clusters: { ...clusters, eu: from } } };
 };
 
+const outside = (more: SettingsInput["externalAccess"]): SettingsInput => ({
+  externalAccess: { enabled: true, hostTemplate: "b{id}.corp.test", sourceRanges: ["203.0.113.0/24"], ...more },
+});
+const shared = outside({ bootstrapHost: "kafka.standby.corp.test", sharedHost: "kafka.corp.test" });
+
 const RULES: Cases = {
+  "shared-host-copied": [
+    {
+      what: "to replicate from the name that clients move by",
+      bad: { ...shared, ...copy({ brokers: "b0.main.corp.test:9095, Kafka.corp.test.:9095" }) },
+      good: { ...shared, ...copy({ brokers: "main.kafka.corp.test:9095" }) },
+      at: "mirrorMaker.clusters.dr.brokers",
+      says: "<its bootstrapHost>",
+    },
+  ],
+  "mirror-port-unreachable": [
+    {
+      what: "the port of clients",
+      bad: outside({ mirrorPort: 9443, advertisedPort: 9443 }),
+      good: outside({ mirrorPort: 9095, advertisedPort: 9443 }),
+      at: "externalAccess.mirrorPort",
+      says: "also of externalAccess.advertisedPort",
+    },
+    {
+      what: "node ports",
+      bad: outside({ type: "nodePort", nodePorts: { first: 31_000 }, sourceRanges: [], mirrorPort: 9095 }),
+      good: outside({ type: "nodePort", nodePorts: { first: 31_000 }, sourceRanges: [] }),
+      at: "externalAccess.mirrorPort",
+      says: "externalAccess.mirrorPort=null",
+    },
+  ],
   "mirror-maker-without-cluster": [
     {
       what: "to pass in silence that nothing is copied",

@@ -7,7 +7,10 @@ import { flowsOf } from "../../components/mirrorMaker/dr/flow.ts";
 import type { Scene } from "../../components/mirrorMaker/dr/scene.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
 import { AT } from "../../kafka/client/recordBatch.ts";
+import { listenerProperties } from "../../kafka/listeners.ts";
+import { listenerSets } from "../../kafka/security/modes.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
+import { INPUT } from "../unit/kafkaInput.ts";
 
 interface Kept {
   readonly offset: number;
@@ -31,6 +34,7 @@ interface Committing {
   }[];
 }
 
+const [BROKER, COORDINATOR_LOAD_IN_PROGRESS] = [4, 14];
 const BROKERS = [0, 1].map((nodeId) => ({ nodeId, host: `broker-${nodeId}`, port: 9092 }));
 
 /** A cluster whose topics have one partition each. */
@@ -46,6 +50,11 @@ export class MemoryKafka {
   appendTime = false;
   /** Milliseconds after which the second broker hears of entries. */
   lateMs = 0;
+  /** The external listener of each broker: what it advertises, with `{id}`, and which brokers have closed it. */
+  outside = { hosts: "", closed: [] as number[] };
+  /** The next producer id of each broker, which has a block of 1,000. */
+  readonly producerIds = [0, 1_000];
+  #nextBlock = 2_000;
   #changed = 0;
   #before: Filter[] = [];
   /** Runs before each request, with what it is about; may throw. */
@@ -83,6 +92,13 @@ export class MemoryKafka {
     return !this.#entriesAt(broker).some(({ resourceName }) => resourceName === topic);
   }
 
+  #listenersOf(broker: number): Record<string, string> {
+    const host = this.outside.hosts.replace("{id}", String(broker));
+    const outside = { host, port: "443", closed: this.outside.closed.includes(broker) };
+    const input = { ...INPUT, externalAccess: { enabled: true, port: 9094, mirrorPort: 9095 } };
+    return Object.fromEntries(listenerProperties("broker", "pod", listenerSets(input), "kraft", outside));
+  }
+
   #entriesAt(broker: number): Filter[] {
     return broker === 1 && Date.now() < this.#changed + this.lateMs ? this.#before : this.entries;
   }
@@ -118,15 +134,24 @@ export class MemoryKafka {
       const records = (this.topics.get(topic)?.records ?? []).filter((record) => record.offset >= offset);
       return { errorCode: 0, aborted: [], bytes: Buffer.concat(records.map((one) => batchOf(one, this.appendTime))) };
     },
-    DescribeConfigs: (_broker, asked: { resourceName: string }[]) => ({
+    DescribeConfigs: (broker, asked: { resourceType: number; resourceName: string }[]) => ({
       results: asked
-        .filter(({ resourceName }) => this.topics.has(resourceName))
-        .map(({ resourceName }) => ({
-          resourceName,
-          errorCode: 0,
-          configs: Object.entries(this.configs).map(([name, value]) => ({ name, value })),
-        })),
+        .filter(({ resourceType, resourceName }) => resourceType === BROKER || this.topics.has(resourceName))
+        .map(({ resourceType, resourceName }) => {
+          const configs = Object.entries(resourceType === BROKER ? this.#listenersOf(broker) : this.configs);
+          return { resourceName, errorCode: 0, configs: configs.map(([name, value]) => ({ name, value })) };
+        }),
     }),
+    InitProducerId: (broker) => {
+      const id = this.producerIds[broker] ?? -1;
+      if (id < 0) {
+        this.producerIds[broker] = this.#nextBlock;
+        this.#nextBlock += 1_000;
+        return { errorCode: COORDINATOR_LOAD_IN_PROGRESS, producerId: -1n };
+      }
+      this.producerIds[broker] = id % 1_000 === 999 ? -1 : id + 1;
+      return { errorCode: 0, producerId: BigInt(id) };
+    },
     DescribeAcls: (broker) => ({
       errorCode: 0,
       resources: this.#entriesAt(broker).map((entry) => ({ ...entry, acls: [entry] })),

@@ -17,6 +17,18 @@ describe("listeners", () => {
     assert.equal(broker.get("advertised.listeners"), expected);
   });
 
+  it("closes the listener of clients outside, and keeps that of a standby's MirrorMaker open on the same host", () => {
+    const access = { enabled: true, hostTemplate: "b{id}.corp.test", advertisedPort: 443, mirrorPort: 9095 };
+    const of = (closed: boolean) =>
+      new Map(flatten(brokerProperties({ ...INPUT, externalAccess: { ...INPUT.externalAccess, ...access, closed } })));
+    assert.match(of(false).get("listeners") ?? "", /,EXTERNAL:\/\/:9094,MIRROR:\/\/:9095$/);
+    assert.match(of(true).get("listeners") ?? "", /,EXTERNAL:\/\/127\.0\.0\.1:9094,MIRROR:\/\/:9095$/);
+    assert.deepEqual(of(true).get("advertised.listeners")?.split(",").slice(-2), [
+      "EXTERNAL://b@NODE_ID@.corp.test:443",
+      "MIRROR://b@NODE_ID@.corp.test:9095",
+    ]);
+  });
+
   it("keeps traffic between brokers on a listener of its own", () => {
     assert.equal(broker.get("inter.broker.listener.name"), "REPLICATION");
     assert.match(broker.get("listeners") ?? "", /^CLIENT:\/\/:9092,REPLICATION:\/\/:9091,/);

@@ -1,8 +1,10 @@
 /** Waiting until what was written at one cluster is at the other, partition by partition. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { inParallel } from "../../../kafka/client/parallel.ts";
 import type { RetryOptions } from "../../../kafka/client/retry.ts";
+import { some } from "../../../kafka/values/words.ts";
 import { openLogs, type PartitionLog, type Seen } from "./partition.ts";
 import { endsAlike, lastOf, placeOf, type Shared } from "./search.ts";
 
@@ -114,7 +116,3 @@ function movedSince(before: Logs, now: Logs): string[] {
   const ends = new Map([...before.values()].flat().map(({ what, end }) => [what, end]));
   return [...now.values()].flat().flatMap(({ what, end, isOpen }) => (isOpen || ends.get(what) !== end ? [what] : []));
 }
-
-const SHOWN = 5;
-export const some = (names: readonly string[]): string =>
-  names.length <= SHOWN ? names.join(", ") : `${names.slice(0, SHOWN).join(", ")} and ${names.length - SHOWN} more`;

@@ -6,13 +6,13 @@
 
 import { inParallel } from "../../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
-import { count } from "../../../kafka/values/words.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import type { Connector } from "../../connect/config/connector.ts";
 import { joined } from "../../connect/config/patternLists.ts";
 import type { SourceOffset } from "../../connect/job/rest.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import { exactly } from "../filters.ts";
-import { AT_A_TIME, arrival, some } from "./arrival.ts";
+import { AT_A_TIME, arrival } from "./arrival.ts";
 import { changeOver, obstacles, removeDenyAcls, resources } from "./changeOver.ts";
 import {
   connectorsNow,
@@ -30,8 +30,10 @@ import { chosenTopics } from "./flow.ts";
 import { groupsOf } from "./groups.ts";
 import { answers } from "./lost.ts";
 import { openLogs } from "./partition.ts";
+import { raiseProducerIds } from "./producerIds.ts";
 import { changeBack, copiedTopics, type Scene } from "./scene.ts";
 import { endedAt } from "./search.ts";
+import { outsideState, recordLine, stillClosed } from "./sharedHost.ts";
 
 export interface BackOptions {
   readonly yes: boolean;
@@ -60,7 +62,7 @@ interface Fork {
 
 export async function switchBack(scene: Scene, options: BackOptions): Promise<ExitCode> {
   const { yes, within } = options;
-  const { flow, from: old, to: here, workers, retry, out } = scene;
+  const { flow, from: old, to: here, workers, sharedHost, retry, out } = scene;
   if (!(await answers(old))) {
     out.error(`refused: ${flow.from} doesn't answer`);
     return EXIT.refused;
@@ -81,6 +83,7 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
   const running = found.get(connector.name);
   const isOther = running && running.config["topics.exclude"] !== connector.config["topics.exclude"];
   const refused = await obstacles(change);
+  if (sharedHost) refused.push(...(await outsideState(change)).problems);
   if (isOther) refused.push("a run before has begun with other topics: give --topics as it was then");
   for (const line of refused) out.error(`refused: ${line}`);
   if (refused.length > 0) return EXIT.refused;
@@ -100,9 +103,20 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
     );
     out.line(`what is new at ${flow.to} is on its way to ${flow.from}`);
   }
+  if (sharedHost) await raiseProducerIds(here, old, retry);
   await untilCaughtUp(scene, topics, connector);
+  // Only now: clients outside would wait for as long as the copy takes.
+  const steps = sharedHost ? (await outsideState(change)).steps : [];
+  if (steps.length > 0) {
+    out.line(`${flow.from} has caught up, and the copy goes on. Do this, then run the same command again:`);
+    for (const step of steps) out.error(`  ${step}`);
+    return EXIT.refused;
+  }
   const changed = await changeOver(change, out);
-  if (!changed) return EXIT.failed;
+  if (!changed) {
+    if (sharedHost) out.error(stillClosed(flow.to));
+    return EXIT.failed;
+  }
 
   // Neither of them may run while the other one does.
   await deleteConnector(connector.name, workers);
@@ -127,6 +141,7 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
   await forgetEnded(here, flow.from, topics, retry());
   await resumeCopy(flow, workers, positions);
   out.line(`${flow.from} is copied to ${flow.to} again`);
+  if (sharedHost) out.line(recordLine(sharedHost, flow.from));
   out.document({ outcome: "back", topics, pauseMs: changed.ms });
   return EXIT.ok;
 }

@@ -4,9 +4,9 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { explain } from "../../../kafka/client/retry.ts";
-import { count } from "../../../kafka/values/words.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { type Ends, some, untilCopied } from "./arrival.ts";
+import { type Ends, untilCopied } from "./arrival.ts";
 import {
   type AclBinding,
   aclsToRemove,

@@ -1,9 +1,9 @@
 /** A failover, when the source is gone: with what is there, and with what is known to be missing. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { askVersions, type Cluster } from "../../../kafka/client/connection.ts";
-import { count } from "../../../kafka/values/words.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { type Ends, type Logs, some } from "./arrival.ts";
+import { type Ends, type Logs } from "./arrival.ts";
 import { type KnownEnds, readKnownEnds } from "./knownEnds.ts";
 import { openLogs } from "./partition.ts";
 import { lastOf } from "./search.ts";

@@ -14,6 +14,7 @@ import { chosenTopics, copiedGroups, copiedNames, endOf, type Flow, type Stay, s
 import { groupOfEnds } from "./knownEnds.ts";
 import { openLogs, type Seen } from "./partition.ts";
 import { lastOf } from "./search.ts";
+import type { SharedHost } from "./sharedHost.ts";
 
 export interface Scene {
   readonly flow: Flow;
@@ -22,6 +23,8 @@ export interface Scene {
   readonly to: Cluster;
   readonly copiers: { readonly from: string; readonly to: string };
   readonly workers: Workers;
+  /** Undefined unless clients outside move by name. */
+  readonly sharedHost?: SharedHost | undefined;
   readonly retry: () => RetryOptions;
   readonly out: Output;
 }
@@ -31,6 +34,8 @@ export interface SceneOptions {
   readonly here: string;
   /** REST API of the workers. */
   readonly url: string;
+  readonly sharedHost?: string | false;
+  readonly ownHost?: string;
   readonly timeout: number;
 }
 
@@ -38,7 +43,7 @@ export interface SceneOptions {
 export async function inScene<T>(
   flow: Flow,
   own: Cluster,
-  { here, url, timeout }: SceneOptions,
+  { here, url, timeout, sharedHost: name, ownHost }: SceneOptions,
   out: Output,
   body: (scene: Scene) => Promise<T>,
 ): Promise<T> {
@@ -48,8 +53,10 @@ export async function inScene<T>(
   const retry = () => ({ deadline: Date.now() + timeout, say: out.progress });
   const copiers = { from: source.principal, to: target.principal };
   const [from, to] = flow.from === here ? [own, other] : [other, own];
+  const workers = { api: new ConnectApi(url), retry };
+  const sharedHost = name ? { name, own: ownHost } : undefined;
   try {
-    return await body({ flow, from, to, copiers, workers: { api: new ConnectApi(url), retry }, retry, out });
+    return await body({ flow, from, to, copiers, workers, sharedHost, retry, out });
   } finally {
     await other.close();
   }

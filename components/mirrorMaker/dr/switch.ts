@@ -1,10 +1,10 @@
 /** The role `dr-switch`: the switchover (planned) or failover (the other cluster is lost) to the stack's own cluster, and its undo. */
 
 import { inParallel } from "../../../kafka/client/parallel.ts";
-import { count } from "../../../kafka/values/words.ts";
+import { count, some } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import { exactly } from "../filters.ts";
-import { AT_A_TIME, some } from "./arrival.ts";
+import { AT_A_TIME } from "./arrival.ts";
 import { changeOver, obstacles, removeDenyAcls, resources } from "./changeOver.ts";
 import {
   connectorsNow,
@@ -25,8 +25,10 @@ import { groupsOf } from "./groups.ts";
 import { lessKept } from "./keeping.ts";
 import { answers, newestOf, tellLoss } from "./lost.ts";
 import { openLogs } from "./partition.ts";
+import { raiseProducerIds } from "./producerIds.ts";
 import { changeAlong, copiedTopics, deniedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
 import { endedAt, firstOf, hasNewest, lastOf, type Shared } from "./search.ts";
+import { openingSteps, outsideState, recordLine, stillClosed } from "./sharedHost.ts";
 import { isInSync, leftBehind, statusLine, statusOf, stayLine } from "./status.ts";
 
 export interface SwitchOptions {
@@ -40,11 +42,16 @@ export interface SwitchOptions {
 
 const AGAIN = "nothing was changed. Again with --yes does it";
 
+function tellRecord({ sharedHost, flow, out }: Scene): void {
+  if (sharedHost) out.line(recordLine(sharedHost, flow.to, sharedHost.own));
+}
+
 export async function switchOver(scene: Scene, { topics: chosen, yes, within }: SwitchOptions): Promise<ExitCode> {
-  const { flow, from, workers, retry, out } = scene;
+  const { flow, from, workers, sharedHost, retry, out } = scene;
   const found = await connectorsNow(workers);
   if (hasSwitched(flow, found)) {
     out.line(`the switchover from ${flow.from} to ${flow.to} is done already; \`dr back\` is the failback`);
+    tellRecord(scene);
     return EXIT.ok;
   }
   if (!(await answers(from))) {
@@ -75,6 +82,11 @@ export async function switchOver(scene: Scene, { topics: chosen, yes, within }: 
   if (unmeant.length > 0 && !isEnding) refused.push(leftBehind(flow, unmeant));
   const missing = status.filter(({ isMissing }) => isMissing).map(({ topic }) => topic);
   if (missing.length > 0) refused.push(`${some(missing)}: no such topic at ${flow.to} yet`);
+  const { problems = [], steps = [] } = sharedHost ? await outsideState(change) : {};
+  // The DENY ACLs would make the records of clients outside fail, and these clients would stay where they are.
+  refused.push(...problems, ...(yes ? steps : []));
+  if (sharedHost && !isLast)
+    refused.push(`${sharedHost.name} moves the clients of all topics: leave out --topics, or add --no-shared-host`);
 
   for (const row of status.filter((one) => !isInSync(one))) out.line(statusLine(row));
   for (const line of await lessKept(change, flow)) out.line(line);
@@ -86,16 +98,23 @@ export async function switchOver(scene: Scene, { topics: chosen, yes, within }: 
   const names = groups.map(({ name }) => name);
   const follow = names.length === 1 ? "follows" : "follow";
   out.line(`  3. ${count(names.length, "consumer group")} ${follow}: ${some(names) || "none"}`);
+  if (sharedHost) out.line(`  4. clients outside follow once the DNS record ${sharedHost.name} leads to ${flow.to}`);
   for (const stay of staying) out.line(stayLine(flow, stay));
   for (const line of refused) out.error(`refused: ${line}`);
   if (refused.length > 0) return EXIT.refused;
   if (!yes) {
+    for (const step of steps) out.line(`before --yes: ${step}`);
     out.line(AGAIN);
     return EXIT.ok;
   }
+  if (sharedHost) await raiseProducerIds(from, scene.to, retry);
   const changed = await changeOver(change, out);
-  if (!changed) return EXIT.failed;
+  if (!changed) {
+    if (sharedHost) out.error(stillClosed(flow.from));
+    return EXIT.failed;
+  }
   await endIfAllSwitched(scene, topics);
+  tellRecord(scene);
   out.document({ outcome: "switched", topics, pauseMs: changed.ms });
   return EXIT.ok;
 }
@@ -200,6 +219,10 @@ export async function takeBack(scene: Scene, { topics: chosen, yes }: SwitchOpti
   await excludeGroups(flow, workers, (before) => before.filter((one) => !patterns.includes(one)));
   if (hasSwitched(flow, now) || isStopped(flow, now)) await resumeCopy(flow, workers, positions);
   out.line(`clients may go on at ${flow.from}`);
+  if (scene.sharedHost) {
+    for (const step of await openingSteps(from, flow.from, retry())) out.line(step);
+    out.line(recordLine(scene.sharedHost, flow.from));
+  }
   return EXIT.ok;
 }
 
@@ -217,6 +240,7 @@ export async function switchFromLost(scene: Scene, { yes }: SwitchOptions): Prom
     out.line(`the end of the copy tells which offsets are missing; ${AGAIN}`);
     return EXIT.ok;
   }
+  if (scene.sharedHost) await raiseProducerIds(to, to, retry);
   await endCopy(flow, workers, true);
   const copied = await copiedTo(flow, workers);
   await keepEnded(to, flow.from, await endedNow(scene, topics, copied), retry());
@@ -228,6 +252,8 @@ export async function switchFromLost(scene: Scene, { yes }: SwitchOptions): Prom
     `writers and ${count(groups.length, "consumer group")} may go on at ${flow.to}: groups at their last copied offsets, ${some(groups) || "none"}`,
   );
   out.line(`when ${flow.from} is there again, \`dr back\` says which records it alone has`);
+  if (scene.sharedHost) for (const step of await openingSteps(to, flow.to, retry())) out.line(step);
+  tellRecord(scene);
   return EXIT.ok;
 }
 

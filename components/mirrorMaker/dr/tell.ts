@@ -1,4 +1,4 @@
-/** The roles that change nothing: `dr-status` and `dr-rehearse`. */
+/** The roles that move no client: `dr-status` and `dr-rehearse`. */
 
 import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
@@ -8,8 +8,10 @@ import { lessKept } from "./keeping.ts";
 import { keepEnds, noteOf } from "./knownEnds.ts";
 import { answers } from "./lost.ts";
 import { openLogs } from "./partition.ts";
+import { raiseProducerIds } from "./producerIds.ts";
 import { comparedLine, rehearsed } from "./rehearse.ts";
-import { copiedTopics, deniedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
+import { changeAlong, copiedTopics, deniedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
+import { outsideState } from "./sharedHost.ts";
 import { isInSync, statusLine, statusOf, stayLine } from "./status.ts";
 
 export async function tellStatus(
@@ -18,7 +20,8 @@ export async function tellStatus(
 ): Promise<ExitCode> {
   const { flow, from, to, workers, retry, out } = scene;
   const found = await connectorsNow(workers);
-  if (flow.to === here && flow.prefix === "") await renewEnded(to, flow.from, retry());
+  const isStandby = flow.to === here && flow.prefix === "";
+  if (isStandby) await renewEnded(to, flow.from, retry());
   if (hasSwitched(flow, found)) {
     out.line(`clients have moved from ${flow.from} to ${flow.to}: nothing is copied; \`dr back\` is the failback`);
     return EXIT.ok;
@@ -29,21 +32,26 @@ export async function tellStatus(
   }
   const topics = await copiedTopics(from, flow, retry(), chosen);
   // Where clients can go on after a loss.
-  if (flow.to === here && flow.prefix === "") {
+  if (isStandby) {
     const [sources, copies] = [await openLogs(from, topics, retry()), await openLogs(to, topics, retry())];
     await keepEnds(to, noteOf(flow.from, sources, copies, Date.now()), retry());
+    if (scene.sharedHost) await raiseProducerIds(from, to, retry);
   }
   if (note) return EXIT.ok;
   const problem = copyProblem(flow, found);
   if (problem !== undefined) out.error(`x ${problem}`);
   const rows = await statusOf(endsOf(scene, topics));
   for (const row of rows) (isInSync(row) ? out.line : out.error)(statusLine(row));
-  const staying = chosen === undefined && flow.to === here && flow.prefix === "" ? await stayingTopics(scene) : [];
+  const staying = chosen === undefined && isStandby ? await stayingTopics(scene) : [];
   for (const stay of staying) (stay.isUnmeant ? out.error : out.line)(stayLine(flow, stay));
   for (const line of await lessKept(endsOf(scene, topics), flow)) out.line(line);
   // A login that only copies may lack the right to see it.
-  const moved = flow.to === here && flow.prefix === "" ? await deniedTopics(scene, topics).catch(() => []) : [];
+  const moved = isStandby ? await deniedTopics(scene, topics).catch(() => []) : [];
   if (moved.length > 0) out.line(`no longer written to at ${flow.from}: ${moved.join(", ")}`);
+  const outside = isStandby && scene.sharedHost ? await outsideState(changeAlong(scene, topics, 0)) : undefined;
+  const { problems = [], opening = [] } = outside ?? {};
+  const unready = [...problems, ...opening];
+  for (const line of unready) out.error(`x ${line}`);
   const late = rows.filter((row) => !isInSync(row));
   const unmeant = staying.some(({ isUnmeant }) => isUnmeant);
   out.line(
@@ -51,8 +59,8 @@ export async function tellStatus(
       ? `in sync: all of ${count(rows.length, "topic")} at ${flow.from} is at ${flow.to}`
       : `${late.length} of ${count(rows.length, "topic")} not in sync`,
   );
-  out.document({ from: flow.from, to: flow.to, topics: rows, staying, problem });
-  return late.length === 0 && problem === undefined && !unmeant ? EXIT.ok : EXIT.drift;
+  out.document({ from: flow.from, to: flow.to, topics: rows, staying, problem, outside: unready });
+  return late.length === 0 && problem === undefined && !unmeant && unready.length === 0 ? EXIT.ok : EXIT.drift;
 }
 
 export async function tellRehearsal(

@@ -1,0 +1,52 @@
+/** What can be wrong with a failover by name. */
+import type { PartRule } from "../shared/part.ts";
+import { ERROR } from "../shared/rule.ts";
+import { clustersOf, type MirrorMakerStack, sharedHostOf } from "./copies.ts";
+import { at } from "./topicChoice.ts";
+
+const hostsIn = (brokers: string): string[] =>
+  brokers.split(",").map((broker) =>
+    broker
+      .trim()
+      .replace(/\.?:\d+$/, "")
+      .toLowerCase(),
+  );
+
+export const SHARED_HOST_RULES: readonly PartRule<MirrorMakerStack>[] = [
+  {
+    id: "shared-host-copied",
+    severity: ERROR,
+    overridable: false,
+    summary: "MirrorMaker reaches another cluster by that cluster's own names: the shared host can lead to this stack.",
+    check: (stack) => {
+      const shared = sharedHostOf(stack);
+      if (!stack.mirrorMaker.enabled || shared === undefined) return [];
+      return clustersOf(stack)
+        .filter(([, { brokers }]) => hostsIn(brokers).includes(shared.toLowerCase()))
+        .map(([alias, { brokers }]) => ({
+          path: at(alias, "brokers"),
+          found: `${brokers}, with externalAccess.sharedHost`,
+          expected: "names of that cluster alone: after a failover the shared host leads to this stack",
+          remedy: `set ${at(alias, "brokers")}=<its bootstrapHost>:<its mirrorPort>`,
+        }));
+    },
+  },
+  {
+    id: "mirror-port-unreachable",
+    severity: ERROR,
+    overridable: false,
+    summary: "The listener for a standby's MirrorMaker has its own port on load balancers or a Gateway.",
+    check: ({ externalAccess: access }) => {
+      const { enabled, type, mirrorPort = null } = access;
+      if (!enabled || mirrorPort === null) return [];
+      const path = "externalAccess.mirrorPort";
+      if (type === "nodePort") {
+        const expected = "type loadBalancer or gateway: it has no node ports";
+        return [{ path, found: `${mirrorPort}, with type nodePort`, expected, remedy: `set ${path}=null` }];
+      }
+      if (mirrorPort !== access.advertisedPort) return [];
+      const found = `${mirrorPort}, also of externalAccess.advertisedPort`;
+      return [{ path, found, expected: "a port of its own", remedy: `change ${path}` }];
+    },
+  },
+];

@@ -1,0 +1,287 @@
+/**
+ * Failover by name, by the commands of docs/failover.md: two stacks behind a gateway each, and applications outside that follow one DNS
+ * record. The records are ExternalName Services, which the cluster's DNS serves to pods and applications alike.
+ */
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { Resolver } from "node:dns/promises";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { Producer } from "@platformatic/kafka";
+import type { SettingsInput } from "../../components/schema.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { layout, net } from "../../local/layout.ts";
+import { passthrough, type RunningGateway, startGateway } from "../support/gateway.ts";
+import { withAdmin } from "../support/kafkaFacts.ts";
+import { until } from "../support/kube.ts";
+import { type MovingApp, startMovingApps } from "../support/movingApps.ts";
+import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { readTopic } from "../support/topicReader.ts";
+
+type Site = "main" | "standby";
+const TOPIC = "orders";
+const [PORT, MIRROR_PORT] = [19_443, 19_095];
+/** The standby's pods connect to the main cluster's gateway, so that one can't be on loopback. */
+const ADDRESS = { main: net.node, standby: "127.0.0.47" } as const;
+const edgeOf = (site: Site) => `test-name-${site}-edge`;
+const hostOf = (name: string, site: Site) => `${name}.${edgeOf(site)}.svc.cluster.local`;
+const SHARED = hostOf("shared", "standby");
+
+/** Of both applications, which write five records a second each. */
+const IN_FLIGHT = 50;
+/** What MirrorMaker can replicate twice when the standby's only broker restarts, with time to spare. */
+const REPEATED = 200;
+
+const SHOP = {
+  roles: [
+    { role: "producer", topics: [TOPIC] },
+    { role: "consumer", topics: [TOPIC], groups: ["java", "librdkafka"] },
+  ],
+} satisfies NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string];
+
+const common = (site: Site): SettingsInput => ({
+  preset: "none",
+  controllers: { mode: "combined" },
+  kafka: { replicas: 1 },
+  verify: { enabled: false },
+  security: { mode: "scram-tls" },
+  topics: { items: { [TOPIC]: { partitions: 2 } } },
+  externalAccess: {
+    enabled: true,
+    type: "gateway",
+    gateway: { name: "edge", namespace: edgeOf(site) },
+    advertisedPort: PORT,
+    hostTemplate: hostOf("b{id}", site),
+    bootstrapHost: hostOf("kafka", site),
+    sharedHost: SHARED,
+    mirrorPort: site === "main" ? MIRROR_PORT : null,
+  },
+});
+
+/** The commands under a heading of the page, each with its comment. */
+function commandsOf(heading: string): { readonly words: string[]; readonly comment: string }[] {
+  const page = readFileSync(join(import.meta.dirname, "../../docs/failover.md"), "utf8");
+  const [, block = ""] = new RegExp(`### ${heading}\\n\\n\`\`\`sh\\n([^\`]+)`).exec(page) ?? [];
+  const commands = [...block.matchAll(/^npm run (\w+) -- ([^#]+)#(.*)/gm)];
+  assert.ok(commands.length > 0, `no commands under "${heading}"`);
+  return commands.map(([, script = "", args = "", comment = ""]) => ({
+    words: [script, ...args.trim().split(" ")],
+    comment,
+  }));
+}
+
+function say(line: string): void {
+  console.log(`      ${new Date().toISOString().slice(11, 19)} ${line}`);
+}
+
+describe("clients outside fail over by name", function () {
+  this.timeout(1_200_000);
+  this.bail(true);
+  const folder = mkdtempSync(join(tmpdir(), "shared-host-"));
+  const stacks = {} as Record<Site, PlatformUnderTest>;
+  const gateways = {} as Record<Site, RunningGateway>;
+  let apps: MovingApp[] = [];
+  /** How many records each application had written when both had begun to read. */
+  let unread: number[] = [];
+
+  async function setRecord(site: Site, name: string, target: string): Promise<void> {
+    const [{ core }, namespace] = [stacks.main.pods, edgeOf(site)];
+    await core.deleteNamespacedService({ namespace, name }).catch(() => undefined);
+    const body = { metadata: { name }, spec: { type: "ExternalName", externalName: target } };
+    await core.createNamespacedService({ namespace, body });
+  }
+  const lead = (target: string) => setRecord("standby", "shared", target);
+
+  async function secretOf(site: Site, name: string): Promise<Record<string, string>> {
+    const { pods, clientNamespace: namespace } = stacks[site];
+    const { data = {} } = await pods.core.readNamespacedSecret({ name, namespace });
+    return Object.fromEntries(Object.entries(data).map(([key, text]) => [key, Buffer.from(text, "base64").toString()]));
+  }
+  const admin = (site: Site) => stacks[site].login("kafka-admin", stacks[site].stack.namespace);
+  const recordsAt = async (site: Site) => readTopic(await admin(site), TOPIC);
+
+  /** The state of a test's stack is in a folder of its own, so `--stack` becomes that stack's namespace. */
+  async function dr(...words: readonly string[]) {
+    const args = words.filter((word, index) => word !== "--stack" && words[index - 1] !== "--stack");
+    const place = ["--namespace", stacks.standby.stack.namespace, "--kubeconfig", layout(cacheFolder()).kubeconfig];
+    const child = spawn(process.execPath, ["deploy/command.mjs", "dr", ...args, ...place]);
+    const lines: string[] = [];
+    for (const input of [child.stdout, child.stderr])
+      createInterface({ input }).on("line", (line) => {
+        say(`  ${line}`);
+        lines.push(line);
+      });
+    await once(child, "close");
+    return { code: child.exitCode, text: lines.join("\n") };
+  }
+
+  /** Waits until each application has written further records, and has read those of both. */
+  async function untilBothWork(): Promise<void> {
+    const goals = apps.map(({ acked }) => acked.length + 10);
+    await until("both applications write and read", 150, () => {
+      const last = apps.map(({ acked }, index) => acked[goals[index] ?? 0]);
+      const hasRead = apps.every(({ read }) => last.every((value) => value !== undefined && read.includes(value)));
+      return Promise.resolve(hasRead || apps.some(({ failed }) => failed.length > 0));
+    });
+    assert.deepEqual(apps.flatMap(({ failed }) => failed).slice(0, 5), []);
+    say("both applications write and read");
+  }
+
+  /** Does what the page says under a heading. @returns what the last `dr` has printed */
+  async function follow(heading: string): Promise<string> {
+    let text = "";
+    for (const { words, comment } of commandsOf(heading)) {
+      say(words.join(" "));
+      const [script, ...args] = words;
+      if (script === "deploy") {
+        await stacks[args[1] as Site].up({ externalAccess: { closed: comment.includes("closed: true") } });
+        continue;
+      }
+      const ended = await dr(...args);
+      text = ended.text;
+      assert.equal(ended.code, comment.includes("exits with 3") ? 3 : 0);
+      if (!comment.includes("DNS record")) continue;
+      const [, name, target = ""] = /set the DNS record: (\S+) CNAME (.+)$/.exec(text) ?? [];
+      assert.equal(name, SHARED);
+      await lead(target.replace("<externalAccess.bootstrapHost of main>", hostOf("kafka", "main")));
+      await untilBothWork();
+    }
+    return text;
+  }
+
+  /** Asserts that nothing failed and that groups missed nothing. @returns acknowledged values that the cluster lacks */
+  async function lostAt(site: Site, mostTwice: number): Promise<string[]> {
+    const acked = apps.flatMap((app, index) => app.acked.slice(unread[index]));
+    const values = (await recordsAt(site)).map(({ value }) => value);
+    const there = new Set(values);
+    const missed = () => apps.flatMap(({ read }) => acked.filter((value) => there.has(value) && !read.includes(value)));
+    await until("groups read all", 60, () => Promise.resolve(missed().length === 0)).catch(() => undefined);
+    const twice = (list: readonly string[]) => list.length - new Set(list).size;
+    const lost = acked.filter((value) => !there.has(value));
+    say(`${acked.length} acknowledged, ${lost.length} lost, ${twice(values)} written twice`);
+    for (const { name, read } of apps) say(`${name} has read ${twice(read)} records twice`);
+    assert.deepEqual([...apps.flatMap(({ failed }) => failed), ...missed()], []);
+    assert.ok(twice(values) <= mostTwice, "more records were written twice than the page says");
+    return lost;
+  }
+
+  before(async () => {
+    const everything = (resource: "topic" | "group") => ({ resource, name: "*" });
+    stacks.main = await PlatformUnderTest.open("name-main", {
+      ...common("main"),
+      users: {
+        items: {
+          shop: SHOP,
+          mirror: {
+            acls: [
+              { ...everything("topic"), operations: ["Create", "Read", "Write", "Alter", "AlterConfigs"] },
+              { ...everything("group"), operations: ["Read"] },
+              { resource: "cluster", operations: ["Create", "Describe", "Alter", "DescribeConfigs"] },
+            ],
+          },
+        },
+      },
+    });
+    const brokers = `${hostOf("kafka", "main")}:${MIRROR_PORT}`;
+    stacks.standby = await PlatformUnderTest.open("name-standby", {
+      ...common("standby"),
+      namespace: { create: false },
+      users: { items: { shop: { ...SHOP, passwordFrom: "main-passwords" } } },
+      mirrorMaker: {
+        enabled: true,
+        alias: "standby",
+        replicas: 1,
+        heap: "256m",
+        tasks: 1,
+        resources: { requests: { cpu: "100m", memory: "640Mi" }, limits: { memory: "1Gi" } },
+        clusters: { main: { brokers, secret: "main-login", direction: "from", names: "same", replicationFactor: 1 } },
+      },
+    });
+    for (const site of ["main", "standby"] as const) {
+      const { namespace } = stacks[site].stack;
+      const ports = site === "main" ? [PORT, MIRROR_PORT] : [PORT];
+      gateways[site] = await startGateway({
+        name: "edge",
+        namespace: edgeOf(site),
+        address: ADDRESS[site],
+        listeners: ports.map((port) => passthrough(`kafka-${port}`, port, namespace)),
+        watches: [namespace],
+      });
+      // The cluster's DNS resolves such a name to the address in it.
+      const gateway = `${ADDRESS[site].replaceAll(".", "-")}.default.pod.cluster.local`;
+      for (const name of ["kafka", "b0"]) await setRecord(site, name, gateway);
+    }
+    await lead(hostOf("kafka", "main"));
+    const resolver = new Resolver();
+    resolver.setServers([net.node]);
+    await until("the shared host resolves", 30, () => resolver.resolve4(SHARED));
+    say("deploy up main");
+    await stacks.main.up();
+
+    const [shop, mirror] = [await secretOf("main", "kafka-client-shop"), await secretOf("main", "kafka-client-mirror")];
+    const { stack, pods } = stacks.standby;
+    await stack.makeNamespace();
+    for (const [name, stringData] of Object.entries({
+      "main-login": mirror,
+      "main-passwords": { shop: shop["password"] ?? "" },
+    }))
+      await pods.core.createNamespacedSecret({ namespace: stack.namespace, body: { metadata: { name }, stringData } });
+    await deleteEarlyRecords();
+    say("deploy up standby");
+    await stacks.standby.up();
+    const own = await secretOf("standby", "kafka-client-shop");
+    assert.equal(own["password"], shop["password"]);
+
+    apps = await startMovingApps(folder, TOPIC, shop, `${shop["ca.crt"]}${own["ca.crt"]}`);
+    await until("both applications read", 120, () => Promise.resolve(apps.every(({ read }) => read.length > 20)));
+    unread = apps.map(({ acked }) => acked.length);
+  });
+
+  /** As retention does: the same record then has another offset in each cluster. */
+  async function deleteEarlyRecords(): Promise<void> {
+    const { brokers, ...access } = await admin("main");
+    const producer = new Producer({ clientId: "early", bootstrapBrokers: [...brokers], ...access });
+    const messages = Array.from({ length: 2_000 }, (_, at) => ({
+      topic: TOPIC,
+      partition: at % 2,
+      value: Buffer.from("-"),
+    }));
+    await producer.send({ messages }).finally(() => producer.close());
+    const partitions = [0, 1].map((partition) => ({ partition, offset: 1_000n }));
+    await withAdmin(await admin("main"), (one) => one.deleteRecords({ topics: [{ name: TOPIC, partitions }] }));
+  }
+
+  after(async () => {
+    for (const app of apps) app.stop();
+    await Promise.all([...Object.values(gateways), ...Object.values(stacks).reverse()].map((one) => one.close()));
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  it("R-DR-02 a switchover fails and loses no record", async () => {
+    await follow("Switchover by name");
+    assert.deepEqual(await lostAt("standby", IN_FLIGHT), []);
+  });
+
+  it("R-DR-02 a failback fails and loses no record", async () => {
+    apps[1]?.restartProducer();
+    await follow("Failback by name");
+    assert.deepEqual(await lostAt("main", IN_FLIGHT + REPEATED), []);
+  });
+
+  it("R-DR-05 where the main site falls silent, only records from the printed offsets on are lost", async () => {
+    apps[1]?.restartProducer();
+    await until("the standby is ready", 120, async () => (await dr("status")).code === 0);
+    gateways.main.process.kill("SIGSTOP");
+    const text = await follow("Failover after a loss");
+    const from = (/missing from offsets (.*) on/.exec(text)?.[1] ?? "").split(", ").map(Number);
+    const named = (await recordsAt("main")).filter(({ partition, offset }) => offset >= (from[partition] ?? Infinity));
+    const lost = await lostAt("standby", IN_FLIGHT + REPEATED);
+    assert.deepEqual(
+      lost.filter((value) => !named.some((record) => record.value === value)),
+      [],
+    );
+  });
+});

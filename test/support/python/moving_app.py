@@ -1,0 +1,59 @@
+"""As java/MovingApp.java, by librdkafka: moving_app.py SETTINGS_JSON TOPIC NAME. Each line of input makes it create a new producer."""
+
+import itertools
+import json
+import os
+import sys
+import threading
+import time
+from pathlib import Path
+
+from confluent_kafka import Consumer, Producer
+
+settings, topic, name = json.loads(Path(sys.argv[1]).read_text()), sys.argv[2], sys.argv[3]
+restart = threading.Event()
+
+
+def say(text):
+    os.write(1, f"{text}\n".encode())
+
+
+def delivered(error, message):
+    value = message.value().decode()
+    say(f"failed {value}: {error}" if error else f"acked {value}")
+
+
+def write():
+    numbers = itertools.count()
+    while True:
+        restart.clear()
+        producer = Producer(settings | {"enable.idempotence": True})
+        while not restart.is_set():
+            value = f"{name}-{next(numbers)}"
+            producer.produce(topic, key=value, value=value, on_delivery=delivered)
+            time.sleep(0.2)
+            producer.poll(0)
+        producer.flush()
+
+
+def read():
+    consumer = Consumer(settings | {"group.id": name})
+    consumer.subscribe([topic])
+    while True:
+        message = consumer.poll(0.5)
+        if message is None:
+            continue
+        error = message.error()
+        if error is None:
+            say(f"read {message.value().decode()}")
+        else:
+            # The library itself recovers from all but fatal errors.
+            say(f"{'failed' if error.fatal() else 'noticed'} consumer: {error}")
+
+
+threading.excepthook = lambda hook: say(f"failed {hook.exc_value!r}")
+for work in (write, read):
+    threading.Thread(target=work, daemon=True).start()
+for _ in sys.stdin:
+    restart.set()
+os._exit(0)

@@ -1,0 +1,104 @@
+/** What `dr` does for clients outside that move by a shared DNS name. */
+import assert from "node:assert/strict";
+import { switchBack } from "../../components/mirrorMaker/dr/back.ts";
+import { ID_MARGIN } from "../../components/mirrorMaker/dr/producerIds.ts";
+import { switchFromLost, switchOver, takeBack } from "../../components/mirrorMaker/dr/switch.ts";
+import { tellStatus } from "../../components/mirrorMaker/dr/tell.ts";
+import { EXIT } from "../../components/shared/runtime/exit.ts";
+import { changingKafkas, type MemoryKafka } from "../support/changingKafkas.ts";
+
+const YES = { yes: true, within: 3_000 };
+const STATUS = { here: "eu", note: false };
+const RECORD = "set the DNS record: kafka.corp.test CNAME kafka.eu.corp.test";
+const BACK = {
+  ...YES,
+  connector: {
+    name: "eu-to-old.Source",
+    state: "running",
+    config: { "source.cluster.alias": "eu", "target.cluster.alias": "old", "connector.class": "MirrorSourceConnector" },
+  },
+} as const;
+
+async function byName() {
+  const { scene, said, ...kafkas } = await changingKafkas();
+  kafkas.old.outside.hosts = "b{id}.old.corp.test";
+  kafkas.here.outside.hosts = "b{id}.eu.corp.test";
+  kafkas.old.write("orders", "a");
+  const sharedHost = { name: "kafka.corp.test", own: "kafka.eu.corp.test" };
+  return { ...kafkas, scene: { ...scene, sharedHost }, said, text: () => said.join("\n") };
+}
+
+function assertAhead({ producerIds }: MemoryKafka, of: number): void {
+  // A broker that has used up its block gets a higher one next.
+  for (const id of producerIds) assert.ok(id < 0 || id >= of, `next id ${id}, expected ${of} or more`);
+}
+
+describe("clients that move by name", () => {
+  it("are refused where both clusters advertise the same brokers", async () => {
+    const { old, here, scene, text } = await byName();
+    old.outside = { hosts: here.outside.hosts.toUpperCase().replace("{ID}", "{id}"), closed: [0, 1] };
+    assert.equal(await tellStatus(scene, STATUS), EXIT.drift);
+    assert.match(text(), /^x old and eu both advertise b0\.eu\.corp\.test:443, b1\./m);
+    assert.equal(await switchOver(scene, YES), EXIT.refused);
+    assert.match(text(), /^refused: old and eu both advertise/m);
+    assert.ok(old.isOpen("orders"));
+  });
+
+  it("get no DENY ACL before the last broker is closed, and the command ends with the DNS record", async () => {
+    const { old, here, scene, said, text } = await byName();
+    assert.equal(await switchOver(scene, { ...YES, yes: false }), EXIT.ok);
+    assert.match(text(), /^before --yes: old still accepts clients outside \(broker 0, 1\)/m);
+    old.outside.closed = [1];
+    assert.equal(await switchOver(scene, YES), EXIT.refused);
+    assert.match(said.at(-1) ?? "", /\(broker 0\): deploy its stack with externalAccess\.closed=true/);
+    assert.ok(old.isOpen("orders"));
+    old.outside.closed = [0, 1];
+    old.producerIds[1] = 30_500;
+    for (const run of ["first", "again"]) {
+      assert.equal(await switchOver(scene, YES), EXIT.ok, text());
+      assert.equal(said.at(-1), RECORD, run);
+    }
+    assertAhead(here, 30_500 + ID_MARGIN);
+    assert.equal(await takeBack(scene, YES), EXIT.ok, text());
+    assert.match(said.slice(-2).join("\n"), /^old refuses clients outside.*\n.*CNAME <.* of old>$/);
+  });
+
+  it("are not sent to a standby that is closed, nor by a part of the topics", async () => {
+    const { old, here, scene, text } = await byName();
+    old.write("payments", "b");
+    [old.outside.closed, here.outside.closed] = [[0, 1], [1]];
+    assert.equal(await tellStatus(scene, STATUS), EXIT.drift);
+    assert.equal(await switchOver(scene, { ...YES, topics: "orders" }), EXIT.refused);
+    assert.match(text(), /^refused: eu refuses clients outside \(broker 1\).*\nrefused: .* leave out --topics/m);
+  });
+
+  it("find producer ids of their own after a loss, also those given out since the last status", async () => {
+    const { old, here, scene, said, text } = await byName();
+    old.producerIds[0] = 25_000;
+    assert.equal(await tellStatus(scene, { ...STATUS, note: true }), EXIT.ok, text());
+    assertAhead(here, 25_000 + ID_MARGIN);
+    old.before = () => {
+      throw new Error("connect ECONNREFUSED");
+    };
+    assert.equal(await switchFromLost(scene, YES), EXIT.ok, text());
+    assertAhead(here, 25_000 + 2 * ID_MARGIN);
+    assert.equal(said.at(-1), RECORD);
+  });
+
+  it("keep writing during a failback until it has caught up and their cluster is closed", async () => {
+    const { old, here, scene, said, text } = await byName();
+    old.outside.closed = [0, 1];
+    assert.equal(await switchOver(scene, YES), EXIT.ok, text());
+    here.write("orders", "b");
+    assert.equal(await switchBack(scene, BACK), EXIT.refused, text());
+    assert.match(said.slice(-2).join("\n"), /old refuses .*closed=false\n.*eu still accepts .*closed=true$/);
+    assert.deepEqual(old.valuesOf("orders"), ["a", "b"]);
+    assert.ok(here.isOpen("orders"));
+    here.write("orders", "c");
+    [old.outside.closed, here.outside.closed] = [[], [0, 1]];
+    assert.equal(await switchBack(scene, BACK), EXIT.ok, text());
+    assert.deepEqual(old.valuesOf("orders"), ["a", "b", "c"]);
+    assertAhead(old, 1_000 + 2 * ID_MARGIN);
+    assert.match(said.at(-1) ?? "", /^set the DNS record: kafka\.corp\.test CNAME <.* of old>$/);
+  });
+});
