@@ -74,8 +74,9 @@ const USERS = "/etc/kafka-platform/users";
 const PASSWORDS = "/etc/kafka-platform/passwords";
 const SASL_LOGIN = "/etc/kafka-platform/sasl-login";
 const KEPT = Object.values(PLATFORM_USERS);
-/** Ten thousand topics take minutes, not a quarter of an hour. */
-const DEADLINE_SECONDS = 900;
+/** Ten partitions a second, which a slow broker beats severalfold. The agent gives up sooner where brokers don't get on. */
+const deadlineSeconds = (topics: readonly TopicSpec[]): number =>
+  Math.max(900, 300 + Math.ceil(topics.reduce((sum, { partitions }) => sum + partitions, 0) / 10));
 
 export interface Topics {
   readonly objects: readonly PlatformObject[];
@@ -122,7 +123,11 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
         ...(sasl ? { [SASL_LOGIN]: sasl.secret } : {}),
       },
     });
-    return jobSpec(labels, pod, rebalance ? seconds(rebalance.timeout + JOB_OVERHEAD_MS) : DEADLINE_SECONDS);
+    return jobSpec(
+      labels,
+      pod,
+      rebalance ? seconds(rebalance.timeout + JOB_OVERHEAD_MS) : deadlineSeconds(args.topics),
+    );
   };
   // Never for the CronJob: nobody looks at what it does.
   const allowed = {

@@ -16,6 +16,7 @@ import type { Failure, Outcome } from "../../../kafka/client/outcome.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
 import { count } from "../../../kafka/values/words.ts";
 import type { ConfigChange } from "./configChange.ts";
+import { awaitTopic } from "./leaders.ts";
 import type { Plan, TopicAction } from "./plan.ts";
 
 /** Half of what a KRaft controller takes in one request, so that records which it adds itself find room too. */
@@ -38,6 +39,8 @@ interface Step<A extends { readonly topic: string }> {
   readonly send: (batch: readonly A[]) => Promise<readonly Answer[]>;
   /** Errors which say that somebody else was quicker. */
   readonly races: readonly string[];
+  /** Waits until brokers have caught up with a change of this topic. Default: they keep up. */
+  readonly caughtUp?: (topic: string, retry: RetryOptions) => Promise<void>;
 }
 
 /**
@@ -56,14 +59,17 @@ export async function rehearse(cluster: Cluster, plan: Plan, retry: RetryOptions
   return { raced, failures: failures.map((one) => ({ ...one, topic: standIns.get(one.topic)?.topic ?? one.topic })) };
 }
 
-/** Applies the plan; deletes come first, so that what is recreated finds its name free. */
-export async function apply(cluster: Cluster, plan: Plan, retry: RetryOptions): Promise<Outcome> {
+/**
+ * Applies the plan; deletes come first, so that what is recreated finds its name free.
+ * @param progress told after each request of a step that takes several
+ */
+export async function apply(cluster: Cluster, plan: Plan, retry: RetryOptions, progress = retry.say): Promise<Outcome> {
   const creates = plan.actions.filter((action) => action.kind === "create" || action.kind === "recreate");
   return total([
-    await run(deleting(cluster, plan), retry, true),
-    await run(creating(cluster, creates, false), retry, true),
-    await run(growing(cluster, plan, false), retry, true),
-    await run(altering(cluster, plan, false), retry, true),
+    await run(deleting(cluster, plan), retry, progress),
+    await run(creating(cluster, creates, false), retry, progress),
+    await run(growing(cluster, plan, false), retry, progress),
+    await run(altering(cluster, plan, false), retry, progress),
   ]);
 }
 
@@ -101,6 +107,7 @@ function creating(cluster: Cluster, actions: readonly Creates[], validateOnly: b
       return (await cluster.call("controller", "CreateTopics", topics, CHANGE_TIMEOUT, validateOnly)).topics;
     },
     races: ["TOPIC_ALREADY_EXISTS"],
+    caughtUp: (topic, retry) => awaitTopic(cluster, topic, retry),
   };
 }
 
@@ -145,7 +152,7 @@ function operation({ key, to }: ConfigChange) {
 async function run<A extends { readonly topic: string }>(
   step: Step<A>,
   retry: RetryOptions,
-  progress = false,
+  progress?: (line: string) => void,
 ): Promise<Outcome> {
   const failures: Failure[] = [];
   let raced = false;
@@ -154,6 +161,7 @@ async function run<A extends { readonly topic: string }>(
   for (const batch of batches) {
     let open: readonly A[] = batch;
     let passing: Failure[] = [];
+    let last: string | undefined;
     const attempt = async (): Promise<void> => {
       passing = [];
       const answers = new Map((await step.send(open)).map((answer) => [answer.name, answer]));
@@ -162,8 +170,8 @@ async function run<A extends { readonly topic: string }>(
         const answer = answers.get(action.topic);
         const id = answer && protocolErrorsCodesById[answer.errorCode];
         const failure = { topic: action.topic, message: explainCode(answer?.errorCode ?? -1, answer?.errorMessage) };
-        if (answer?.errorCode === 0) continue;
-        if (id !== undefined && step.races.includes(id)) raced = true;
+        if (answer?.errorCode === 0) last = action.topic;
+        else if (id !== undefined && step.races.includes(id)) raced = true;
         else if (id !== undefined && protocolErrors[id]?.canRetry === true) {
           again.push(action);
           passing.push(failure);
@@ -180,7 +188,9 @@ async function run<A extends { readonly topic: string }>(
       failures.push(...passing);
     }
     done += batch.length;
-    if (progress && batches.length > 1) retry.say(`${step.done} ${done}/${step.actions.length} topics`);
+    if (!progress || batches.length === 1) continue;
+    if (last !== undefined) await step.caughtUp?.(last, retry);
+    progress(`${step.done} ${done}/${step.actions.length} topics`);
   }
   return { failures, raced };
 }

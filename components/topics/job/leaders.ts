@@ -9,6 +9,20 @@ import type { Plan } from "./plan.ts";
 const PACE = { first: 50, longest: 1_000 };
 
 /**
+ * Waits until a broker shows a new topic. A controller creates thousands in seconds, and a broker then takes minutes for their logs, in
+ * which it learns of no new leader or ACL. It shows a topic when it begins with its logs: so the next request may go while it makes them.
+ * @throws TransientError when the deadline passes first
+ */
+export function awaitTopic(cluster: Cluster, topic: string, retry: RetryOptions): Promise<void> {
+  const isShown = async () => {
+    const { topics } = await cluster.call("any", "Metadata", [topic], false, false);
+    if (!topics[0]?.partitions.length) throw new TransientError(`brokers don't show the new topic ${topic} yet`);
+  };
+  // A broker that is busy with the request before is no news; the line of progress stays the last one.
+  return retryUntil(`topic ${topic}`, { ...retry, say: () => undefined }, isShown, { ...PACE, longest: 200 });
+}
+
+/**
  * Waits until each broker shows every partition that the plan made with a leader.
  * @throws TransientError when the deadline passes first
  */

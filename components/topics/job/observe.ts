@@ -15,9 +15,16 @@ export interface Observation {
 const KEEPING = ["cleanup.policy", "retention.bytes"];
 const NO_ID = "00000000-0000-0000-0000-000000000000";
 
-/** @throws Error with the broker's message where it will not describe a topic */
-export async function observe(cluster: Cluster, declared: ReadonlySet<string>): Promise<Observation> {
-  const state = await observeCluster(cluster);
+/**
+ * @param others the only topics to look for beside those that are declared; default all
+ * @throws Error with the broker's message where it will not describe a topic
+ */
+export async function observe(
+  cluster: Cluster,
+  declared: ReadonlySet<string>,
+  others?: readonly string[],
+): Promise<Observation> {
+  const state = await observeCluster(cluster, others && [...new Set([...declared, ...others])]);
   const topics = new Map<string, ActualTopic>();
   for (const { topic: name, topicId, target, moving, isr } of state.partitions) {
     const {

@@ -60,6 +60,9 @@ export interface ReconcileOptions {
   readonly replication?: ReplicationOptions | undefined;
   /** Default: a topic that is compacted stays so. */
   readonly endOfCompaction?: boolean;
+  /** The only topics to look for beside those that are declared. Default: all are listed. */
+  readonly others?: readonly string[];
+  /** The time until then is allowed anew whenever brokers have got through a part of a long plan. */
   readonly deadline: number;
 }
 
@@ -100,7 +103,7 @@ export async function reconcile(
   out: Output,
 ): Promise<ExitCode> {
   const start = Date.now();
-  const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
+  const retry = { deadline: options.deadline, say: out.progress };
   const { topics, brokerConfig, metadataVersion, access } = desired;
   const { replication } = options;
   // A run that nobody looks at leaves to an `up` what that one refuses.
@@ -111,7 +114,8 @@ export async function reconcile(
     sizeLimit: brokerConfig?.["log.retention.bytes"],
   };
   const described = new Set([...topics.map((spec) => spec.name), ...(replication ? INTERNAL : [])]);
-  const look = () => retryUntil(`brokers at ${options.brokers.join(",")}`, retry, () => observe(cluster, described));
+  const look = () =>
+    retryUntil(`brokers at ${options.brokers.join(",")}`, retry, () => observe(cluster, described, options.others));
   const asked = !options.check && !options.unattended;
   const ofCluster = (brokers: Observation["brokers"]) =>
     retryUntil("configuration of the cluster", retry, async () => ({
@@ -190,10 +194,14 @@ export async function reconcile(
       const why = `failed: the brokers do not accept ${count(rehearsal.failures.length, "change")}`;
       return endWithLocks("failed", why, rehearsal.failures);
     }
+    const progress = (line: string): void => {
+      retry.deadline = Date.now() + options.deadline - start;
+      out.progress(line);
+    };
     const execute = async (actions: readonly Action[]) =>
       total([
         await configure(actions, false),
-        await apply(cluster, { ...plan, actions }, retry),
+        await apply(cluster, { ...plan, actions }, retry, progress),
         ...(access ? [await applyAccess(cluster, { actions }, access, retry)] : []),
       ]);
     const { before, after } = inStages(plan.actions, seen.topics);
@@ -214,7 +222,7 @@ export async function reconcile(
       return end("failed", plan, "failed: features of the cluster; everything else is as declared", raised.failures);
     }
     if (!applied.raced) return done("applied", `applied: ${count(plan.actions.length, "change")}`);
-    if (Date.now() > options.deadline)
+    if (Date.now() > retry.deadline)
       return end("failed", plan, "failed: topics kept changing while they were reconciled");
     out.progress("topics changed meanwhile; looking again");
     await sleep(backOff(round));
