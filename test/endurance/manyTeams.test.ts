@@ -23,41 +23,21 @@ import { teamObjects } from "../../components/teams/job/objects.ts";
 import { serveTeams } from "../../components/teams/job/serve.ts";
 import { catalogueName } from "../../components/teams/request/catalogue.ts";
 import { REQUEST_KEY } from "../../components/teams/request/kubernetesObject.ts";
-import { answerName, REQUEST_LABEL, type ServedPlatform } from "../../components/teams/request/serving.ts";
+import { answerName, REQUEST_LABEL } from "../../components/teams/request/serving.ts";
 import { teamSecret } from "../../kafka/access/secrets.ts";
 import { inParallel } from "../../kafka/client/parallel.ts";
 import { ensureCluster } from "../../local/index.ts";
 import { ADMIN, GuardedBroker } from "../support/guardedBroker.ts";
 import { until } from "../support/kube.ts";
-import { team } from "../unit/teams/support.ts";
+import { platformOf, requestOf, teamNames } from "../support/manyTeams.ts";
 
 const TOPICS = 50;
-const TEAMS = Array.from({ length: 200 }, (_, index) => `team${index}`);
+const TEAMS = teamNames(200);
 const [RESTLESS = "", ...OTHERS] = TEAMS;
 const ANSWER_SECONDS = 60;
 const PLACE = "test-many-teams";
 const namespaceOf = (name: string): string => `${PLACE}-${name}`;
-const PLATFORM: ServedPlatform = {
-  namespace: PLACE,
-  prefix: "kafka",
-  contact: null,
-  grace: 0,
-  topics: [],
-  users: [],
-  shared: {},
-  loans: [],
-  teams: TEAMS.map((name) => team(name, { namespaces: [namespaceOf(name)] })),
-  asking: TEAMS,
-  defaults: {
-    defaultPartitions: 1,
-    replicationFactor: 1,
-    minInSyncReplicas: 1,
-    retention: 86_400_000,
-    compression: "producer",
-    config: {},
-    retentionBytes: "unlimited",
-  },
-};
+const PLATFORM = platformOf(TEAMS, PLACE, namespaceOf);
 
 describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
   this.timeout(1_800_000);
@@ -103,11 +83,9 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
   };
 
   const ask = async (name: string, topics: number, purpose: string): Promise<void> => {
-    const lines = Array.from({ length: topics }, (_, index) => `  ${name}.t${index}: { purpose: ${purpose} }`);
-    const text = ["topics:", ...lines, `users: { app: { reads: [${name}.t0] } }`, ""].join("\n");
     const request: unknown = {
       metadata: { name: "all", labels: { [REQUEST_LABEL]: PLACE } },
-      data: { [REQUEST_KEY]: text },
+      data: { [REQUEST_KEY]: requestOf(name, topics, purpose) },
     };
     const body = request as V1ConfigMap;
     const namespace = namespaceOf(name);

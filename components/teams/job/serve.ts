@@ -1,8 +1,11 @@
-/** Answers requests of teams until it is stopped: looks at all, decides, and carries out what has changed, a team after the other. */
+/** Answers requests of teams until it is stopped: looks at all, decides, and carries out what has changed, for many teams at a time. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { weighed } from "../../../kafka/client/chunks.ts";
 import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
+import { inParallel } from "../../../kafka/client/parallel.ts";
 import { explain, TransientError } from "../../../kafka/client/retry.ts";
 import type { ServedPlatform } from "../request/serving.ts";
+import type { Outcome } from "./answer.ts";
 import { type Applied, applyTo } from "./apply.ts";
 import { Memories } from "./catalogue.ts";
 import { type Decision, decide } from "./decide.ts";
@@ -23,9 +26,12 @@ export interface ServeOptions {
   readonly say: (line: string) => void;
 }
 
-/** What somebody changed by hand is put right after so long; with many teams later, as each takes a look at all topics. */
+/** What somebody changed by hand is put right after so long. */
 const AGAIN = 300_000;
-const AGAIN_PER_TEAM = 15_000;
+/** Topics and users of the teams that are answered together. A new topic counts once a partition: brokers make so many in seconds. */
+const BATCH = 2_000;
+/** Teams whose objects are read and written at a time. */
+const AT_A_TIME = 10;
 /** So long at a time for teams that wait; then requests are looked at again. */
 const TURN = 20_000;
 
@@ -35,7 +41,7 @@ export class TeamServer {
   readonly #memories: Memories;
   /** When each team was served last. */
   readonly #served = new Map<string, number>();
-  /** Teams whose last turn failed. */
+  /** Teams whose last turn failed. Each is served alone, so that it fails no other. */
   readonly #failed = new Set<string>();
   readonly #apply: typeof applyTo;
 
@@ -53,24 +59,20 @@ export class TeamServer {
     await this.#memories.recall(platform);
     const heard = await this.#ear.listen(platform);
     const decisions = decide(platform, heard, this.#memories.known, start);
-    const again = Math.max(AGAIN, AGAIN_PER_TEAM * decisions.length);
-    const lastOf = ({ team }: Decision) => this.#served.get(team.name) ?? 0;
     const isNew = ({ team, memory, digest }: Decision) => memory.applied !== digest || this.#failed.has(team.name);
-    const due = decisions
-      .filter((decision) => isNew(decision) || start - lastOf(decision) > again)
-      // Who has waited longest comes first, so that a team that changes all the time holds up nobody.
-      .sort((one, other) => Number(isNew(other)) - Number(isNew(one)) || lastOf(one) - lastOf(other));
-    for (const decision of due) {
+    const due = decisions.filter((decision) => isNew(decision) || start - this.#lastOf(decision) > AGAIN);
+    const batches = this.#batches(due);
+    for (const batch of batches) {
       if (Date.now() - start > TURN) return false;
-      const { name } = decision.team;
-      const failure = await this.#serve(platform, decision, cluster, brokerEndpoint).catch(explain);
-      this.#served.set(name, Date.now());
-      if (failure === undefined) this.#failed.delete(name);
-      else {
+      const failures = await this.#serve(platform, batch, cluster, brokerEndpoint);
+      for (const { team } of batch) {
+        this.#served.set(team.name, Date.now());
         // The next look tries again, after the other teams.
-        this.#failed.add(name);
-        this.#options.say(`${name}: ${failure}`);
+        if (failures.has(team.name)) this.#failed.add(team.name);
+        else this.#failed.delete(team.name);
       }
+      for (const [name, failure] of failures) if (failure !== UNTOLD) this.#options.say(`${name}: ${failure}`);
+      batches.push(...batch.filter(({ team }) => failures.get(team.name) === UNTOLD).map((decision) => [decision]));
     }
     if (due.length === 0) return true;
     // What brokers have taken may let others go on: readers of a topic, or whatever a limit had no room for.
@@ -78,43 +80,82 @@ export class TeamServer {
     return next.every((decision) => !isNew(decision) || this.#failed.has(decision.team.name));
   }
 
-  /** @returns why Kafka could not be brought to it */
+  #lastOf(decision: Decision | undefined): number {
+    return this.#served.get(decision?.team.name ?? "") ?? 0;
+  }
+
+  /** Who has waited longest comes first, so that a team that changes all the time holds up nobody. Mere checks come last. */
+  #batches(due: readonly Decision[]): Decision[][] {
+    const weight = ({ team, topics, users }: Decision) => {
+      const known = this.#memories.known.get(team.name)?.topics ?? {};
+      return topics.reduce((sum, { name, partitions }) => sum + (name in known ? 1 : partitions), users.length);
+    };
+    const inOrder = due.toSorted((one, other) => this.#lastOf(one) - this.#lastOf(other));
+    const failed = inOrder.filter(({ team }) => this.#failed.has(team.name)).map((one) => [one]);
+    const others = inOrder.filter(({ team }) => !this.#failed.has(team.name));
+    const [changed, checked] = [others.filter((one) => !isUnattended(one)), others.filter(isUnattended)];
+    const waiting = [...weighed(changed, weight, BATCH), ...failed];
+    return [
+      ...waiting.sort(([one], [other]) => this.#lastOf(one) - this.#lastOf(other)),
+      ...weighed(checked, weight, BATCH),
+    ];
+  }
+
+  /** @returns why Kafka could not be brought to what a team asks for, by its name */
   async #serve(
     platform: ServedPlatform,
-    decision: Decision,
+    batch: readonly Decision[],
     cluster: Cluster,
     brokerEndpoint: ClusterOptions,
-  ): Promise<string | undefined> {
+  ): Promise<Map<string, string | typeof UNTOLD>> {
     const { say, clusterId, key, objects } = this.#options;
-    const { team, digest, memory } = decision;
-    const giving = { objects, say, platform, decision };
-    const before = this.#memories.known.get(team.name);
+    const failures = new Map<string, string | typeof UNTOLD>();
+    const forEach = <T extends Decision>(decisions: readonly T[], body: (decision: T) => Promise<unknown>) =>
+      inParallel(decisions, AT_A_TIME, async (decision) => {
+        await body(decision).catch((error: unknown) => failures.set(decision.team.name, explain(error)));
+      });
+    const giving = { objects, say, platform };
+    const before = new Map(this.#memories.known);
     // Before anything is made: else nobody would know of it after a restart in between.
-    try {
-      await this.#memories.keep(platform, team, memory);
-    } catch (error) {
-      if (error instanceof TransientError) throw error;
-      const failure = explain(error);
-      await give({ ...giving, outcome: { problems: [], failure }, logins: undefined });
-      return failure;
+    await forEach(batch, async (decision) => {
+      try {
+        await this.#memories.keep(platform, decision.team, decision.memory);
+      } catch (error) {
+        const outcome = { problems: [], failure: explain(error) };
+        if (!(error instanceof TransientError)) await give({ ...giving, decision, outcome, logins: undefined });
+        throw error;
+      }
+    });
+    const secret = key();
+    const wanted = batch
+      .filter(({ team }) => !failures.has(team.name))
+      .map((decision) => ({ ...decision, passwords: passwordsOf(secret, decision.logins) }));
+    if (wanted.length === 0) return failures;
+    const unattended = wanted.every(isUnattended);
+    const options = { brokerEndpoint, clusterId, unattended, contact: platform.contact, say };
+    const { problems, others, failure } = await this.#apply(cluster, wanted, options);
+    if (failure !== undefined && wanted.length > 1) {
+      say(`${wanted.length} teams are served one by one, as together they failed: ${failure}`);
+      for (const { team } of wanted) failures.set(team.name, UNTOLD);
+      return failures;
     }
-    const passwords = passwordsOf(key(), decision.logins);
-    const options = {
-      brokerEndpoint,
-      clusterId,
-      unattended: memory.applied === digest,
-      contact: platform.contact,
-      say,
-    };
-    const applied = await this.#apply(cluster, { ...decision, passwords }, options);
-    const { failure } = applied;
-    const logins = failure === undefined ? loginKeys(decision.logins, passwords, brokerEndpoint) : undefined;
-    await give({ ...giving, outcome: applied, logins });
-    if (failure === undefined)
-      await this.#memories.keep(platform, team, { ...settled(decision, applied, before), applied: digest });
-    return failure;
+    await forEach(wanted, async (decision) => {
+      const { team, digest, passwords } = decision;
+      const outcome = { problems: problems.get(team.name) ?? [], others, failure };
+      const logins = failure === undefined ? loginKeys(decision.logins, passwords, brokerEndpoint) : undefined;
+      await give({ ...giving, decision, outcome, logins });
+      if (failure !== undefined) throw new Error(failure);
+      const memory = settled(decision, outcome, before.get(team.name));
+      await this.#memories.keep(platform, team, { ...memory, applied: digest });
+    });
+    return failures;
   }
 }
+
+/** A failure of several teams together: it may be of one of them, and name what the others must not know. */
+const UNTOLD = Symbol("untold");
+
+const isUnattended = ({ memory, digest }: Decision): boolean => memory.applied === digest;
 
 /**
  * Without users that are locked now, and without topics that somebody has deleted. Topics whose change brokers refused count as before,
@@ -122,7 +163,7 @@ export class TeamServer {
  */
 export function settled(
   { memory, changes, expired, left }: Decision,
-  { others, problems }: Pick<Applied, "others" | "problems">,
+  { others, problems }: Pick<Applied, "others"> & Pick<Outcome, "problems">,
   before = NO_MEMORY,
 ): Memory {
   const stays = (name: string) => !left.includes(name) || others.has(name);

@@ -1,13 +1,14 @@
 /** The program that answers teams, round after round, with namespaces in memory and a Kafka that takes what it is given. */
 import assert from "node:assert/strict";
 import { mock } from "node:test";
+import type { Outcome } from "../../../components/teams/job/answer.ts";
 import type { Applied, Wanted } from "../../../components/teams/job/apply.ts";
 import type { Memory } from "../../../components/teams/job/memory.ts";
-import type { DataPatch, EventOf, TeamObjects } from "../../../components/teams/job/objects.ts";
 import { TeamServer } from "../../../components/teams/job/serve.ts";
 import { refusal } from "../../../components/teams/request/problem.ts";
 import type { ServedPlatform } from "../../../components/teams/request/serving.ts";
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import { namespacesInMemory } from "../../support/manyTeams.ts";
 import { team } from "./support.ts";
 
 const PLATFORM: ServedPlatform = {
@@ -34,58 +35,12 @@ const PLATFORM: ServedPlatform = {
 const ORDERS = "topics: { shop.orders: {} }\nusers: { app: { reads: [shop.orders] } }";
 const ENDPOINT = { brokers: ["kafka-0:9092"], security: { protocol: "SASL_PLAINTEXT" } } as const;
 
-/** Objects by `kind namespace/name`; requests are ConfigMaps beside the answer. */
-function cluster() {
-  const objects = new Map<string, Record<string, string>>();
-  const events: EventOf[] = [];
-  const unread = new Set<string>();
-  const changes: string[] = [];
-  let version = 0;
-  const versions = new Map<string, number>();
-  const key = (kind: string, name: string, namespace = "kafka") => `${kind} ${namespace}/${name}`;
-  for (const { name } of PLATFORM.teams) {
-    objects.set(key("configmaps", `kafka-catalogue-${name}`), {});
-    objects.set(key("configmaps", "kafka-answer", name), {});
-    objects.set(key("secrets", "kafka-logins", name), {});
-  }
-  const api: TeamObjects = {
-    list: (namespace) => {
-      if (unread.has(namespace)) return Promise.reject(new Error("forbidden"));
-      const found = [...objects.keys()].flatMap((one) => {
-        const [, of, name = ""] = /^configmaps (\S+)\/(.+)$/.exec(one) ?? [];
-        if (of !== namespace || !versions.has(`${of}/${name}`)) return [];
-        const resourceVersion = String(versions.get(`${of}/${name}`) ?? 0);
-        return [{ name, namespace, uid: `${of}/${name}`, resourceVersion, creationTimestamp: "2026-01-01" }];
-      });
-      return Promise.resolve(found);
-    },
-    request: (namespace, name) => Promise.resolve(objects.get(key("configmaps", name, namespace))),
-    read: (kind, name, namespace) => Promise.resolve(objects.get(key(kind, name, namespace))),
-    patch: (kind, name, data: DataPatch, namespace) => {
-      const place = key(kind, name, namespace);
-      changes.push(place);
-      const merged = Object.entries({ ...objects.get(place), ...data }).filter(([, value]) => value !== null);
-      objects.set(place, Object.fromEntries(merged) as Record<string, string>);
-      return Promise.resolve();
-    },
-    event: (event) => {
-      events.push(event);
-      return Promise.resolve();
-    },
-  };
-  const ask = (namespace: string, name: string, text: string | undefined) => {
-    versions.set(`${namespace}/${name}`, ++version);
-    if (text === undefined) objects.delete(key("configmaps", name, namespace));
-    else objects.set(key("configmaps", name, namespace), { "kafka.yaml": text });
-  };
-  const data = (kind: string, name: string, namespace?: string) => objects.get(key(kind, name, namespace)) ?? {};
-  return { api, ask, data, events, unread, changes };
-}
+const cluster = () => namespacesInMemory(PLATFORM);
 
 function program(world: ReturnType<typeof cluster>, platform = () => PLATFORM) {
   const applied: Wanted[] = [];
   const said: string[] = [];
-  const fake = { outcome: { problems: [], others: new Set(["shop.orders"]) } as Applied };
+  const fake = { outcome: { problems: [], others: new Set(["shop.orders"]) } as Outcome & Pick<Applied, "others"> };
   const open = () =>
     new TeamServer(
       {
@@ -97,8 +52,8 @@ function program(world: ReturnType<typeof cluster>, platform = () => PLATFORM) {
         say: (line) => said.push(line),
       },
       (_, wanted) => {
-        applied.push(wanted);
-        return Promise.resolve(fake.outcome);
+        applied.push(...wanted);
+        return Promise.resolve({ ...fake.outcome, problems: new Map([["shop", fake.outcome.problems]]) });
       },
     );
   return { applied, said, fake, open };
@@ -155,7 +110,8 @@ describe("the program that answers teams", () => {
     const server = open();
     await round(server);
     applied.length = 0;
-    for (const name of ["shop", "billing"]) world.ask(name, "orders", `topics: { ${name}.orders: {} }`);
+    for (const name of ["shop", "billing"])
+      world.ask(name, "orders", `topics: { ${name}.orders: { partitions: 1500 } }`);
     let now = Date.now();
     const clock = mock.method(Date, "now", () => now);
     const patch = world.api.patch.bind(world.api);
