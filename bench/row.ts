@@ -25,21 +25,15 @@ export function median(values: readonly number[]): number {
   return (low + high) / 2;
 }
 
-/** Runs two things in turns, so that a noisy moment hits both, and gives each one's figures. */
-export async function inTurns(
+/** Runs things in turns, every other round backwards, so that a noisy moment hits all, and gives each one's figures. */
+export async function inTurns<Sides extends readonly ((round: number) => Promise<unknown>)[]>(
   rounds: number,
-  first: (round: number) => Promise<number>,
-  second: (round: number) => Promise<number>,
-): Promise<[number[], number[]]> {
-  const figures: [number[], number[]] = [[], []];
-  for (let round = 0; round < rounds; round += 1) {
-    const order = round % 2 === 0 ? [0, 1] : [1, 0];
-    for (const which of order) {
-      const figure = await (which === 0 ? first : second)(round);
-      figures[which === 0 ? 0 : 1].push(figure);
-    }
-  }
-  return figures;
+  ...sides: Sides
+): Promise<{ [Index in keyof Sides]: Awaited<ReturnType<Sides[Index]>>[] }> {
+  const all = sides.map((run) => ({ run, figures: [] as unknown[] }));
+  for (let round = 0; round < rounds; round += 1)
+    for (const { run, figures } of round % 2 === 0 ? all : all.toReversed()) figures.push(await run(round));
+  return all.map(({ figures }) => figures) as never;
 }
 
 export const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(2)} s`;

@@ -86,6 +86,19 @@ export class GuardedBroker {
     this.admin = this.open(ADMIN.username, ADMIN.password);
   }
 
+  get address(): string {
+    return this.#brokers.addresses.join(",");
+  }
+
+  get pid(): number {
+    return this.#brokers.processes[0]?.pid ?? Number.NaN;
+  }
+
+  /** File with the admin's login, for Java clients. */
+  get clientConfig(): string {
+    return join(this.#folder, "client.properties");
+  }
+
   /** How to connect as somebody. */
   options(username: string, password: string = passwordOf(username)): ClusterOptions {
     const sasl = { mechanism: "SCRAM-SHA-512", username, password } as const;
@@ -136,7 +149,7 @@ export class GuardedBroker {
   /** Runs a role of the agent with the admin's login. */
   async agent<T>(role: string, ...further: string[]): Promise<Run<T>> {
     const args = [
-      ...[role, "--json", "--brokers", this.#brokers.addresses.join(","), "--client-config", "client.properties"],
+      ...[role, "--json", "--brokers", this.address, "--client-config", "client.properties"],
       ...["--termination-log", "last-words", ...further],
     ];
     const child = spawn(process.execPath, ["agent.mjs", ...args], {
