@@ -32,7 +32,7 @@ const listenersFor = (namespace: string) =>
   ).listeners;
 const [THROUGH_GATEWAY, THROUGH_BALANCERS] = [settingsIn(ofGateway), settingsIn(ofBalancers)];
 
-const TOPIC = "user.events";
+const TOPIC = "orders";
 const NAMESPACE = "test-gateway";
 const EDGE = { name: "edge", namespace: "gateways" };
 const [ADDRESS, PORT] = ["127.0.0.21", 443];
@@ -102,9 +102,13 @@ describe("clients outside, through a gateway", function () {
   before(async () => {
     platform = await PlatformUnderTest.open("gateway", {
       ...STAGING,
+      preset: "none",
       security: { mode: "scram-tls" },
-      controllers: { ...STAGING.controllers, replicas: 1 },
-      kafka: { replicas: 2, replicationFactor: 2, minInSyncReplicas: 1 },
+      controllers: { ...STAGING.controllers, mode: "dedicated", replicas: 1 },
+      kafka: { replicas: 2, replicationFactor: 2, minInSyncReplicas: 1, config: { "offsets.topic.num.partitions": 6 } },
+      topics: { items: { [TOPIC]: { partitions: 6 } } },
+      // The last up alone has it, which saves a Job in each of the others.
+      verify: { enabled: false },
       externalAccess: { certificate: { issuer: { name: NAMESPACE, kind: "ClusterIssuer" }, wildcard: true } },
       users: { items: { app: { roles: loadRoles(TOPIC) } } },
     });
@@ -207,13 +211,13 @@ describe("clients outside, through a gateway", function () {
 
   it("rolls the brokers, and then deletes the route of the removed one", async () => {
     const running = await uids();
-    await platform.up({ ...THROUGH_GATEWAY, kafka: { heap: "240m" } });
+    await platform.up({ ...THROUGH_GATEWAY, kafka: { heap: "240m" }, verify: { enabled: true } });
     assert.ok((await uids()).every((uid) => !running.includes(uid)));
     assert.deepEqual(await routes(), ["kafka-0-external", "kafka-1-external", "kafka-external"]);
     await clientsGoOn();
   });
 
-  it("has lost and failed nothing in all that", async () => {
+  it("has every acknowledged record in the topic, once and in order", async () => {
     const reports = (await clients?.stop()) ?? [];
     assertUnharmed(reports);
     for (const report of reports)

@@ -22,7 +22,7 @@ const MOST_RECORDS = "18000";
 export interface OutsideReport extends Findings {
   readonly client: string;
   readonly acknowledged: number;
-  /** Errors that the application was given. */
+  /** Errors that the application was given since the last report. */
   readonly failed: readonly string[];
   /** Longest time without an acknowledgement. */
   readonly longestGapMs: number;
@@ -131,7 +131,7 @@ function application(client: string, command: readonly string[], folder: string,
       const acknowledged = [...written];
       const findings = () => judge(acknowledged, [...read.values()]);
       await waitFor("has read all", () => findings().lost.length === 0);
-      return { client, acknowledged: acknowledged.length, failed, longestGapMs, ...findings() };
+      return { client, acknowledged: acknowledged.length, failed: failed.splice(0), longestGapMs, ...findings() };
     },
     kill: async () => {
       child.kill("SIGKILL");
