@@ -20,6 +20,8 @@ export interface ExporterArgs {
   readonly groupExclude: readonly string[];
   /** Bytes that the stack declares for each data volume, if it declares any. */
   readonly volumeBytes?: number | undefined;
+  /** Listener → port at which each broker serves a certificate; default none. */
+  readonly servedPorts?: Readonly<Record<string, number>> | undefined;
   /** ConfigMap that says when restores were last proven; undefined where nobody tries any. */
   readonly provenRestores: string | undefined;
   /** ConfigMaps with the catalogues of teams. */
@@ -37,6 +39,7 @@ export function exporterSpec({
   brokers,
   groupExclude,
   volumeBytes,
+  servedPorts,
   provenRestores,
   catalogues,
 }: ExporterArgs): types.input.apps.v1.DeploymentSpec {
@@ -48,6 +51,7 @@ export function exporterSpec({
       interval: 15_000,
       excludeGroup: groupExclude,
       volumeBytes,
+      servedPorts,
       ...(provenRestores !== undefined && { provenRestores: PROVEN_RESTORES }),
       ...(catalogues.length > 0 && { catalogues: CATALOGUES }),
     }),

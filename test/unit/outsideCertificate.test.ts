@@ -58,6 +58,15 @@ describe("a certificate for clients outside", () => {
       assert.deepEqual((await render(off)).having(/outside\.pem|outside-certificate/), []);
   });
 
+  it("R-TLS-10 is read by the exporter, which the network policies let in", async () => {
+    const reads = /servedPorts\\":{\\"client\\":9092,\\"external\\":9094}/;
+    const letIn = /"kafka-exporter"}}}],"ports":\[{"protocol":"TCP","port":9094}/;
+    const [on, off] = [await render(), await render({ certificate: null })];
+    assert.deepEqual(on.having(reads), ["Deployment kafka-exporter"]);
+    assert.deepEqual(on.having(letIn), ["NetworkPolicy kafka-platform-access"]);
+    assert.deepEqual([off.having(reads), off.having(letIn)], [[], []]);
+  });
+
   it("R-TLS-10 is reported as it is served, also when it has expired; a closed port is said once", async () => {
     const server = createServer({ ...serverCertificate(newAuthority("test"), "kafka", ["b0.corp.test"], [-47, -1]) });
     await once(server.listen(0, "127.0.0.1"), "listening");

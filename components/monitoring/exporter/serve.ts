@@ -10,6 +10,7 @@ import { EXPORTER } from "./endpoint.ts";
 import { Exporter } from "./exporter.ts";
 import { excluded } from "./groupChoice.ts";
 import { provenRestores } from "./provenRestores.ts";
+import { ServedCertificates } from "./servedCertificates.ts";
 import { CONTENT_TYPE } from "./text.ts";
 import { PAGE_HEADERS, topicsPage } from "./topicsPage.ts";
 
@@ -26,6 +27,8 @@ export interface ServeOptions {
   readonly excludeGroup: readonly string[];
   /** Bytes that the stack declares for each data volume; default unknown. */
   readonly volumeBytes?: number | undefined;
+  /** Listener → port at which each broker serves a certificate; default none. */
+  readonly servedPorts?: Readonly<Record<string, number>> | undefined;
   /** Folder that says when restores were last proven. */
   readonly provenRestores?: string;
   /** Folder with the catalogues of teams; default none. */
@@ -46,7 +49,8 @@ export async function serve(
     out.line(`${new Date().toISOString()} ${line}`);
   };
   const disks = new DiskMetrics(say, options.volumeBytes);
-  const further = () => [provenRestores(options.provenRestores), ...disks.families()];
+  const certificates = new ServedCertificates(say, options.servedPorts);
+  const further = () => [provenRestores(options.provenRestores), ...disks.families(), ...certificates.families()];
   const catalogues = () => readCatalogues(options.catalogues, say);
   const exporter = new Exporter(timeout, say, Date.now, excluded(options.excludeGroup), further, catalogues);
   const server = exporterServer(exporter).listen(port);
@@ -57,7 +61,7 @@ export async function serve(
       await connected(async (cluster) => {
         while (!stopped.aborted && login() === used) {
           const answered = await exporter.look(cluster);
-          if (answered) await disks.look(cluster);
+          if (answered) await Promise.all([disks.look(cluster), certificates.look(cluster)]);
           const pause = answered ? interval : Math.min(interval, TRY_AGAIN);
           await sleep(pause, undefined, { signal: stopped }).catch(() => undefined);
         }
