@@ -6,7 +6,7 @@
 import { phaseFacts } from "../../kafka/coordination.ts";
 import { type ListenerPurpose, nodeListeners } from "../../kafka/listeners.ts";
 import { NODE_METRICS } from "../../kafka/metrics.ts";
-import { listenerSets } from "../../kafka/security/modes.ts";
+import { certificatePorts, listenerSets } from "../../kafka/security/modes.ts";
 import { brokerRole } from "../brokers/config/serverProperties.ts";
 import { SIDECAR } from "../brokers/sidecarContract.ts";
 import type { App } from "../shared/labels.ts";
@@ -16,7 +16,7 @@ import { ENSEMBLE_TLS, ensembleTls } from "../zookeeper/ensembleTls.ts";
 import { ensemblePorts } from "../zookeeper/zookeeper.ts";
 
 /** What a flow starts from: pods of the platform, of applications, of Prometheus, or anything outside the cluster. */
-export type Source = App | "clients" | "prometheus" | "outside";
+export type Source = App | "kafka-exporter" | "clients" | "prometheus" | "outside";
 
 /** A port of the pods that a flow leads to. */
 export type FlowPort =
@@ -40,6 +40,8 @@ export interface Flow {
   readonly withZooKeeper?: true | "plain";
   /** Holds only while dedicated controllers join a quorum of brokers. */
   readonly whileJoining?: true;
+  /** Holds only with monitoring, where the external listener has a certificate of its own. */
+  readonly withOutsideCertificate?: true;
   /** What would no longer work without it. */
   readonly why: string;
 }
@@ -65,6 +67,14 @@ export const FLOWS: readonly Flow[] = [
     ports: ["external"],
     policy: "kafka-external-access",
     why: "Clients outside the cluster write and read, by load balancers or ports of the nodes.",
+  },
+  {
+    from: ["kafka-exporter"],
+    to: "kafka",
+    ports: ["external"],
+    policy: PLATFORM_ACCESS,
+    withOutsideCertificate: true,
+    why: "The exporter reads the expiry of the certificate that `externalAccess.certificate` brings.",
   },
   {
     from: ["kafka"],
@@ -220,13 +230,15 @@ export interface ActiveFlow {
   readonly policy: string;
 }
 
-const isApp = (source: Source): source is App => !["clients", "prometheus", "outside"].includes(source);
+const isApp = (source: Source): source is App => APPS.some((app) => app === source);
 
 /** The rows that count in a stack, with their sources and ports as far as these exist. */
 export function activeFlows(input: PortsInput): ActiveFlow[] {
   const { ensemble } = phaseFacts(input.coordination);
   const plain = ensemble && !ENSEMBLE_TLS[ensembleTls(input)].enforced;
-  const holds = ({ withZooKeeper, whileJoining }: Flow) =>
+  const probed = input.monitoring.enabled && certificatePorts(input)?.["external"] !== undefined;
+  const holds = ({ withZooKeeper, whileJoining, withOutsideCertificate }: Flow) =>
+    (withOutsideCertificate === undefined || probed) &&
     (withZooKeeper === undefined || (withZooKeeper === "plain" ? plain : ensemble)) &&
     (whileJoining === undefined || input.controllers.joining === true);
   return FLOWS.filter((flow) => exists(flow.to, input) && holds(flow))
