@@ -1,6 +1,6 @@
 /** A running stack gets a certificate for clients outside, from a CA that stands in for a public one, and loses it again. */
 import assert from "node:assert/strict";
-import { CustomObjectsApi, PatchStrategy, setHeaderOptions } from "@kubernetes/client-node";
+import { CustomObjectsApi, PatchStrategy, setHeaderOptions, type V1Secret } from "@kubernetes/client-node";
 import { EXPORTER } from "../../components/monitoring/exporter/endpoint.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { net } from "../../local/layout.ts";
@@ -100,8 +100,8 @@ describe("a certificate for clients outside", function () {
     await platform.up();
     const [api, issuers] = certManager("issuers");
     const metadata = { name: "public" };
-    const stringData = { "tls.crt": root.cert, "tls.key": root.key };
-    await platform.pods.core.createNamespacedSecret({ namespace: issuers.namespace, body: { metadata, stringData } });
+    const keys: unknown = { metadata, stringData: { "tls.crt": root.cert, "tls.key": root.key } };
+    await platform.pods.core.createNamespacedSecret({ namespace: issuers.namespace, body: keys as V1Secret });
     const body = { apiVersion: "cert-manager.io/v1", kind: "Issuer", metadata, spec: { ca: { secretName: "public" } } };
     await api.createNamespacedCustomObject({ ...issuers, body });
   });

@@ -5194,7 +5194,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
-                  - '{"port":9308,"interval":15000,"excludeGroup":[],"volumeBytes":21474836480,"provenRestores":"/etc/kafka-platform/proven-restores","catalogues":"/etc/kafka-platform/catalogues"}'
+                  - '{"port":9308,"interval":15000,"excludeGroup":[],"volumeBytes":21474836480,"servedPorts":{"client":9092},"provenRestores":"/etc/kafka-platform/proven-restores","catalogues":"/etc/kafka-platform/catalogues"}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:

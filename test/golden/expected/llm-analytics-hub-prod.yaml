@@ -1728,7 +1728,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
-                  - '{"port":9308,"interval":15000,"excludeGroup":[],"volumeBytes":536870912000}'
+                  - '{"port":9308,"interval":15000,"excludeGroup":[],"volumeBytes":536870912000,"servedPorts":{"client":9092}}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:

@@ -3231,7 +3231,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - export
-                  - '{"port":9308,"interval":15000,"excludeGroup":[],"volumeBytes":107374182400}'
+                  - '{"port":9308,"interval":15000,"excludeGroup":[],"volumeBytes":107374182400,"servedPorts":{"client":9092}}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:

@@ -1,6 +1,6 @@
 /** A connection to a node on which requests are answered one after the other. */
 import { connect, type Socket } from "node:net";
-import type { ConnectionOptions, TLSSocket } from "node:tls";
+import type { ConnectionOptions } from "node:tls";
 import type { Address } from "./requests.ts";
 
 export interface KafkaConnection {
@@ -56,9 +56,8 @@ export async function connectTo({ host, port, lookup, tls }: Target, timeout: nu
   const secure = tls && { connect: (await import("node:tls")).connect, options: tls() };
   // The server of this pod may show a certificate that has ended: it is told of the next one over this very line.
   const rejectUnauthorized = host !== "localhost";
-  const socket: Socket = secure
-    ? secure.connect({ ...secure.options, host, port, lookup, servername: host, rejectUnauthorized })
-    : connect({ host, port, lookup });
+  const encrypted = secure?.connect({ ...secure.options, host, port, lookup, servername: host, rejectUnauthorized });
+  const socket: Socket = encrypted ?? connect({ host, port, lookup });
   const timer = setTimeout(() => {
     broken(new NoAnswerError(timeout));
   }, timeout);
@@ -85,7 +84,7 @@ export async function connectTo({ host, port, lookup, tls }: Target, timeout: nu
         if (socket.destroyed) state.fail?.(ended ?? new Error("closed without an answer"));
         else socket.write(message);
       }),
-    serial: () => (secure ? (socket as TLSSocket).getPeerX509Certificate()?.serialNumber : undefined),
+    serial: () => encrypted?.getPeerX509Certificate()?.serialNumber,
     close: () => {
       clearTimeout(timer);
       socket.destroy();
