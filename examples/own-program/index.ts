@@ -1,27 +1,47 @@
-/** Kafka as a part of a program of one's own, beside an application that uses it. */
+/** Kafka as a part of a program of one's own, beside an application that uses it. docs/package.md has the commands. */
 import * as k8s from "@pulumi/kubernetes";
-import { kafkaPlatform } from "kafka-platform";
+import { KafkaPlatform } from "kafka-platform";
 
-export default async () => {
-  const kafka = await kafkaPlatform({
+const cluster = new k8s.Provider("cluster");
+
+const kafka = new KafkaPlatform(
+  "orders",
+  {
+    preset: "none",
     environment: "dev",
+    namespace: { name: "shop-kafka" },
+    kafka: { replicas: 1 },
     topics: { items: { orders: { partitions: 6, retention: "7d" } } },
-  });
-  const labels = { app: "shop" };
-  new k8s.apps.v1.Deployment("shop", {
-    metadata: { namespace: kafka.namespace },
+    // This namespace gets the ConfigMap kafka-client, and its pods may connect.
+    clients: { namespaces: { shop: { create: true } } },
+  },
+  { providers: [cluster] },
+);
+
+const produce =
+  "/opt/kafka/bin/kafka-console-producer.sh --bootstrap-server $KAFKA_BOOTSTRAP_SERVERS --topic orders --sync";
+new k8s.batch.v1.Job(
+  "first-order",
+  {
+    metadata: { namespace: "shop" },
     spec: {
-      selector: { matchLabels: labels },
       template: {
-        metadata: { labels },
         spec: {
+          restartPolicy: "Never",
           containers: [
-            { name: "shop", image: "example.com/shop:1.4", env: [{ name: "KAFKA_BROKERS", value: kafka.brokers }] },
+            {
+              name: "producer",
+              image: "docker.io/apache/kafka:4.3.2",
+              command: ["sh", "-c", `echo "one coffee" | ${produce}`],
+              envFrom: [{ configMapRef: { name: "kafka-client" } }],
+            },
           ],
         },
       },
     },
-  });
-  // All of them: the next `up` compares with what this one has applied.
-  return kafka;
-};
+  },
+  // It starts once the brokers run and the topic exists.
+  { provider: cluster, dependsOn: kafka },
+);
+
+export const brokers = kafka.brokers;

@@ -8,6 +8,7 @@
  * | `readStackResourceOutputs` | the records that the last `up` left in the state, see read.ts |
  * | `getResource` | the configuration of a provider that a program gives to a platform |
  * | `__protect` of a resource | whether a platform has `protect` from its parent |
+ * | `rpcKeepAlive` | a program does not end before a component has registered its children |
  * | `isKnown` of an Output | whether a resource was left out of an `up`, see write.ts |
  */
 import * as pulumi from "@pulumi/pulumi";
@@ -111,6 +112,18 @@ const orNameRelease = <T>(answer: Promise<T>, call: string): Promise<T> =>
       `The Pulumi engine has no ${call}: expected a release that has it, as ${LEAST_PULUMI} to ${TESTED_PULUMI} do. Install one of them, or upgrade kafka-platform.`,
     );
   });
+
+/**
+ * Keeps the program from ending before the work has, and fails it where the work fails. An inline program of the Automation API would
+ * otherwise tell the engine that it is complete, even after an unhandled rejection, and the engine delete all that was not registered.
+ */
+export function endProgramAfter(work: Promise<unknown>): void {
+  // A plugin has no program, and awaits the work itself.
+  if (pulumi.runtime.getStackResource() === undefined) return;
+  // It is the `resolve` of a promise that the SDK awaits at the end.
+  const done: (after: Promise<unknown>) => void = pulumi.runtime.rpcKeepAlive();
+  done(work);
+}
 
 export const isProtected = (resource: pulumi.Resource): boolean =>
   (resource as { readonly __protect?: boolean }).__protect === true;

@@ -2,7 +2,7 @@
  * A first `up` into a namespace where brokers run would overwrite a platform whose state is elsewhere, or share its labels: Services
  * would select the pods of both, and both would answer the same requests of teams. So it is refused.
  *
- * An interrupted first `up` finds brokers too, its own, and its state can't be read before it has outputs. But a Stash keeps its first
+ * An interrupted first `up` finds brokers too, its own, and its state is not read before an `up` has ended. But a Stash keeps its first
  * input as its output: where that names the brokers that run now, they were there before the state.
  */
 import type * as pulumi from "@pulumi/pulumi";

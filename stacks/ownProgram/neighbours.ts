@@ -1,4 +1,5 @@
 /** The platforms of one program. What two of them would both create is not in the cluster yet, so they are compared here. */
+import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import { type Finding, SettingsError } from "../../components/shared/settings/problem.ts";
@@ -43,11 +44,16 @@ export function takeName(name: string | undefined): void {
   names.add(name);
 }
 
-/** Waits for the checks of the other platforms that have begun, too: a refusal of one ends the program, and would interrupt the others. */
+/** How long an `up` waits for a platform to begin its checks: it may be waiting for the one that waits, as by `dependsOn`. */
+const PATIENCE_MS = 10_000;
+
+/** Waits for the checks of the other platforms, too: a refusal of one ends the program, and would interrupt the others. */
 export async function checkedTogether<T>(check: Promise<T>): Promise<T> {
-  const { checks } = thisProgram();
+  const { checks, names } = thisProgram();
   checks.push(check);
   const result = await check;
+  const until = Date.now() + (pulumi.runtime.isDryRun() ? 0 : PATIENCE_MS);
+  while (checks.length < names.size && Date.now() < until) await sleep(50);
   await Promise.all(checks);
   return result;
 }
