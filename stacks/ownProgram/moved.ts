@@ -16,6 +16,10 @@ export async function checkNotMoved(state: State, place: Place, { settings, clus
     const isNamesake = other.name === place.name;
     if (!isNamesake && !(other.namespaces.includes(namespace) && (await isSameCluster(cluster, other.cluster))))
       continue;
+    const back =
+      other.name === undefined
+        ? "call kafkaPlatform() with no option but providers"
+        : "give it the name and the parent that it had";
     const problem = isNamesake
       ? {
           path: "parent",
@@ -25,7 +29,7 @@ export async function checkNotMoved(state: State, place: Place, { settings, clus
       : {
           path: "name",
           found: `a new platform in namespace ${namespace}, where the state has ${called(other.name)}`,
-          remedy: "give it the name and the parent that it had; for a second platform choose another namespace.name",
+          remedy: `${back}; for a second platform choose another namespace.name`,
         };
     const expected = "the same name and parent as before, as Pulumi would delete what runs and create it anew";
     throw new SettingsError([{ rule: "platform-moved", severity: "error", expected, ...problem }], "with the change");

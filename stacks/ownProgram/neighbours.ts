@@ -34,8 +34,12 @@ function thisProgram(): Program {
 export const called = (name: string | undefined): string =>
   name === undefined ? "the platform without a name" : `platform "${name}"`;
 
-/** @throws RunError where the program has a platform of that name already */
+/** @throws RunError where the program has a platform of that name already, or a URN could not be read back */
 export function takeName(name: string | undefined): void {
+  if (name?.includes("::"))
+    throw new pulumi.RunError(
+      `[platform-name] name: found "${name}", expected a name without "::", which separates the parts of a URN — choose another`,
+    );
   const { names } = thisProgram();
   if (names.has(name))
     throw new pulumi.RunError(
