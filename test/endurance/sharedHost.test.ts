@@ -10,6 +10,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import type { V1Secret, V1Service } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
 import { cacheFolder } from "../../local/cache.ts";
@@ -90,8 +91,8 @@ describe("clients outside fail over by name", function () {
   async function setRecord(site: Site, name: string, target: string): Promise<void> {
     const [{ core }, namespace] = [stacks.main.pods, edgeOf(site)];
     await core.deleteNamespacedService({ namespace, name }).catch(() => undefined);
-    const body = { metadata: { name }, spec: { type: "ExternalName", externalName: target } };
-    await core.createNamespacedService({ namespace, body });
+    const body: unknown = { metadata: { name }, spec: { type: "ExternalName", externalName: target } };
+    await core.createNamespacedService({ namespace, body: body as V1Service });
   }
   const lead = (target: string) => setRecord("standby", "shared", target);
 
@@ -227,8 +228,10 @@ describe("clients outside fail over by name", function () {
     for (const [name, stringData] of Object.entries({
       "main-login": mirror,
       "main-passwords": { shop: shop["password"] ?? "" },
-    }))
-      await pods.core.createNamespacedSecret({ namespace: stack.namespace, body: { metadata: { name }, stringData } });
+    })) {
+      const body: unknown = { metadata: { name }, stringData };
+      await pods.core.createNamespacedSecret({ namespace: stack.namespace, body: body as V1Secret });
+    }
     await deleteEarlyRecords();
     say("deploy up standby");
     await stacks.standby.up();

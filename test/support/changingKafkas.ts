@@ -51,7 +51,7 @@ export class MemoryKafka {
   /** Milliseconds after which the second broker hears of entries. */
   lateMs = 0;
   /** The external listener of each broker: what it advertises, with `{id}`, and which brokers have closed it. */
-  outside = { hosts: "", closed: [] as number[] };
+  outside = { hosts: "", port: "443", closed: [] as number[] };
   /** The next producer id of each broker, which has a block of 1,000. */
   readonly producerIds = [0, 1_000];
   #nextBlock = 2_000;
@@ -94,7 +94,7 @@ export class MemoryKafka {
 
   #listenersOf(broker: number): Record<string, string> {
     const host = this.outside.hosts.replace("{id}", String(broker));
-    const outside = { host, port: "443", closed: this.outside.closed.includes(broker) };
+    const outside = { host, port: this.outside.port, closed: this.outside.closed.includes(broker) };
     const input = { ...INPUT, externalAccess: { enabled: true, port: 9094, mirrorPort: 9095 } };
     return Object.fromEntries(listenerProperties("broker", "pod", listenerSets(input), "kraft", outside));
   }

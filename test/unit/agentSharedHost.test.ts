@@ -36,12 +36,19 @@ function assertAhead({ producerIds }: MemoryKafka, of: number): void {
 describe("clients that move by name", () => {
   it("are refused where both clusters advertise the same brokers", async () => {
     const { old, here, scene, text } = await byName();
-    old.outside = { hosts: here.outside.hosts.toUpperCase().replace("{ID}", "{id}"), closed: [0, 1] };
+    old.outside = { port: "443", hosts: here.outside.hosts.toUpperCase().replace("{ID}", "{id}"), closed: [0, 1] };
     assert.equal(await tellStatus(scene, STATUS), EXIT.drift);
     assert.match(text(), /^x old and eu both advertise b0\.eu\.corp\.test:443, b1\./m);
     assert.equal(await switchOver(scene, YES), EXIT.refused);
     assert.match(text(), /^refused: old and eu both advertise/m);
     assert.ok(old.isOpen("orders"));
+  });
+
+  it("are refused, before their cluster is closed, where that would lock MirrorMaker out", async () => {
+    const { old, scene, said } = await byName();
+    old.outside = { hosts: "broker-{id}", port: "9092", closed: [] };
+    assert.equal(await switchOver(scene, { ...YES, yes: false }), EXIT.refused);
+    assert.match(said.at(-1) ?? "", /^refused: MirrorMaker uses the listener of old's clients.*mirrorPort/);
   });
 
   it("get no DENY ACL before the last broker is closed, and the command ends with the DNS record", async () => {

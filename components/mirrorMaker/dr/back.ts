@@ -31,7 +31,7 @@ import { groupsOf } from "./groups.ts";
 import { answers } from "./lost.ts";
 import { openLogs } from "./partition.ts";
 import { raiseProducerIds } from "./producerIds.ts";
-import { changeBack, copiedTopics, type Scene } from "./scene.ts";
+import { changeAlong, changeBack, copiedTopics, type Scene } from "./scene.ts";
 import { endedAt } from "./search.ts";
 import { outsideState, recordLine, stillClosed } from "./sharedHost.ts";
 
@@ -83,7 +83,7 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
   const running = found.get(connector.name);
   const isOther = running && running.config["topics.exclude"] !== connector.config["topics.exclude"];
   const refused = await obstacles(change);
-  if (sharedHost) refused.push(...(await outsideState(change)).problems);
+  if (sharedHost) refused.push(...(await outsideState(changeAlong(scene, topics, 0))).problems);
   if (isOther) refused.push("a run before has begun with other topics: give --topics as it was then");
   for (const line of refused) out.error(`refused: ${line}`);
   if (refused.length > 0) return EXIT.refused;

@@ -23,6 +23,8 @@ interface ExternalListener {
   /** `host:port`. */
   readonly advertised: string;
   readonly isClosed: boolean;
+  /** Whether this connection, and so MirrorMaker, uses it. */
+  readonly isUsed: boolean;
 }
 
 const BROKER = 4;
@@ -45,7 +47,8 @@ function externalListeners(cluster: Cluster, name: string, retry: RetryOptions):
         (key) => /(?:^|,)\s*EXTERNAL:\/\/([^,]+)/.exec(configs.find((one) => one.name === key)?.value ?? "")?.[1],
       );
       if (bound === undefined || advertised === undefined) return [];
-      return [{ broker: nodeId, advertised: advertised.toLowerCase(), isClosed: bound.startsWith(`${CLOSED_HOST}:`) }];
+      const [isClosed, isUsed] = [bound.startsWith(`${CLOSED_HOST}:`), advertised === `${host}:${port}`];
+      return [{ broker: nodeId, advertised: advertised.toLowerCase(), isClosed, isUsed }];
     });
     return (await Promise.all(found)).flat();
   });
@@ -82,10 +85,11 @@ export async function outsideState({ from, to, names, retry }: Clusters): Promis
   ];
   const same = source.map((one) => one.advertised).filter((one) => target.some(({ advertised }) => advertised === one));
   const clash = `${names.from} and ${names.to} both advertise ${some(same)}; expected broker names of each cluster's own, as clients would take one cluster's broker for the other's and records would fail: change externalAccess.hostTemplate of one stack`;
+  const lockedOut = `MirrorMaker uses the listener of ${names.from}'s clients, which a switchover closes; expected another: set externalAccess.mirrorPort there, and that port in mirrorMaker.clusters.${names.from}.brokers`;
   const open = source.filter(({ isClosed }) => !isClosed);
   const closing = `${names.from} still accepts clients outside (broker ${idsOf(open)}): deploy its stack with externalAccess.closed=true`;
   return {
-    problems: same.length > 0 ? [clash] : [],
+    problems: [...(same.length > 0 ? [clash] : []), ...(source.some(({ isUsed }) => isUsed) ? [lockedOut] : [])],
     opening: toOpen(target, names.to),
     steps: [...toOpen(target, names.to), ...(open.length > 0 ? [closing] : [])],
   };
