@@ -22,8 +22,8 @@ export async function construct(
     const settings = await settingsOf(inputs);
     await ensureOrganization();
     // So that what a setting comes from, such as a bucket, is deleted after the platform.
-    const dependsOn = pulumi.output(inputs).apply(() => []);
-    const platform = new KafkaPlatform(name, () => settings, pulumi.mergeOptions(options, { dependsOn }));
+    const dependsOn = pulumi.output(inputs).apply(() => (options.dependsOn ?? []) as pulumi.Resource[]);
+    const platform = new KafkaPlatform(name, () => settings, { ...options, dependsOn });
     const outputs = Object.entries(await platform.outputs).filter(([key]) => key in OUTPUTS);
     return { urn: platform.urn, state: Object.fromEntries(outputs) };
   } catch (error) {
@@ -38,6 +38,8 @@ export async function construct(
 export async function serve(args: string[]): Promise<void> {
   const getSchema = () => Promise.resolve().then(() => JSON.stringify(packageSchema()));
   await main({ version: VERSION, getSchema, construct }, args);
+  // `main` has each stack trace mapped to other sources, which is slow: see deploy/program.mjs.
+  Reflect.set(Error, "prepareStackTrace", undefined);
   // A refusal also rejects each Output of the component, and the SDK would report it once more, with a stack trace.
   const listeners = process.listeners("unhandledRejection");
   process.removeAllListeners("unhandledRejection").on("unhandledRejection", (error, promise) => {

@@ -13,7 +13,8 @@ import { SMALL } from "../support/stackUnderTest.ts";
 
 const CREATES = /\+ \d\d+ to create/;
 const NO_CHANGES = /Resources:\s+\d+ unchanged\n/;
-const FEWER_PARTITIONS = /\[partitions-decreased\] topics\.items\.orders\.partitions: found 3, expected .* — /;
+const FEWER_PARTITIONS =
+  /\[partitions-decreased\] topics\.items\.orders\.partitions: found 3, applied is 6, .* — keep /;
 
 /** Opens the example for the tests of a `describe`, with namespaces of the test's own. */
 function exampleIn(language: Language, namespaces: string): () => ExampleUnderTest {
@@ -86,6 +87,11 @@ describe("the YAML example, on pods", function () {
     assert.match(await refusal(example(), "up"), FEWER_PARTITIONS);
   });
 
+  it("has forgotten nothing by the refusal", async () => {
+    assert.match(await refusal(example(), "preview"), FEWER_PARTITIONS);
+    assert.match(String((await example().outputs())["brokers"]), /^kafka-0\./);
+  });
+
   it("is destroyed", async () => {
     assert.match(await example().pulumi("destroy", "--yes", "--skip-preview"), /- \d\d+ deleted/);
   });
@@ -153,10 +159,14 @@ describe("other programs in YAML", function () {
   });
 
   it("are refused a secret, which is not shown", async () => {
-    program({ kafka: platform({ labels: { token: { "fn::secret": "not-for-manifests" } } }) });
+    program(
+      { kafka: platform({ labels: { of: "${token}" } }) },
+      { config: { token: { type: "string", secret: true } } },
+    );
+    await example().pulumi("config", "set", "--secret", "token", "not-for-manifests");
     const said = await refusal(example(), "preview");
     assert.match(said, /\[setting-is-secret\]/);
-    assert.doesNotMatch(said.slice(said.indexOf("[setting-is-secret]")).split("\n")[0] ?? "", /not-for-manifests/);
+    assert.doesNotMatch(said, /not-for-manifests/);
   });
 
   it("are refused a preview with a setting that is not known yet", async () => {
@@ -209,6 +219,11 @@ describe("other programs in YAML", function () {
       ],
     );
     assert.match(await example().operate("up"), NO_CHANGES);
+    const { deployment } = JSON.parse(await example().pulumi("stack", "export")) as {
+      deployment: { resources: { urn: string; dependencies?: string[] }[] };
+    };
+    const second = deployment.resources.find(({ urn }) => urn.endsWith(":KafkaPlatform::b"));
+    assert.match(String(second?.dependencies), /::name$/, "it depends on where its namespace's name comes from");
     program(both(3));
     const said = await refusal(example(), "preview");
     assert.match(said, FEWER_PARTITIONS);

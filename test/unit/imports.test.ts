@@ -43,8 +43,8 @@ const mayImport = (from: string, to: string): boolean =>
   layerOf(from) === -1 || layerOf(to) === -1 || folderOf(from) === folderOf(to) || layerOf(to) < layerOf(from);
 
 const componentOf = (file: string): string => /^components\/(\w+)\//.exec(file)?.[1] ?? "";
-/** Backups hold schemas, and MirrorMaker runs on Connect. This list only shrinks. */
-const BOTH_WAYS = ["backup ↔ schemaRegistry", "connect ↔ mirrorMaker"];
+/** Backups hold schemas. This list only shrinks. */
+const BOTH_WAYS = ["backup ↔ schemaRegistry"];
 
 describe("imports", () => {
   it("lead from no file back to itself, types included", () => {

@@ -1,6 +1,15 @@
 /** The package for other languages: its schema, and what it makes of inputs. test/endurance/languages.test.ts has it with an engine. */
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { credentials } from "@grpc/grpc-js";
 import * as pulumi from "@pulumi/pulumi";
+import providerRpc from "@pulumi/pulumi/proto/provider_grpc_pb.js";
+import providerPb from "@pulumi/pulumi/proto/provider_pb.js";
 import sdkState from "@pulumi/pulumi/runtime/state.js";
 import { partsOf } from "../../components/parts.ts";
 import { SECTIONS } from "../../components/schema.ts";
@@ -12,7 +21,26 @@ import { INPUTS, OUTPUTS, packageSchema, type TypeSpec } from "../../provider/sc
 import { PLANS } from "../../stacks/lastUp/read.ts";
 import { PRESETS } from "../../stacks/presets/index.ts";
 import { ALL_PARTS } from "../support/allParts.ts";
+import { pluginOf } from "../support/languages.ts";
 import { load } from "../support/settings.ts";
+
+describe("the plugin", () => {
+  it("starts by `main` of package.json as Pulumi starts it, says its port and answers with its schema", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "plugin-"));
+    const plugin = spawn(pluginOf(folder), { cwd: folder, stdio: ["ignore", "pipe", "inherit"] });
+    try {
+      const [port] = (await Promise.race([once(plugin.stdout, "data"), once(plugin, "exit")])) as unknown[];
+      assert.ok(Number(String(port)) > 1, "it has ended without a port");
+      const client = new providerRpc.ResourceProviderClient(`127.0.0.1:${Number(port)}`, credentials.createInsecure());
+      const ask = promisify<providerPb.GetSchemaRequest, providerPb.GetSchemaResponse>(client.getSchema.bind(client));
+      assert.equal((await ask(new providerPb.GetSchemaRequest())).getSchema(), JSON.stringify(packageSchema()));
+      client.close();
+    } finally {
+      plugin.kill();
+      rmSync(folder, { recursive: true });
+    }
+  }).timeout(240_000);
+});
 
 describe("the schema of the Pulumi package", () => {
   const { types } = packageSchema();
