@@ -14,7 +14,6 @@ import {
   type PlatformObject,
 } from "./objects.ts";
 import { password } from "./passwords.ts";
-import type { Scope } from "./scope.ts";
 
 /** What a class takes is what {@link PlatformObject} says of its kind. */
 const CLASSES = {
@@ -51,7 +50,7 @@ export interface Registered {
 
 /**
  * @param objects each after those that it names
- * @param prefix see {@link Scope}
+ * @param prefix of each resource name, see scope.ts
  */
 export function register(
   parent: pulumi.Resource,
@@ -134,7 +133,7 @@ export const secretPatch = (
 
 export interface RegisterOptions {
   readonly namespace: Text;
-  /** See {@link Scope}. */
+  /** Of each resource name, see scope.ts. */
   readonly prefix: string;
   /** Of each group. */
   readonly options: pulumi.ComponentResourceOptions;
