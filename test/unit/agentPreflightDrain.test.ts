@@ -67,6 +67,13 @@ describe("preflight", function () {
     assert.deepEqual(layoutOf(fake), { "a-0": [2, 0, 1] });
   });
 
+  it("R-OPS-02 waits for a broker that is late to hear of this run's own moves, however late", async () => {
+    const fake = fakeBrokers(5, { "a-0": [3, 4, 0] });
+    fake.late = 3;
+    const { code, report, lines } = await flight(fake, { replicas: 3 });
+    assert.deepEqual([code, report["moved"]], [0, 1], lines.join("\n"));
+  });
+
   it("R-OPS-02 ignores what a broker that goes lacks itself, and rescues what it should hold", async () => {
     const fake = fakeBrokers(4, { "a-0": [0, 3] });
     fake.up.delete(3);

@@ -37,14 +37,19 @@ export class ImpossibleError extends Error {}
 export async function drain(cluster: Cluster, replicas: number, options: DrainOptions): Promise<number> {
   const { lag = LAG_MS } = options;
   const goes = (id: number) => id >= replicas;
-  let moved = 0;
+  const begun = new Map<string, readonly number[]>();
   let still = new Map<string, number>();
   await untilMoved(cluster, options, async (state) => {
     const open = state.partitions.filter((one) => one.replicas.some(goes) || one.target.some(goes));
     still = stillSince(still, open);
-    // The broker that was asked may not know yet what the controller has just finished, for this run or for one before it.
+    // The broker that was asked may still list old and new replicas of a move that the controller has finished. This run knows
+    // its own moves; those of an earlier run can only be given time.
     const now = Date.now();
-    const isKnown = (one: Placement) => now - (still.get(partitionName(one.topic, one.partition)) ?? 0) >= lag;
+    const isKnown = ({ topic, partition, replicas: listed }: Placement) => {
+      const name = partitionName(topic, partition);
+      const isLate = listed.some(goes) && begun.get(name)?.every((id) => listed.includes(id));
+      return !isLate && now - (still.get(name) ?? 0) >= lag;
+    };
     if (!open.some((one) => one.target.some(goes) && isKnown(one))) return open;
     const { brokers, volumes, partitions } = await observeSizes(cluster, state);
     const stay = brokers.filter(({ id }) => !goes(id));
@@ -68,11 +73,13 @@ export async function drain(cluster: Cluster, replicas: number, options: DrainOp
       throw new ImpossibleError(`too little room on brokers that stay: ${some(full)}; ${remedy}`);
     }
     await beginAll(cluster, state, moves, options);
-    moved += moves.length;
-    for (const { topic, partition } of moves) still.delete(partitionName(topic, partition));
+    for (const { topic, partition, replicas: target } of moves) {
+      begun.set(partitionName(topic, partition), target);
+      still.delete(partitionName(topic, partition));
+    }
     return open;
   });
-  return moved;
+  return begun.size;
 }
 
 /** Since when nothing is seen to move a partition, for those of the partitions that nothing moves. */
