@@ -80,7 +80,7 @@ describe("a program with two platforms", function () {
     });
     await assert.rejects(refused, ({ message }: Error) => {
       assert.match(message, /Platform "west" is refused:\s+1 problem with the change\s+\[volume-shrunk\]/);
-      assert.doesNotMatch(message, /Platform "east"|updating|unhandled/);
+      assert.doesNotMatch(message, /Platform "east"|kubernetes:|Stash|unhandled/);
       return true;
     });
   });
