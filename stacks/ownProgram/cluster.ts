@@ -5,6 +5,7 @@ import type { Settings } from "../../components/settings.ts";
 import { lazyKubeconfig } from "../apiServer/lazyClient.ts";
 import type { ProviderConfig } from "../lastUp/engineCalls.ts";
 import { type Find, findInCluster } from "../lastUp/othersObjects.ts";
+import { type FindResources, resourcesInCluster } from "../lastUp/rules/gatewayApi.ts";
 import { brokersInCluster, type FindBrokers } from "../lastUp/runningPlatform.ts";
 import { type Look, lookInCluster } from "../lastUp/volumesLook.ts";
 
@@ -13,6 +14,7 @@ export interface Lookups {
   readonly look: Look;
   readonly find: Find;
   readonly findBrokers: FindBrokers;
+  readonly findResources: FindResources;
 }
 export type OwnLookups = { readonly [K in keyof Lookups]?: Lookups[K] | undefined };
 
@@ -23,6 +25,7 @@ export function lookupsBy(provider: ProviderConfig | undefined, own: OwnLookups)
     look: own.look ?? (async (settings, secret) => lookInCluster(there(settings), secret)),
     find: own.find ?? (async (settings, objects) => findInCluster(there(settings), objects)),
     findBrokers: own.findBrokers ?? (async (settings) => brokersInCluster(there(settings))),
+    findResources: own.findResources ?? (async (settings) => resourcesInCluster(there(settings))),
   };
 }
 
