@@ -61,15 +61,6 @@ export function nodeCertificate(set: string, prefix: string, choice: IssuerChoic
 const [MINUTE, HOUR] = [60_000, 3_600_000];
 const goDuration = (ms: number): string => (ms % HOUR === 0 ? `${ms / HOUR}h` : `${Math.round(ms / MINUTE)}m`);
 
-/**
- * An issuer that others run may grant a shorter lifetime than `duration`: the same share of it is left at the renewal. A third is
- * cert-manager's default, and left out as release 1.15 does not know the field.
- */
-const renewalByShare = ({ duration, renewBefore }: Pick<KafkaCertificatesArgs, "duration" | "renewBefore">) =>
-  renewBefore * 3 === duration
-    ? {}
-    : { renewBeforePercentage: Math.min(99, Math.ceil((100 * renewBefore) / duration)) };
-
 /** A new key each time, in one file with its certificate. Kafka reads PKCS #8, and our cipher suites of TLS 1.2 need ECDSA. */
 export const KEY_PAIR = {
   privateKey: { algorithm: "ECDSA", size: 256, encoding: "PKCS8", rotationPolicy: "Always" },
@@ -122,7 +113,7 @@ export function certificatesObjects(
         commonName: NODE_COMMON_NAME,
         ...alternativeNames(names),
         duration: goDuration(args.duration),
-        ...(own ? { renewBefore: goDuration(args.renewBefore) } : renewalByShare(args)),
+        renewBefore: goDuration(args.renewBefore),
         ...KEY_PAIR,
         usages: ["digital signature", "server auth", "client auth"],
         ...(jks

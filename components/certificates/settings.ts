@@ -45,9 +45,7 @@ export const certificatesSettings = section({
       description: "Adds a Java key store to the Secrets of the nodes",
     }),
     duration: duration.meta({ description: "How long a node's certificate is valid" }),
-    renewBefore: duration.meta({
-      description: "How long before its expiry it is renewed; in proportion where an issuer grants a shorter lifetime",
-    }),
+    renewBefore: duration.meta({ description: "How long before its expiry it is renewed" }),
   }),
   defaults: {
     certManager: "present",

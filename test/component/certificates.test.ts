@@ -51,17 +51,11 @@ describe("KafkaCertificates", () => {
     assert.equal(at(brokers, "spec.issuerRef.name"), "kafka-ca");
   });
 
-  it("R-TLS-03 renews by a share of the lifetime where an issuer decides that", async () => {
-    const renewal = async (renewBefore: number) => {
-      const { all } = await make({ issuer: { name: "company", kind: "ClusterIssuer" }, renewBefore });
-      const [leaf] = leavesOf(all("Certificate"));
-      assert.ok(leaf);
-      return [at(leaf, "spec.renewBefore"), at(leaf, "spec.renewBeforePercentage")];
-    };
-    assert.deepEqual(await renewal(30 * DAY), [undefined, undefined], "a third is cert-manager's default");
-    assert.deepEqual(await renewal(45 * DAY), [undefined, 50]);
-    assert.deepEqual(await renewal(DAY / 24), [undefined, 1]);
-    assert.deepEqual(await renewal(90 * DAY - 1), [undefined, 99]);
+  it("R-TLS-03 asks an issuer for renewBefore as it is, which cert-manager 1.15 knows", async () => {
+    const { all } = await make({ issuer: { name: "company", kind: "ClusterIssuer" }, renewBefore: 45 * DAY });
+    const [leaf] = leavesOf(all("Certificate"));
+    assert.ok(leaf);
+    assert.deepEqual([at(leaf, "spec.renewBefore"), at(leaf, "spec.renewBeforePercentage")], ["1080h", undefined]);
   });
 
   it("R-TLS-01 R-TLS-05 has Java key stores made with a password that is drawn, where a stack asks for them", async () => {

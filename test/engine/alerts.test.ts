@@ -4,7 +4,7 @@ import { ruleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
 import { DASHBOARDS, type Dashboard } from "../../components/monitoring/dashboards/dashboards.ts";
 import { PANELS, type Panel } from "../../components/monitoring/dashboards/panels.ts";
 import { neverProven } from "../parts/backup.ts";
-import { INSTALL, OTHER_LEADER, ROLL, STUCK_ROLL, WELL, WRONG } from "../support/alertCases.ts";
+import { INSTALL, OTHER_LEADER, ROLL, STUCK_ROLL, served, WELL, WRONG } from "../support/alertCases.ts";
 import { alertStack, IDENTITY } from "../support/alertStack.ts";
 import { checkConfig, type RuleTest, testRules } from "../support/promtool.ts";
 import { ASKED, type Series } from "../support/series.ts";
@@ -60,6 +60,14 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
   });
   it("none fires after an install, though rules are there before the first scrape", async () => {
     await testRules(groups, [asked("install", INSTALL, firing, [], between(0, 20))]);
+  });
+  it("a served certificate that lives longer than was asked for is told only once its renewal is late", async () => {
+    const told = 'count(ALERTS{alertname="KafkaServedCertificateExpiring"}) or vector(0)';
+    await testRules(groups, [
+      asked("not due", served(-325, 40, "client"), told, [0]),
+      asked("late", served(-355, 10, "client"), told, [1]),
+      asked("outside, renewed with a third left", served(-325, 40), told, [1]),
+    ]);
   });
   it("R-DR-05 a restore that was never proven is told once the first drill is overdue", async () => {
     const told = 'count(ALERTS{alertname="KafkaRestoreNotProven",topic="archived topics"}) or vector(0)';

@@ -40,9 +40,9 @@ const FAILED =
   'kafka_connect_connect_worker_metrics_connector_failed_task_count{job="kafka-connect",pod="kafka-connect-0",connector="archive"}';
 const CERTIFICATE = 'certmanager_certificate_expiration_timestamp_seconds{name="kafka-tls"}';
 /** What a listener serves, valid from one day to another. */
-const served = (from: number, to: number): Series => ({
-  'kafka_certificate_not_before_timestamp_seconds{broker="0",listener="external"}': at(from * DAYS),
-  'kafka_certificate_not_after_timestamp_seconds{broker="0",listener="external"}': at(to * DAYS),
+export const served = (from: number, to: number, listener = "external"): Series => ({
+  [`kafka_certificate_not_before_timestamp_seconds{broker="0",listener="${listener}"}`]: at(from * DAYS),
+  [`kafka_certificate_not_after_timestamp_seconds{broker="0",listener="${listener}"}`]: at(to * DAYS),
 });
 
 export const WELL: Series = {

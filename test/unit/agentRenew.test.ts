@@ -99,6 +99,12 @@ describe("which node holds an older certificate", () => {
     assert.equal(step([set("kafka", [old], short)], RENEWED + DAY / 5), "restart kafka-0");
   });
 
+  it("R-TLS-03 is restarted before the next renewal, where the issuer grants little more than renewBefore", () => {
+    const often = certificate({ notAfter: at(RENEWED + 32 * DAY), renewalTime: at(RENEWED + 2 * DAY) });
+    assert.equal(step([set("kafka", [old], often)], RENEWED + DAY / 5 - 1), "done");
+    assert.equal(step([set("kafka", [old], often)], RENEWED + DAY / 5), "restart kafka-0");
+  });
+
   it("is restarted from the end of the grace on, and never so early that it counts as old again", () => {
     assert.equal(step([set("kafka", [old])], DUE - 1), "done");
     assert.equal(step([set("kafka", [old])], DUE), "restart kafka-0");

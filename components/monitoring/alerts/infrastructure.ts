@@ -145,9 +145,15 @@ export const INFRASTRUCTURE = {
     for: "15m",
     severity: "critical",
     when: encrypts,
-    expr: ({ of }, threshold) => {
-      const [start, end] = ["before", "after"].map((what) => of(`kafka_certificate_not_${what}_timestamp_seconds`));
-      return `min by (broker, listener) (100 * (${end} - time()) / (${end} - ${start})) < ${threshold}`;
+    expr: ({ of, stack }, threshold) => {
+      const metric = (what: string) => `kafka_certificate_not_${what}_timestamp_seconds`;
+      const [start, end] = [of(metric("before")), of(metric("after"))];
+      const share = `min by (broker, listener) (100 * (${end} - time()) / (${end} - ${start}))`;
+      // The nodes' certificate is renewed a fixed time before its end, which is a smaller share where an issuer grants more.
+      const { renewBefore, duration = renewBefore } = stack.certificates;
+      const seconds = Math.round((threshold / 100) * (duration / 1000));
+      const notLate = `${of(metric("after"), 'listener="client"')} - time() > ${seconds}`;
+      return `${share} < ${threshold} unless on (broker, listener) ${notLate}`;
     },
   },
   KafkaExporterDown: {

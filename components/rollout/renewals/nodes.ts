@@ -124,13 +124,19 @@ export function nextStep({ older, away, unknown }: Findings, now: number, restar
   return { kind: "wait", why: [...away].map(([name, why]) => `${name} ${why}`).join("; ") };
 }
 
-/** An issuer may grant a shorter lifetime than was asked for. The former certificate then ends sooner after a renewal. */
+/**
+ * An issuer may grant a shorter lifetime than was asked for. The former certificate then ends sooner after a renewal, or the next
+ * renewal comes sooner: one that comes within the grace would put off the restart for ever.
+ */
 function forLifetime(asked: Timing, certificate: Certificate | undefined): Timing {
-  const { notAfter = "", renewalTime = "" } = certificate?.status ?? {};
+  const { notBefore = "", notAfter = "", renewalTime = "" } = certificate?.status ?? {};
   const left = Date.parse(notAfter) - Date.parse(renewalTime);
-  if (!(left > 0)) return asked;
-  const granted = renewalTimes(left);
-  return { grace: Math.min(asked.grace, granted.grace), settle: Math.min(asked.settle, granted.settle) };
+  const untilRenewal = Date.parse(renewalTime) - Date.parse(notBefore);
+  if (!(left > 0 && untilRenewal > 0)) return asked;
+  return {
+    grace: Math.min(asked.grace, renewalTimes(Math.min(left, untilRenewal)).grace),
+    settle: Math.min(asked.settle, renewalTimes(left).settle),
+  };
 }
 
 /** When the newest certificate starts; else why that cannot be told. */
