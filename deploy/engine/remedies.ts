@@ -24,6 +24,13 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     /additionalOutputFormats/,
     "cert-manager is older than 1.15, the first that makes what brokers read: upgrade it, or set certificates.certManager=install.",
   ],
+  // The provider names the resource where it creates the Certificate, and the object where it updates it.
+  [
+    /(?:certificates-outside|-outside-certificate)".*failed to fully initialize/,
+    "The issuer of externalAccess.certificate has not issued it in time: `kubectl describe certificaterequests,orders,challenges` in the " +
+      "platform's namespace says why. Run `up` again once the Certificate is Ready. After a failed order cert-manager waits an hour or " +
+      "more; `cmctl renew` orders at once.",
+  ],
   [
     /no matches for kind "TLSRoute"/,
     "The cluster has no TLSRoute v1: install the CRDs of Gateway API 1.5 or later, and a controller for them.",

@@ -122,6 +122,13 @@ describe("deploy: from a failure to a typed error", () => {
     assert.match(remediesFor(behind).join(), /If node 0 is a controller, .*upgrade --back`\.$/);
     const full = "0/1 nodes are available: 1 node(s) didn't satisfy existing pods anti-affinity rules.";
     assert.match(remediesFor(full).join(), /antiAffinity=preferred\. .* delete them/);
+    for (const unissued of [
+      'resource "urn:pulumi:dev::p::Certificate::certificates-outside" was successfully created, but the Kubernetes API server reported that it',
+      'the Kubernetes API server reported that "kafka/kafka-outside-certificate"',
+    ]) {
+      const said = `${unissued} failed to fully initialize or become live: timed out waiting for the condition`;
+      assert.match(remediesFor(said).join(), /^The issuer of externalAccess\.certificate .*challenges/);
+    }
     assert.deepEqual(remediesFor("something unheard of"), []);
   });
 

@@ -6190,7 +6190,7 @@ resources:
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#certificates
                   summary: Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }} % of its lifetime left
-                expr: min by (broker, listener) (100 * (kafka_certificate_not_after_timestamp_seconds{namespace="kafka"} - time()) / (kafka_certificate_not_after_timestamp_seconds{namespace="kafka"} - kafka_certificate_not_before_timestamp_seconds{namespace="kafka"})) < 16
+                expr: min by (broker, listener) (100 * (kafka_certificate_not_after_timestamp_seconds{namespace="kafka"} - time()) / (kafka_certificate_not_after_timestamp_seconds{namespace="kafka"} - kafka_certificate_not_before_timestamp_seconds{namespace="kafka"})) < 16 unless on (broker, listener) kafka_certificate_not_after_timestamp_seconds{namespace="kafka",listener="client"} - time() > 1244160
                 for: 15m
                 labels:
                   namespace: kafka

@@ -2535,7 +2535,7 @@ resources:
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#certificates
                   summary: Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }} % of its lifetime left
-                expr: min by (broker, listener) (100 * (kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub"} - time()) / (kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub"} - kafka_certificate_not_before_timestamp_seconds{namespace="llm-analytics-hub"})) < 16
+                expr: min by (broker, listener) (100 * (kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub"} - time()) / (kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub"} - kafka_certificate_not_before_timestamp_seconds{namespace="llm-analytics-hub"})) < 16 unless on (broker, listener) kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub",listener="client"} - time() > 1244160
                 for: 15m
                 labels:
                   namespace: llm-analytics-hub
