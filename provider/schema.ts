@@ -70,7 +70,7 @@ export const INPUTS = {
     description: "The keys of a stack file; each may be left out",
   },
   nulls: lines(
-    'Paths of settings that are null, such as topics.drift.schedule or topics.items["user.events"], for languages that send no null',
+    'Paths of settings that are null, such as topics.drift.schedule or topics.items["user.events"]. YAML and Go send no null in settings',
   ),
 };
 

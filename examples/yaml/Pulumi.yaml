@@ -15,6 +15,8 @@ resources:
         clients:
           namespaces:
             shop-apps: { create: true }
+      # Pulumi leaves a null of YAML out, so a setting that shall be null is named here.
+      nulls: [topics.drift.schedule]
 
 outputs:
   brokers: ${kafka.brokers}

@@ -147,9 +147,9 @@ describe("other programs in YAML", function () {
     const { name, runtime, packages } = parse(readFileSync(path, "utf8")) as Record<string, unknown>;
     writeFileSync(path, stringify({ name, runtime, packages, resources, ...more }, { aliasDuplicateObjects: false }));
   }
-  const platform = (settings: object, options: object = {}) => ({
+  const platform = (settings: object, options: object = {}, nulls: string[] = []) => ({
     type: "kafka-platform:KafkaPlatform",
-    properties: { settings },
+    properties: { settings, nulls },
     options,
   });
   const stash = (input: string) => ({ type: "pulumi:index:Stash", properties: { input } });
@@ -170,9 +170,8 @@ describe("other programs in YAML", function () {
   });
 
   it("are refused a preview with a setting that is not known yet", async () => {
-    const id = { type: "kubernetes:core/v1:Namespace", options: { provider: "${files}" } };
-    program({ files: writingTo("files"), id, kafka: platform({ labels: { of: "${id.id}" } }) });
-    assert.match(await refusal(example(), "preview"), /\[setting-not-known\]/);
+    program({ files: writingTo("files"), kafka: platform({ labels: { of: "${files.id}" } }) });
+    assert.match(await refusal(example(), "preview"), /\[setting-not-known\] labels\.of:/);
   });
 
   it("are refused two platforms in one namespace", async () => {
@@ -200,10 +199,11 @@ describe("other programs in YAML", function () {
       b: platform(
         {
           namespace: { name: "${name.output}" },
-          topics: { items: { orders: { partitions } }, drift: { schedule: null } },
+          topics: { items: { orders: { partitions } } },
           teams: { folder: "none" },
         },
         { providers: ["${filesOfB}"] },
+        ["topics.drift.schedule"],
       ),
     });
     program(both(4));
