@@ -11,13 +11,15 @@ import { INPUTS } from "./schema.ts";
 export async function settingsOf(inputs: pulumi.Inputs): Promise<Tree> {
   const strays = Object.keys(inputs).filter((key) => !Object.hasOwn(INPUTS, key));
   if (strays.length > 0) throw new SettingsError(strays.map(strayInput));
-  const settings: unknown = (await plainSettings(inputs["settings"] as KafkaPlatformArgs)) ?? {};
+  const settings = (await plain(inputs["settings"])) ?? {};
   if (!isTree(settings)) throw invalid("settings", settings, "a mapping with the keys of a stack file");
-  const nulls =
-    ((await plainSettings({ nulls: inputs["nulls"] as unknown } as KafkaPlatformArgs)) as Tree)["nulls"] ?? [];
+  const nulls = valueAt(await plain({ nulls: inputs["nulls"] as unknown }), ["nulls"]) ?? [];
   if (!Array.isArray(nulls)) throw invalid("nulls", nulls, "a list of paths");
   return nulls.reduce<Tree>(withNull, settings);
 }
+
+/** Messages name paths from the top of the value: those of settings as a stack file has them. */
+const plain = (value: unknown): Promise<unknown> => plainSettings(value as KafkaPlatformArgs);
 
 function strayInput(key: string): Problem {
   const known = Object.keys(INPUTS);

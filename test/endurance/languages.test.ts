@@ -115,7 +115,7 @@ for (const { language, six, three } of WRITING_FILES) {
       await example().operate("up");
       assert.match(String((await example().outputs())["brokers"]), new RegExp(`^kafka-0\\..*test-${language}-kafka`));
       const objects = rendered(example(), "rendered/*/*.yaml");
-      assert.match(objects, /"orders"/);
+      assert.match(objects, /orders: \|\s+partitions=6\n/);
       assert.doesNotMatch(objects, /23 \* \* \* \*/, "the default schedule of the drift check");
       if (language === "python") assert.match(objects, /"name\\*":\\*"Order\\*"/, "the text of order.avsc");
     });
