@@ -40,5 +40,6 @@ export async function verify(stack: string, options: EngineOptions = {}): Promis
   // The checks run inside the cluster, and don't pass the gateway.
   const refused = settings.externalAccess.gateway ? await refusedRoutes(access, [namespace.name]) : [];
   const lines = [...log.split("\n"), ...refused.map((line) => `failed: ${line}`)];
-  return { stack, healthy: succeeded && refused.length === 0, lines, warnings: [...stuck, ...waiting, ...failing] };
+  const others = [...stuck, ...waiting, ...failing].filter((line) => !refused.includes(line));
+  return { stack, healthy: succeeded && refused.length === 0, lines, warnings: others };
 }

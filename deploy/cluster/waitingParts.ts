@@ -9,6 +9,7 @@ import type { Settings } from "../../components/settings.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { hasSecretKey, type PodRun, runOnce, scheduledPodsOf } from "./cluster.ts";
+import { refusedRoutes } from "./refusedRoutes.ts";
 import { commandOf } from "./roleCommand.ts";
 import { stackAccess } from "./stackAccess.ts";
 
@@ -99,7 +100,11 @@ export async function failingParts(
       return [unseen(what, error)];
     }
   });
-  return (await Promise.all([...tried, unheard(access, settings, hasKey)])).flat();
+  // An `up` waits for new routes alone: one that changes still has its former status when the provider looks.
+  const routes = settings.externalAccess.gateway
+    ? refusedRoutes(access, [namespace]).catch((error: unknown) => [unseen("The gateway refuses routes", error)])
+    : [];
+  return (await Promise.all([...tried, unheard(access, settings, hasKey), routes])).flat();
 }
 
 const lastLine = (log: string): string =>
