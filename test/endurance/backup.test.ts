@@ -61,7 +61,8 @@ describe("backups of a platform on pods", function () {
       deletionProtection: false,
       backup: { enabled: true, endpoint: s3.endpoint, bucket: s3.bucket, secret: SECRET },
     });
-    assert.deepEqual(told(await platform.up()), [], "there is nothing to back up before the first up");
+    // There is nothing to back up yet, but missing keys would otherwise be noticed only after the first night.
+    assert.match(told(await platform.up()).join(), /AWS_ACCESS_KEY_ID/);
   });
   after(async () => {
     await platform.close();
