@@ -1,4 +1,5 @@
 /** The agent's command line: it finds the roles of all components, and runs the one that is named. */
+
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { EXIT, type ExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
 import { duration } from "../components/shared/runtime/flags.ts";
@@ -6,6 +7,7 @@ import { readText, securityOf, UsageError } from "../components/shared/runtime/i
 import { type Output, openOutput, type Streams } from "../components/shared/runtime/output.ts";
 import type { Role, RoleContext } from "../components/shared/runtime/role.ts";
 import { parseBrokers } from "../kafka/client/clientConfig.ts";
+import { messageOf } from "../kafka/values/words.ts";
 import { componentsWithJobs } from "./components.ts";
 
 const EXIT_CODES = `
@@ -140,7 +142,7 @@ function brokerList(text: string): string[] {
   try {
     return parseBrokers(text);
   } catch (error) {
-    throw new InvalidArgumentError(error instanceof Error ? error.message : String(error));
+    throw new InvalidArgumentError(messageOf(error));
   }
 }
 

@@ -1,5 +1,7 @@
 /** Rules that see all settings, and their helpers. Those of an optional component see its own part: `PartRule`. */
+
 import { phaseFacts } from "../kafka/coordination.ts";
+import { groupBy } from "../kafka/values/lists.ts";
 import { heapBytes, quantityBytes } from "../kafka/values/units.ts";
 import type { ParsedSettings } from "./schema.ts";
 import type { Settings, TopicSettings, UserSettings } from "./settings.ts";
@@ -62,17 +64,6 @@ export function coordinationSets(settings: Settings): ("controllers" | "zookeepe
   return [...(controllers ? ["controllers" as const] : []), ...(facts.ensemble ? ["zookeeper" as const] : [])];
 }
 
-/** Things by their keys. */
-export function grouped<T>(things: readonly (readonly [key: string, thing: T])[]): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const [key, thing] of things) {
-    const group = groups.get(key);
-    if (group) group.push(thing);
-    else groups.set(key, [thing]);
-  }
-  return groups;
-}
-
 /** Things that share a key, where there are at least two of them. */
 export const alike = <T>(things: readonly T[], keyOf: (thing: T) => string): T[][] =>
-  [...grouped(things.map((thing) => [keyOf(thing), thing])).values()].filter((group) => group.length > 1);
+  [...groupBy(things, keyOf).values()].filter((group) => group.length > 1);

@@ -2,9 +2,10 @@
  * How long a partition writes into one segment. Brokers delete whole segments, and count a segment's age from its last record:
  * one that takes records for longer than the retention keeps them for as long.
  */
+import { HOUR } from "./values/units.ts";
+
 type Config = Readonly<Record<string, string>>;
 
-const HOUR = 3_600_000;
 /** Kafka's default for log.roll.hours. */
 const USUAL = 168 * HOUR;
 /** Brokers look for what to delete every five minutes; shorter segments would only be more files. */

@@ -1,5 +1,6 @@
 /** Alerts on Kafka Connect workers and their connectors, those of MirrorMaker 2 included. */
 
+import { HOUR } from "../../kafka/values/units.ts";
 import { type Alert, ANSWERED, type Query, running } from "../shared/alert.ts";
 import type { PartStack } from "../shared/part.ts";
 import { SERVICES } from "../shared/services.ts";
@@ -16,7 +17,6 @@ export interface WorkersStack extends PartStack {
 }
 
 const MIRROR_MAKER = SERVICES.mirrorMaker.app;
-const HOUR = 3_600_000;
 
 /** Workers of both, whose connectors have different names. */
 export const WORKERS = `job=~"${SERVICES.connect.app}|${MIRROR_MAKER}"`;

@@ -1,6 +1,8 @@
 /** Avro schemas: whether a text is one, and which fields of a new version do not fit what was written, or is read, by the one before. */
+
 import { createRequire } from "node:module";
 import type * as avsc from "avsc";
+import { messageOf } from "../../kafka/values/words.ts";
 import type { CompatibilityLevel } from "./distributions.ts";
 
 type Library = Pick<typeof avsc, "Type">;
@@ -20,7 +22,7 @@ export function schemaProblem(text: string): { readonly why: string; readonly re
     parse(text);
     return undefined;
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
+    const why = messageOf(error);
     // Without dot and capital it is rather a misspelt `string`.
     const [, name] = /^undefined type name: (.*[.A-Z].*)$/.exec(why) ?? [];
     if (name === undefined) return { why };
@@ -62,7 +64,7 @@ function misfits(writer: avsc.Type, reader: avsc.Type, direction: Direction, pat
       isRecord(writer) && isRecord(reader)
         ? fieldMisfits(writer, reader, direction, path)
         : partMisfits(writer, reader, direction, path);
-    const why = error instanceof Error ? error.message : String(error);
+    const why = messageOf(error);
     return inside.length > 0 ? inside : [{ field, why: `does not fit: ${why}` }];
   }
 }

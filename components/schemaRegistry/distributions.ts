@@ -5,6 +5,7 @@
 
 import type { Acl } from "../../kafka/access/acl.ts";
 import { may } from "../../kafka/access/acl.ts";
+import { MECHANISM } from "../../kafka/access/loginProperties.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { TLS_FILES } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
@@ -83,8 +84,6 @@ export interface RegistryInput {
   /** Folder with the authority's certificate, where connections are encrypted by one that the stack has. */
   readonly trusted: string | undefined;
 }
-
-const MECHANISM = "SCRAM-SHA-512";
 
 /** Kafka's own client settings: key → value. */
 function clientSettings({ protocol, trusted }: RegistryInput): Record<string, string> {

@@ -1,8 +1,7 @@
 /** How long nodes may take to come and go, and how many of them may be away at once. Times in milliseconds. */
-import { majority } from "../../kafka/quorum.ts";
 
-const SECOND = 1000;
-const HOUR = 3600 * SECOND;
+import { majority } from "../../kafka/quorum.ts";
+import { HOUR, SECOND } from "../../kafka/values/units.ts";
 
 export type NodeKind = "ensemble" | "broker";
 

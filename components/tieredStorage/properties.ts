@@ -2,8 +2,9 @@
  * Broker properties that `tieredStorage` stands for. The plugin is Aiven's (github.com/Aiven-Open/tiered-storage-for-apache-kafka); its
  * keys are those of its release 1.0.0. What the metadata topic needs is added in components/brokers/config/tieredStorage.ts.
  */
+
 import { TIERED } from "../../kafka/tieredStorage.ts";
-import { quantityBytes } from "../../kafka/values/units.ts";
+import { MIB, quantityBytes } from "../../kafka/values/units.ts";
 import { hasStore, type TieredSettings } from "./settings.ts";
 
 type Config = Readonly<Record<string, string>>;
@@ -16,7 +17,6 @@ export const TIERED_PATHS = {
 } as const;
 
 const PLUGIN = "io.aiven.kafka.tieredstorage";
-const MIB = 2 ** 20;
 
 export interface TieredStack {
   readonly tieredStorage: TieredSettings;

@@ -2,7 +2,9 @@
  * The cluster-wide configuration of the brokers as text: the program writes it, the agent reads it, and a review of the
  * ConfigMap shows which value changes. A JSON object of texts by Kafka's keys.
  */
+
 import { show } from "../../kafka/values/plainSecrets.ts";
+import { messageOf } from "../../kafka/values/words.ts";
 
 /** Name of the file. */
 export const BROKER_CONFIG_FILE = "broker-config.json";
@@ -23,7 +25,7 @@ export function parseBrokerConfig(file: string, text: string): Record<string, st
   try {
     value = JSON.parse(text);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     throw new Error(`${file}: expected a JSON object of broker keys: ${reason}`, { cause: error });
   }
   if (typeof value !== "object" || value === null || Array.isArray(value)) {

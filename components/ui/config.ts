@@ -3,6 +3,7 @@
  * and code, ui.docs.kafbat.io and akhq.io.
  */
 
+import { MECHANISM } from "../../kafka/access/loginProperties.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { TRUST_STORE, TRUST_STORE_PASSWORD } from "../../kafka/security/tls.ts";
 import type { servicesOn } from "../shared/services.ts";
@@ -49,7 +50,6 @@ export interface UiSettings {
   readonly health: { readonly port: number; readonly path: string };
 }
 
-const MECHANISM = "SCRAM-SHA-512";
 const JAAS: SecretKey = { of: "brokers", key: "sasl.jaas.config" };
 const STORE_PASSWORD: SecretKey = { of: "brokers", key: TRUST_STORE_PASSWORD };
 

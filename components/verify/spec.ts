@@ -1,4 +1,5 @@
 /** What the verification of a stack expects: written by the program, read by the agent's `verify`. */
+import { messageOf } from "../../kafka/values/words.ts";
 
 export interface VerifySpec {
   /** Where cluster metadata lives; quorum checks apply to `kraft`. */
@@ -48,7 +49,7 @@ export function parseVerifySpec(file: string, text: string): VerifySpec {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new Error(`${file}: expected JSON: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new Error(`${file}: expected JSON: ${messageOf(error)}`, {
       cause: error,
     });
   }

@@ -1,8 +1,10 @@
 /** Consumer groups of a running stack: their lag with the teams that own them, and resets of their offsets. */
+
 import { groupsRole } from "../../components/groups/job.ts";
 import type { GroupLag, GroupsOrder, GroupsReport, Move, PartitionReset } from "../../components/groups/order.ts";
 import type { Settings } from "../../components/settings.ts";
 import { ownersOf } from "../../components/teams/request/owner.ts";
+import { groupBy } from "../../kafka/values/lists.ts";
 import { adminPod, reportOf, type StackPlace, WHOLE_LOG } from "./adminRun.ts";
 import { runOnce } from "./cluster.ts";
 
@@ -60,8 +62,8 @@ export const planReset = async (agent: GroupsAgent, choice: ResetChoice): Promis
 
 /** Commits the offsets of a plan, however many records have arrived since. @throws ResetRefusedError */
 export async function applyReset(agent: GroupsAgent, group: string, plan: readonly PartitionReset[]): Promise<void> {
-  const moves = new Map<string, Move[]>();
-  for (const { topic, partition, from, to } of plan)
-    moves.set(topic, [...(moves.get(topic) ?? []), [partition, from, to]]);
+  const moves = [...groupBy(plan, ({ topic }) => topic)].map(
+    ([topic, own]) => [topic, own.map(({ partition, from, to }): Move => [partition, from, to])] as const,
+  );
   await answer(agent, { action: "reset", group, moves: Object.fromEntries(moves) }, "reset");
 }

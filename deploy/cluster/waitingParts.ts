@@ -2,10 +2,12 @@
  * What parts of a stack cannot do, though the platform is up and healthy: some wait for a setting, which rules tell, and others for what
  * only their own pods can see, such as a Secret or a bucket that refuses.
  */
+
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { missingKey } from "../../components/backup/location.ts";
 import { receiverSecrets } from "../../components/monitoring/alerts/receivers.ts";
 import type { Settings } from "../../components/settings.ts";
+import { messageOf } from "../../kafka/values/words.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { hasSecretKey, type PodRun, runOnce, scheduledPodsOf } from "./cluster.ts";
@@ -77,8 +79,7 @@ async function unheard(access: ClusterAccess, settings: Settings, hasKey: TrialC
   }
 }
 
-const unseen = (what: string, error: unknown): string =>
-  `${what}, or it could not be seen: ${error instanceof Error ? error.message : String(error)}`;
+const unseen = (what: string, error: unknown): string => `${what}, or it could not be seen: ${messageOf(error)}`;
 
 /** Has each part that is on try what it is for, and gives the reasons of those that cannot. */
 export async function failingParts(

@@ -1,7 +1,9 @@
 /** `kafka-platform import`: a stack file for what another Kafka has. */
+
 import { existsSync, writeFileSync } from "node:fs";
 import { Command } from "commander";
 import { parseBrokers } from "../../kafka/client/clientConfig.ts";
+import { messageOf } from "../../kafka/values/words.ts";
 import { readBrokers } from "../import/brokers.ts";
 import { stackFileOf } from "../import/stackFile.ts";
 import { readStrimzi } from "../import/strimzi.ts";
@@ -50,6 +52,6 @@ try {
   console.log(`\nnpm run config -- check ${stack}    # what the file says, checked`);
   process.exitCode = errors.length === 0 ? 0 : 1;
 } catch (error) {
-  console.error(error instanceof Error ? error.message : String(error));
+  console.error(messageOf(error));
   process.exitCode = 1;
 }

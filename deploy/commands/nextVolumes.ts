@@ -3,12 +3,13 @@
  * It keeps no record of its own. What is left to do follows from the applied settings, the StatefulSet and the claims, so the same
  * command goes on wherever an earlier one has ended.
  */
+
 import { makesWanted, type VolumesReport, type WantedVolumes } from "../../components/newVolumes/order.ts";
 import { bytes } from "../../components/rule.ts";
 import type { Settings } from "../../components/settings.ts";
 import { volumes } from "../../components/shared/statefulSets.ts";
 import { isDynamic } from "../../kafka/quorum.ts";
-import { humanBytes } from "../../kafka/values/units.ts";
+import { DAY, humanBytes } from "../../kafka/values/units.ts";
 import { type AppliedSettings, settingsBefore } from "../../stacks/lastUp/appliedSettings.ts";
 import { readApplied } from "../../stacks/lastUp/read.ts";
 import { type VolumesCluster, volumesCluster } from "../cluster/newVolumes.ts";
@@ -149,7 +150,6 @@ export async function changeVolumes(change: VolumesChange): Promise<readonly str
 }
 
 const ALLOWED = ["volume-shrunk", "storage-class-changed"];
-const DAY = 86_400_000;
 
 /**
  * The same for a stack, by its engine. The rules are allowed in a copy of the stack file.

@@ -1,4 +1,5 @@
 /** `kafka-platform request`: what a team asks for, checked where there is neither a cluster nor a secret. */
+
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { Command } from "commander";
@@ -10,6 +11,7 @@ import { type RequestProblem, refusal } from "../../components/teams/request/pro
 import { parseRequest } from "../../components/teams/request/request.ts";
 import { judgeByRules, type TeamRules } from "../../components/teams/request/rulesFile.ts";
 import { valueProblems } from "../../components/teams/request/valueRules.ts";
+import { messageOf } from "../../kafka/values/words.ts";
 import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
 import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
@@ -22,7 +24,7 @@ const IN_TEAM_FILE = /^\S+\/(?!Pulumi\.)[^/\s]+\.ya?ml\b/;
 
 /** Without the usage that commander shows beside its own errors: nothing is wrong with the command. */
 function fail(error: unknown): never {
-  console.error(`error: ${error instanceof Error ? error.message : String(error)}`);
+  console.error(`error: ${messageOf(error)}`);
   process.exit(1);
 }
 
@@ -100,7 +102,7 @@ function read(file: string): ReturnType<typeof decodeYaml> {
   try {
     return decodeYaml(readFileSync(file));
   } catch (error) {
-    return fail(`${file} can't be read: ${error instanceof Error ? error.message : String(error)}`);
+    return fail(`${file} can't be read: ${messageOf(error)}`);
   }
 }
 

@@ -1,5 +1,7 @@
 /** On which cluster, by which engine and state a command works on a stack, by the flags that say so. */
+
 import { resolve } from "node:path";
+import { messageOf } from "../../kafka/values/words.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { importEscVariables } from "../engine/esc.ts";
 import { clusterTarget, localTarget } from "../start/local.ts";
@@ -19,7 +21,7 @@ export async function stackTarget(
   if (local) return localTarget(stack, say);
   if (kubeconfig === undefined) {
     await importEscVariables(stack).catch((error: unknown) => {
-      say(`warning: ${error instanceof Error ? error.message : String(error)}`);
+      say(`warning: ${messageOf(error)}`);
     });
     return {};
   }

@@ -4,6 +4,7 @@
  * Pulumi engine (yours, fetched or built), `up` of the dev stack, records written and read back, and where to connect. Each part is
  * left as it is where it already runs, so a second start is quick.
  */
+import { messageOf } from "../../kafka/values/words.ts";
 import "../engine/lightSdk.ts";
 import { resolve } from "node:path";
 import { Command } from "commander";
@@ -197,9 +198,7 @@ try {
   console.log(`\n${firstRecords} s to the first records, ${seconds()} s in all.`);
 } catch (error) {
   const failed = parts.tasks.find((task) => task.hasFailed());
-  console.error(
-    `\nThis part failed: ${failed?.title ?? "start"}\n${error instanceof Error ? error.message : String(error)}`,
-  );
+  console.error(`\nThis part failed: ${failed?.title ?? "start"}\n${messageOf(error)}`);
   const { access } = parts.ctx as Partial<Context>;
   if (error instanceof ResourceFailedError && access) {
     const namespaces = new Set(error.resources.map(({ namespace }) => namespace).filter((name) => name !== undefined));

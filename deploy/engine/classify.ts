@@ -1,5 +1,7 @@
 /** From the engine's failure to the typed error that a caller can act on. */
+
 import { ConcurrentUpdateError, StackNotFoundError as NoStack } from "@pulumi/pulumi/automation/index.js";
+import { messageOf } from "../../kafka/values/words.ts";
 import type { Collected } from "./collect.ts";
 import {
   CancelledError,
@@ -96,7 +98,7 @@ const errorsOf = (messages: readonly Message[]): string =>
 export function classify(cause: unknown, context: FailureContext): DeployError {
   const { stack, collected, clean } = context;
   if (cause instanceof DeployError) return cause;
-  const said = clean(errorStream(cause instanceof Error ? cause.message : String(cause)));
+  const said = clean(errorStream(messageOf(cause)));
   const errors = errorsOf(collected.messages);
   if (context.cancelled) return new CancelledError(stack);
   if (cause instanceof ConcurrentUpdateError) {

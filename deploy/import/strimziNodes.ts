@@ -1,5 +1,6 @@
 /** Sizes of Strimzi's brokers and controllers, in the words of a stack file. */
-import { quantityBytes } from "../../kafka/values/units.ts";
+import { sum } from "../../kafka/values/lists.ts";
+import { MIB, quantityBytes } from "../../kafka/values/units.ts";
 import type { Fields } from "./fields.ts";
 import type { SourceNodes } from "./source.ts";
 
@@ -31,7 +32,6 @@ interface Resources {
   readonly limits: { readonly cpu?: string; readonly memory: string };
 }
 
-const MIB = 2 ** 20;
 const GIB = 2 ** 30;
 
 /** @param kafka that part of the Kafka resource, whose sizes hold where a pool has none */
@@ -75,8 +75,6 @@ export function nodesOf(kafka: Fields, pools: readonly Pool[]): Nodes {
     ],
   };
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
 const memoryOf = ({ resources }: Size): number => quantityBytes(resources?.limits.memory ?? "") ?? 0;
 

@@ -1,4 +1,5 @@
 /** Trying again: which errors pass by themselves, how long to wait, and what to say meanwhile. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   AuthenticationError,
@@ -8,6 +9,7 @@ import {
   TimeoutError,
   UserError,
 } from "@platformatic/kafka";
+import { messageOf } from "../values/words.ts";
 
 /** Milliseconds between attempts: the first pause, and the one that doubling ends at. */
 interface Pace {
@@ -83,9 +85,7 @@ export const isRetriable = (code: number): boolean =>
 /** What went wrong in one line, without the layers around it: the broker's own message, or that of the socket. */
 export function explain(error: unknown): string {
   const causes = flatten(error).filter((one) => !(one instanceof AggregateError) && one.cause === undefined);
-  const messages = (causes.length > 0 ? causes : [error]).map((one) =>
-    one instanceof Error ? one.message : String(one),
-  );
+  const messages = (causes.length > 0 ? causes : [error]).map((one) => messageOf(one));
   return [...new Set(messages)].join("; ");
 }
 

@@ -1,7 +1,5 @@
 /** What text and numbers may mean that have the type, the unit or the form of another tool. Whoever asks takes what fits. */
-import { humanDuration } from "./units.ts";
-
-const MINUTE = 60_000;
+import { humanDuration, MINUTE } from "./units.ts";
 
 function ofNumber(value: number): unknown[] {
   if (value === -1) return ["unlimited"];

@@ -8,3 +8,6 @@ export function some(names: readonly string[], shown = 3): string {
   const rest = names.length - shown;
   return `${names.slice(0, shown).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
 }
+
+/** What a thrown value says. */
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -1,6 +1,8 @@
 /** Retries of requests to the API server, so that they outlast a restart of it or of a proxy in front of it, as kubectl's do. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { ApiException } from "@kubernetes/client-node";
+import { messageOf } from "../../kafka/values/words.ts";
 
 /** Milliseconds: pauses between attempts, doubled from the first to the longest. */
 const [FIRST, LONGEST] = [200, 5_000];
@@ -50,7 +52,7 @@ export function problemOf(error: unknown): string {
   }
   const { cause } = error as { cause?: unknown };
   const inner = cause instanceof Error ? cause : error;
-  return inner instanceof Error ? inner.message : String(inner);
+  return messageOf(inner);
 }
 
 function isTransient(error: unknown): boolean {

@@ -3,11 +3,13 @@
  * another platform has put into it, or an object of the cluster. Depending on its release the provider takes such an object over, and
  * deletes it when the stack lets go of it, or fails in the middle of the `up`. So the API server is asked before, and the stack refused.
  */
+
 import type { KubernetesObject } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { ownPods } from "../../components/shared/labels.ts";
 import { formatPath } from "../../components/shared/settings/path.ts";
 import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
+import { messageOf } from "../../kafka/values/words.ts";
 import { lazyClient } from "../apiServer/lazyClient.ts";
 import { type Named, namedObjects } from "../settings/rules/names.ts";
 import { appliedValues, settingsBefore } from "./appliedSettings.ts";
@@ -51,7 +53,7 @@ export async function checkOwners(last: LastUp, next: Settings, find: Find = fin
     found = await find(next, [...added, ...deleted]);
   } catch (error) {
     // Before the first `up` somebody has looked for volumes as well, and said so.
-    return before ? [notSeen(error instanceof Error ? error.message : String(error))] : [];
+    return before ? [notSeen(messageOf(error))] : [];
   }
   const problems = [
     ...added.flatMap((one, index) => problemOf(one, found[index], next)),

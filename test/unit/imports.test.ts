@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { grouped } from "../../components/rule.ts";
+import { groupBy } from "../../kafka/values/lists.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 const SOURCES = ["*.ts", "{agent,bench,components,deploy,kafka,local,provider,stacks,tools}/**/*.ts"];
@@ -43,8 +43,6 @@ const mayImport = (from: string, to: string): boolean =>
   layerOf(from) === -1 || layerOf(to) === -1 || folderOf(from) === folderOf(to) || layerOf(to) < layerOf(from);
 
 const componentOf = (file: string): string => /^components\/(\w+)\//.exec(file)?.[1] ?? "";
-/** Backups hold schemas. This list only shrinks. */
-const BOTH_WAYS = ["backup ↔ schemaRegistry"];
 
 describe("imports", () => {
   it("lead from no file back to itself, types included", () => {
@@ -61,16 +59,13 @@ describe("imports", () => {
     );
   });
 
-  it("go both ways between no two components but those whose Jobs work together", () => {
-    const pairs = new Set(EDGES.map((edge) => edge.map(componentOf).join(" ↔ ")));
-    const bothWays = [...pairs].filter((pair) => {
-      const [one = "", other = ""] = pair.split(" ↔ ");
-      return one !== "" && one < other && pairs.has(`${other} ↔ ${one}`);
-    });
-    assert.deepEqual(
-      bothWays.filter((pair) => !BOTH_WAYS.includes(pair)),
-      [],
+  it("lead from no component back to itself", () => {
+    const between = EDGES.map((edge) => edge.map(componentOf)).filter(([from, to]) => from && to && from !== to);
+    const imports = new Map(
+      [...groupBy(between, ([from = ""]) => from)].map(([from, edges]) => [from, edges.map(([, to = ""]) => to)]),
     );
+    assert.ok(imports.get("schemaRegistry")?.includes("backup"));
+    assert.equal(circleIn(imports)?.join(" → "), undefined);
   });
 
   it("lead from what checks and describes a stack to no class of a component, which needs an engine", () => {
@@ -83,7 +78,7 @@ describe("imports", () => {
 
 describe("a folder of source", () => {
   it("has at most 25 files at its top", () => {
-    const counts = grouped(FILES.map((file) => [dirname(file), file]));
+    const counts = groupBy(FILES, dirname);
     const full = [...counts]
       .filter(([, files]) => files.length > 25)
       .map(([folder, files]) => `${folder}: ${files.length}`);

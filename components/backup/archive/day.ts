@@ -1,4 +1,5 @@
 /** A calendar day of a time zone as a span of time. */
+import { DAY } from "../../../kafka/values/units.ts";
 
 export interface Span {
   /** Milliseconds since the epoch: the first that belongs to it, and the first that does not. */
@@ -7,8 +8,6 @@ export interface Span {
 }
 
 export const EVER: Span = { from: -Infinity, to: Infinity };
-
-const DAY = 24 * 3_600_000;
 
 /**
  * @param date such as `2024-01-31`

@@ -1,8 +1,10 @@
 /** One object of an archive, restored into the scratch topic and compared. */
+
 import { randomBytes } from "node:crypto";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import type { LogRecord } from "../../../kafka/client/recordBatch.ts";
 import type { RetryOptions } from "../../../kafka/client/retry.ts";
+import { messageOf } from "../../../kafka/values/words.ts";
 import { EVER } from "../archive/day.ts";
 import { appendRecords } from "../archive/fill.ts";
 import { openLog } from "../archive/log.ts";
@@ -71,7 +73,7 @@ function damageOf(name: string, records: Iterable<Kept>, { next }: Gap): string 
     }
     return undefined;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return messageOf(error);
   }
 }
 

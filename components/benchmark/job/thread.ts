@@ -1,4 +1,5 @@
 /** One thread of a benchmark: it writes records when they are due, or reads them back. */
+
 import { once } from "node:events";
 import { performance } from "node:perf_hooks";
 import { setImmediate as immediate, setTimeout as sleep } from "node:timers/promises";
@@ -6,6 +7,7 @@ import { type MessagePort, parentPort, workerData } from "node:worker_threads";
 import { Consumer, FetchIsolationLevels, Producer } from "@platformatic/kafka";
 import { type ClusterOptions, clientOptions, openCluster, outliveLogins } from "../../../kafka/client/connection.ts";
 import type { Compression } from "../../../kafka/compressions.ts";
+import { messageOf } from "../../../kafka/values/words.ts";
 import { LatencyCount } from "./latencies.ts";
 import { type Leaders, leadersOf } from "./leaders.ts";
 import { READY } from "./names.ts";
@@ -116,7 +118,7 @@ async function write(task: Task): Promise<Omit<Done, "busy">> {
       written += count;
     } catch (error) {
       failed += count;
-      problem ??= error instanceof Error ? error.message : String(error);
+      problem ??= messageOf(error);
     }
     end = since(begin);
     for (let index = first; index < first + count; index += 1) {
@@ -224,7 +226,7 @@ async function read(task: Task): Promise<Omit<Done, "busy">> {
       try {
         await fetch(node);
       } catch (error) {
-        problem ??= error instanceof Error ? error.message : String(error);
+        problem ??= messageOf(error);
         await sleep(200);
         // Somebody else may lead now.
         const now = await leadersOf(cluster, topic).catch(() => []);

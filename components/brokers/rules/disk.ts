@@ -4,6 +4,7 @@ import { logsIn } from "../../../kafka/security/modes.ts";
 import { segmentBytesOf, segmentTimeOf } from "../../../kafka/segments.ts";
 import { diskNeed } from "../../../kafka/sizing.ts";
 import { isTiered } from "../../../kafka/tieredStorage.ts";
+import { sum } from "../../../kafka/values/lists.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { bytes, coordinationSets, presentTopics, type Rule, WARNING } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
@@ -57,8 +58,6 @@ function growth(settings: Settings): Growth[] {
     };
   });
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 export const DISK_RULES: readonly Rule[] = [
   {

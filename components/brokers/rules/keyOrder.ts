@@ -5,14 +5,13 @@ import { ORDERED_KEYS, SPACED_KEYS } from "../../../kafka/catalogue/orderedKeys.
 import { dataDirectories } from "../../../kafka/paths.ts";
 import { RECORD_LIMITS, REQUEST_LIMIT, recordLimits, requestFor, requestLimit } from "../../../kafka/recordSizes.ts";
 import { CLEANER_BUFFER } from "../../../kafka/sizing.ts";
+import { MIB } from "../../../kafka/values/units.ts";
 import { versionFacts } from "../../../kafka/versions.ts";
 import { ERROR, presentTopics, type Rule, WARNING } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { formatPath } from "../../shared/settings/path.ts";
 import { type Finding, show } from "../../shared/settings/problem.ts";
 import { localOverWhole } from "./tieredStorage.ts";
-
-const MIB = 2 ** 20;
 
 interface Conflict {
   /** Those that conflict; the first one that is stated is named. */

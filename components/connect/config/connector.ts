@@ -1,5 +1,7 @@
 /** A connector as a stack declares it: written by the program into a ConfigMap, read by the agent. */
+
 import { show } from "../../../kafka/values/plainSecrets.ts";
+import { messageOf } from "../../../kafka/values/words.ts";
 
 export const CONNECTOR_STATES = ["running", "paused", "absent"] as const;
 
@@ -31,7 +33,7 @@ export function parseConnector(file: string, text: string): Connector {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new Error(`${file}: expected JSON: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new Error(`${file}: expected JSON: ${messageOf(error)}`, {
       cause: error,
     });
   }

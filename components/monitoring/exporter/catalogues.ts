@@ -1,6 +1,8 @@
 /** Catalogues of teams and of the stack file, as files that a change of their ConfigMaps changes too. */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { messageOf } from "../../../kafka/values/words.ts";
 import type { AnyCatalogue } from "../../teams/request/catalogue.ts";
 
 /** @param folder undefined where the stack has none */
@@ -14,7 +16,7 @@ export function readCatalogues(folder: string | undefined, say: (line: string) =
         return [JSON.parse(readFileSync(join(folder, name), "utf8")) as AnyCatalogue];
       } catch (error) {
         // The others are still worth showing.
-        say(`${name}: ${error instanceof Error ? error.message : String(error)}, expected the catalogue of a team`);
+        say(`${name}: ${messageOf(error)}, expected the catalogue of a team`);
         return [];
       }
     });

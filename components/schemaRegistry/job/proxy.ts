@@ -2,6 +2,7 @@
  * What stands in front of each schema registry: it has Confluent's API at the root path, whichever registry is behind it, and where
  * applications may not register schemas only those who know the platform's key can change something.
  */
+
 import { createHash, timingSafeEqual } from "node:crypto";
 import {
   createServer,
@@ -13,6 +14,7 @@ import {
   type ServerResponse,
 } from "node:http";
 import { buffer } from "node:stream/consumers";
+import { messageOf } from "../../../kafka/values/words.ts";
 
 export interface ProxyOptions {
   /** Where the registry answers, such as `http://127.0.0.1:8082`. */
@@ -83,7 +85,7 @@ export function registryProxy({ upstream, prefix, key }: ProxyOptions): Server {
       pass(from, to, path);
     } else if (from.method === "POST" && REGISTER.test(path)) {
       find(from, to, path).catch((error: unknown) => {
-        const why = error instanceof Error ? error.message : String(error);
+        const why = messageOf(error);
         refuse(to, 502, 50002, `The schema registry does not answer: ${why}`);
       });
     } else {

@@ -1,6 +1,8 @@
 /** The files that a role reads before it asks the cluster. */
+
 import { readFileSync } from "node:fs";
 import { type ClientSecurity, parseClientConfig } from "../../../kafka/client/clientConfig.ts";
+import { messageOf } from "../../../kafka/values/words.ts";
 
 /** Wrong input: the agent ends with `EXIT.usage`. */
 export class UsageError extends Error {}
@@ -12,7 +14,7 @@ export function readable<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error), { cause: error });
+    throw new UsageError(messageOf(error), { cause: error });
   }
 }
 

@@ -1,5 +1,7 @@
 /** Requests to a schema registry. That something is not there counts only where the registry itself says so. */
+
 import { TransientError } from "../../../kafka/client/retry.ts";
+import { messageOf } from "../../../kafka/values/words.ts";
 
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 const TIMEOUT_MS = 60_000;
@@ -40,7 +42,7 @@ export function asker(url: string, key?: string): Ask {
       content = Buffer.from(await answer.arrayBuffer());
     } catch (error) {
       const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
-      throw new TransientError(`${root}: ${cause instanceof Error ? cause.message : String(cause)}`);
+      throw new TransientError(`${root}: ${messageOf(cause)}`);
     }
     if (answer.ok) return content;
     const { error_code: code, message } = problemOf(content.toString());

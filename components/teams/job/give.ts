@@ -1,6 +1,8 @@
 /** What a team gets in each of its namespaces: its logins, and answers to its requests. */
+
 import { teamSecret } from "../../../kafka/access/secrets.ts";
 import { TransientError } from "../../../kafka/client/retry.ts";
+import { messageOf } from "../../../kafka/values/words.ts";
 import { userName } from "../request/items.ts";
 import { rulesFor } from "../request/rulesFile.ts";
 import { answerName, type ServedPlatform } from "../request/serving.ts";
@@ -35,7 +37,7 @@ export async function give(giving: Giving): Promise<void> {
         await part(giving, namespace);
       } catch (error) {
         if (error instanceof TransientError) throw error;
-        giving.say(`${team.name}: ${error instanceof Error ? error.message : String(error)}`);
+        giving.say(`${team.name}: ${messageOf(error)}`);
       }
     }
 }

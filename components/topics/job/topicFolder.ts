@@ -1,7 +1,9 @@
 /** The desired topics: one file a topic in a mounted ConfigMap. */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseTopicFile, type TopicSpec } from "../../../kafka/topicFile.ts";
+import { messageOf } from "../../../kafka/values/words.ts";
 
 /**
  * Reads every topic of a folder. Entries such as `..data`, which the kubelet makes to swap a ConfigMap at once, are not
@@ -17,7 +19,7 @@ export function readTopicFolder(folder: string): TopicSpec[] {
       try {
         return [parseTopicFile(name, readFileSync(join(folder, name), "utf8"))];
       } catch (error) {
-        problems.push(error instanceof Error ? error.message : String(error));
+        problems.push(messageOf(error));
         return [];
       }
     });

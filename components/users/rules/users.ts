@@ -8,12 +8,12 @@ import { ANY_CLIENT, USER_NAME } from "../../../kafka/access/userFile.ts";
 import { metadataLevel } from "../../../kafka/features.ts";
 import { logsIn } from "../../../kafka/security/modes.ts";
 import { rotationText } from "../../../kafka/security/rotation.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
 import { nearest } from "../../../kafka/values/nearest.ts";
 import { versionFacts } from "../../../kafka/versions.ts";
 import {
   alike,
   ERROR,
-  grouped,
   type NamedUser,
   presentTopics,
   presentUsers,
@@ -54,12 +54,13 @@ function topicsOf({ name, user }: NamedUser): { topic: string; at: string }[] {
 }
 
 /** Things by every beginning of their names that ends in a dash, as {@link internalPrefix} does. */
-const byBeginning = <T>(things: readonly T[], nameOf: (thing: T) => string): Map<string, T[]> =>
-  grouped(
-    things.flatMap((thing) =>
-      [...nameOf(thing).matchAll(/-/g)].map(({ index }) => [nameOf(thing).slice(0, index + 1), thing] as const),
-    ),
+function byBeginning<T>(things: readonly T[], nameOf: (thing: T) => string): Map<string, T[]> {
+  const all = things.flatMap((thing) =>
+    [...nameOf(thing).matchAll(/-/g)].map(({ index }) => ({ beginning: nameOf(thing).slice(0, index + 1), thing })),
   );
+  const groups = [...groupBy(all, ({ beginning }) => beginning)];
+  return new Map(groups.map(([beginning, group]) => [beginning, group.map(({ thing }) => thing)]));
+}
 
 function unknownTopics(settings: Settings): Finding[] {
   const known = presentTopics(settings).map(({ name }) => name);

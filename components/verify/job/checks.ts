@@ -1,4 +1,5 @@
 /** The checks as data: what each asks, when it does not apply, and how it is answered. */
+
 import { once } from "node:events";
 import { connect } from "node:net";
 import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
@@ -6,7 +7,7 @@ import { describeQuorum, lateVoters } from "../../../kafka/client/quorum.ts";
 import { explainCode, type RetryOptions, TransientError } from "../../../kafka/client/retry.ts";
 import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { count } from "../../../kafka/values/words.ts";
+import { count, messageOf } from "../../../kafka/values/words.ts";
 import { ConnectApi } from "../../connect/job/rest.ts";
 import { RegistryApi } from "../../schemaRegistry/job/api.ts";
 import { SERVICES } from "../../shared/services.ts";
@@ -165,7 +166,7 @@ async function servicesReachable({ spec }: Context): Promise<string> {
       socket.once("timeout", () => socket.destroy(new Error(`no connection within ${CONNECT_MS} ms`)));
       await once(socket, "connect");
     } catch (error) {
-      throw new TransientError(`${name} at ${host}:${port}: ${error instanceof Error ? error.message : String(error)}`);
+      throw new TransientError(`${name} at ${host}:${port}: ${messageOf(error)}`);
     } finally {
       socket.destroy();
     }

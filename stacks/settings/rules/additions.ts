@@ -3,11 +3,12 @@
 import { missingVolumes, notAdmitted, takenPlaces } from "../../../components/additions/conflicts.ts";
 import { type Workload, workloadOf } from "../../../components/additions/objects.ts";
 import type { PodAdditions } from "../../../components/additions/settings.ts";
-import { ERROR, grouped, type Rule } from "../../../components/rule.ts";
+import { ERROR, type Rule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { kubernetesObjects } from "../../../components/shared/objects.ts";
 import { formatPath } from "../../../components/shared/settings/path.ts";
 import type { Finding } from "../../../components/shared/settings/problem.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
 import { nearest } from "../../../kafka/values/nearest.ts";
 import { objectsOf } from "../../contents.ts";
 import { onceEach } from "../../onceEach.ts";
@@ -16,7 +17,7 @@ const workloadsByApp = onceEach((settings: Settings) => {
   const workloads = kubernetesObjects(objectsOf({ ...settings, additions: {} })).flatMap(
     (one) => workloadOf(one) ?? [],
   );
-  return grouped(workloads.map((one) => [one.app, one]));
+  return groupBy(workloads, ({ app }) => app);
 });
 
 /** A check of the additions of each app that the stack has. */
