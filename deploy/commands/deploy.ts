@@ -14,6 +14,7 @@ import * as operations from "../engine/operations.ts";
 import { withProgram } from "../engine/programProcess.ts";
 import { stepTimes } from "../engine/stepTimes.ts";
 import {
+  CancelledError,
   DataLossError,
   destroyedData,
   losesData,
@@ -138,7 +139,9 @@ async function runReleasePreview(stack: string, release: string, flags: Flags): 
   // Before an install that takes a minute.
   settingsFile(stack);
   const project = { cwd: PROJECT_ROOT, signal: stopSignal() };
-  const seen = await previewRelease(project, release, [stack, ...typed(flags)], say);
+  const seen = await previewRelease(project, release, [stack, ...typed(flags)], say).catch((error: unknown) => {
+    throw project.signal.aborted || stopped !== undefined ? new CancelledError(stack) : error;
+  });
   show(flags.json && releaseJson(stack, seen), releaseText(seen), flags);
   process.stderr.write(seen.stderr);
   process.exitCode = stopped === undefined ? seen.code : STOPPED;

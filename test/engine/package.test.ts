@@ -93,7 +93,7 @@ describe("the package", function () {
     assert.match(made.stdout, /^36 components/);
   });
 
-  it("has in its archive what it needs of the large libraries, and installs none of them", async () => {
+  it("renders from its archive what a checkout does, without the large libraries and the bundler", async () => {
     const folder = join(home, "components");
     for (const name of [...INLINED, "esbuild"]) assert.ok(!existsSync(join(folder, "node_modules", name)), name);
     const script = join(folder, "node_modules", "kafka-platform", "deploy", "command.mjs");
@@ -103,7 +103,9 @@ describe("the package", function () {
       const out = join(home, name);
       const stack = ["--preset", "selfmonitor", "--env", "dev", "--set", "monitoring.enabled=true"];
       await command(cwd, file, "render", ...stack, "--out", out);
-      return globSync("**/*.yaml", { cwd: out }).sort();
+      const files = globSync("**/*.yaml", { cwd: out }).sort();
+      assert.ok(files.length > 20);
+      return files.map((one) => readFileSync(join(out, one), "utf8"));
     };
     assert.deepEqual(
       await rendered("of-archive", folder, script),

@@ -9,10 +9,12 @@ import { type Review, reviewMarkdown } from "../../deploy/index.ts";
 
 interface Workflow {
   readonly on: Readonly<Record<string, unknown>>;
+  readonly permissions?: object;
   readonly jobs: Readonly<Record<string, Job>>;
 }
 interface Job {
   readonly if?: string;
+  readonly permissions?: object;
   readonly environment?: string;
   readonly strategy?: { readonly matrix: { readonly stack: readonly string[] } };
   readonly steps: readonly { readonly run?: string; readonly with?: Readonly<Record<string, unknown>> }[];
@@ -46,11 +48,33 @@ describe("workflows", () => {
     assert.deepEqual([inputs["command"], inputs["refresh"], inputs["expect-no-changes"]], ["preview", true, true]);
   });
 
+  it("publish a tag by a job that runs none of the project's code, and let no other one write", () => {
+    const { permissions, jobs } = workflow("release.yml");
+    assert.deepEqual([permissions, jobs["build"]?.permissions], [{ contents: "read" }, undefined]);
+    assert.doesNotMatch(JSON.stringify(jobs["publish"]), /npm|actions\/checkout/);
+  });
+
   it("apply nothing but a fingerprint, in an environment of its own", () => {
     assert.deepEqual(Object.keys(workflow("apply.yml").jobs), STACKS);
     const { apply } = workflow("apply-stack.yml").jobs;
     assert.match(apply?.environment ?? "", /^apply-/);
     assert.match(apply?.steps.at(-1)?.run ?? "", /deploy up "\$STACK" --approved "\$FINGERPRINT"/);
+  });
+});
+
+describe("publishing a release", () => {
+  /** @param isDraft what `gh release view` says; empty where there is no such release @returns the other calls of `gh` */
+  function published(isDraft: string): string[] {
+    const gh = 'gh() { if [ "$2" = view ]; then [ -n "$DRAFT" ] && echo "$DRAFT"; else echo "gh $2"; fi; }';
+    const script = `${gh}\n${workflow("release.yml").jobs["publish"]?.steps.at(-1)?.run ?? ""}`;
+    const env = { ...process.env, DRAFT: isDraft, TAG: "v1.0.0" };
+    const { status, stdout } = spawnSync("bash", ["-e", "-c", script], { env, encoding: "utf8" });
+    assert.equal(status, 0);
+    return stdout.match(/(?<=^gh ).*/gm) ?? [];
+  }
+
+  it("can be run again: it replaces a draft, and never what is published", () => {
+    assert.deepEqual(["", "true", "false"].map(published), [["create"], ["delete", "create"], []]);
   });
 });
 

@@ -18,7 +18,6 @@ const own = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
 const dependencies = (isKept: (name: string) => boolean) =>
   Object.fromEntries(Object.entries(own.dependencies).filter(([name]) => isKept(name)));
 const isNoTypeScript = (path: string) => !path.endsWith(".ts");
-const compile = (...args: string[]) => npm(checkout, "exec", "--", "tsc", "-p", ...args);
 
 /** @param fill puts the package's files into its folder, and returns its package.json */
 async function pack(name: string, fill: (folder: string) => Promise<object>): Promise<void> {
@@ -29,7 +28,7 @@ async function pack(name: string, fill: (folder: string) => Promise<object>): Pr
 }
 
 await pack("kafka-platform-embedded", async (folder) => {
-  await compile("tsconfig.embedded.json");
+  await npm(checkout, "exec", "--", "tsc", "-p", "tsconfig.embedded.json");
   // What is built with Go, and the programs in place of providers, are no TypeScript.
   for (const path of ["local/build", "local/providers", "LICENSE"])
     cpSync(join(ROOT, path), join(folder, path), { recursive: true, filter: isNoTypeScript });
@@ -48,11 +47,13 @@ await pack("kafka-platform-embedded", async (folder) => {
 });
 
 await pack("kafka-platform", async (folder) => {
+  // npm has run `prepack` before this script, so the compiled files are among them.
   const listed = await npm(checkout, "pack", "--dry-run", "--ignore-scripts", "--json");
   const [{ files }] = JSON.parse(listed) as [{ files: { path: string }[] }];
+  if (!files.some(({ path }) => path === "index.js"))
+    throw new Error("Nothing is compiled, as npm has skipped `prepack`: run `npm run pack --ignore-scripts=false`.");
   for (const { path } of files)
-    if (isNoTypeScript(path) || path.startsWith("examples/")) cpSync(join(ROOT, path), join(folder, path));
-  await compile("tsconfig.package.json", "--outDir", folder, "--declarationDir", join(folder, "types"));
+    if (isNoTypeScript(path) || /^(?:examples|types)\//.test(path)) cpSync(join(ROOT, path), join(folder, path));
   writeFileSync(join(folder, "agent", PREBUILT), JSON.stringify(await bundlePrograms()));
   await inline(folder);
   return {
