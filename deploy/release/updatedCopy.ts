@@ -120,7 +120,8 @@ async function merge(project: Place, copy: Place, release: string): Promise<void
     );
   }
   const own = (...args: string[]) => git(copy, ...UNATTENDED.flatMap((setting) => ["-c", setting]), ...args);
-  await own("clone", "--quiet", "--shared", "--no-checkout", project.cwd, ".");
+  // Git sets the time of an object that it writes again, also where it shares that file with another repository.
+  await own("clone", "--quiet", "--no-hardlinks", "--no-checkout", project.cwd, ".");
   await copyFiles(project, copy);
   await own("read-tree", "HEAD");
   await own("add", "--all");

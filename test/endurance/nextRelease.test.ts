@@ -76,7 +76,7 @@ describe(`the preview of the next release, for a stack of ${RELEASED}`, function
     [project, checkout, backend] = [join(home, "project"), join(home, "checkout"), join(home, "backend")];
     for (const folder of [project, backend]) mkdirSync(folder);
     await npm({ cwd: ROOT }, "run", "pack");
-    await git({ cwd: home }, "clone", "--no-checkout", ROOT, checkout);
+    await git({ cwd: home }, "clone", "--no-hardlinks", "--no-checkout", ROOT, checkout);
     await git({ cwd: checkout }, "checkout", "--detach", RELEASED);
     symlinkSync(join(ROOT, "node_modules"), join(checkout, "node_modules"));
     await npm({ cwd: checkout }, "pack", "--pack-destination", home);

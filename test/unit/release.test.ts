@@ -1,7 +1,16 @@
 /** Making a release, and previewing one: with real git and npm, on a project whose program only tells what it finds. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { entries, UNRELEASED, upgradeNotes } from "../../deploy/release/changelog.ts";
@@ -124,7 +133,7 @@ describe("releases", function () {
 
     async function checkout(): Promise<string> {
       const folder = join(home, "checkout");
-      await git({ cwd: home }, "clone", cwd, folder);
+      await git({ cwd: home }, "clone", "--no-hardlinks", cwd, folder);
       write(folder, { "Pulumi.prod.yaml": "mine" });
       return folder;
     }
@@ -132,7 +141,8 @@ describe("releases", function () {
     it("merges a tag or a git address into a copy of a checkout, with its uncommitted changes", async () => {
       const folder = await checkout();
       await release(cwd, "1.0.0");
-      const files = () => readdirSync(folder, { recursive: true }).sort();
+      const changed = (file: string) => `${file} ${statSync(join(folder, file)).mtimeMs}`;
+      const files = () => readdirSync(folder, { recursive: true, encoding: "utf8" }).sort().map(changed);
       const before = files();
       for (const name of ["v1.0.0", "1.0.0", `git+file://${cwd}#v1.0.0`])
         assert.deepEqual(releaseJson("prod", await preview(folder, name)), expected);
