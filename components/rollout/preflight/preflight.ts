@@ -11,9 +11,10 @@ import { count, some } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { cordon, uncordon } from "../reassign/cordon.ts";
+import { removeThrottles } from "../reassign/mover.ts";
 import { drain, ImpossibleError } from "../reassign/reassign.ts";
 import { observeCluster } from "../reassign/state.ts";
-import { throttleRunning, unthrottle } from "../reassign/throttle.ts";
+import { throttleRunning } from "../reassign/throttle.ts";
 import { absentBrokers } from "./absent.ts";
 import { type ClusterIdentity, clusterMismatch } from "./clusterIdentity.ts";
 import { needsAnswer, wrongStart } from "./coordination.ts";
@@ -232,9 +233,7 @@ async function arrivals(cluster: Cluster, options: PreflightOptions, retry: Retr
     if (names.length > 0) throw new TransientError(`${count(names.length, "partition")} still to move: ${some(names)}`);
   });
   // Left by a run that was cut short, they would hold up replicas that have to catch up now.
-  await retryUntil("removal of throttles", briefly(options, retry), async () =>
-    unthrottle(cluster, await observeCluster(cluster)),
-  );
+  await removeThrottles(cluster, briefly(options, retry));
 }
 
 /** The problems that are still there after the wait, which begins anew with each replica that is back; none as soon as there are none. */

@@ -42,18 +42,14 @@ export async function untilMoved(
   let [said, most, quiet] = [0, 0, 0];
   const rate = limit ?? null;
   for (let isFirst = limit !== undefined; ; isFirst = false) {
-    const { state, open } = await retryUntil("an answer about reassignments", retry, async () => {
+    const open = await retryUntil("an answer about reassignments", retry, async () => {
       const seen = await observeCluster(cluster);
       if (isFirst) await throttleRunning(cluster, seen, rate);
-      return { state: seen, open: await step(seen) };
+      return step(seen);
     });
     // Metadata of one broker may be a moment behind: only a second look in a row ends the wait.
     quiet = open.length === 0 ? quiet + 1 : 0;
-    if (open.length === 0 && (quiet > 1 || most === 0)) {
-      const lifted = await retryUntil("removal of throttles", retry, () => unthrottle(cluster, state));
-      if (lifted > 0) retry.say(`throttles taken away from ${count(lifted, "topic or broker")}`);
-      return;
-    }
+    if (open.length === 0 && (quiet > 1 || most === 0)) return removeThrottles(cluster, retry);
     most = Math.max(most, open.length);
     const seconds = Math.round((Date.now() - start) / 1000);
     const names = some(open.map(({ topic, partition }) => partitionName(topic, partition)));
@@ -72,6 +68,13 @@ export async function untilMoved(
     }
     await sleep(Math.min(LOOK_MS, 100 + (Date.now() - start) / 10));
   }
+}
+
+/** Each attempt looks at the cluster again: a broker may have gone down, or somebody may have begun a reassignment. */
+export async function removeThrottles(cluster: Cluster, retry: RetryOptions): Promise<void> {
+  const attempt = async () => unthrottle(cluster, await observeCluster(cluster));
+  const removed = await retryUntil("removal of throttles", retry, attempt);
+  if (removed > 0) retry.say(`throttles taken away from ${count(removed, "topic or broker")}`);
 }
 
 /** @param rate bytes a second and broker; null for no limit */
