@@ -75,7 +75,7 @@ function cronJob({ stack, agent, brokers, labels }: Input, after: readonly strin
 /** No `up` waits for any of it: a guard that cannot start is no reason to hold up a change. */
 function guard(input: Input, after: readonly string[]): PlatformObject[] {
   const { stack, brokers } = input;
-  const { storage, diskGuard } = stack.kafka;
+  const { storage, diskGuard, rebalance } = stack.kafka;
   const [name, labels] = [GUARD_APP, input.labels(GUARD_APP)];
   const stated = input.resources(stack.agent.sidecarResources);
   // A quota may have been sized to the last byte for the other pods, and must still admit the Jobs of an `up`.
@@ -84,7 +84,7 @@ function guard(input: Input, after: readonly string[]): PlatformObject[] {
   const expand = storage.max === null ? null : { claims: claimsOf(stack), maxBytes: quantityBytes(storage.max) ?? 0 };
   const isOn = diskGuard !== null || expand !== null;
   const pod = agentPod(agent, {
-    ...guardRole.order({ free: diskGuard?.free ?? null, expand }),
+    ...guardRole.order({ free: diskGuard?.free ?? null, expand, throttle: throttleOf(rebalance) }),
     brokers,
     inputs: {},
     variables: { NODE_OPTIONS: "--max-old-space-size=64 --max-semi-space-size=1" },

@@ -26,4 +26,6 @@ export interface GuardOrder {
   readonly free: number | null;
   /** Names of the data volumes' claims by broker id, and the most that each may request. Null: none is expanded. */
   readonly expand: { readonly claims: readonly string[]; readonly maxBytes: number } | null;
+  /** As for a balance. The guard removes no replication throttle of another rate. */
+  readonly throttle: number | null;
 }

@@ -9,15 +9,47 @@ import { throttledConfigs } from "../support/flights.ts";
 
 const GIB = 2 ** 30;
 
-describe("replication throttles of a mover that was killed", () => {
-  it("are removed by the disk guard, five minutes after the last reassignment has ended", async () => {
+describe("replication throttles that the disk guard finds", () => {
+  /** The guard of a stack whose `rebalance.throttle` is that of `throttledConfigs`, on two brokers. */
+  function watched(throttle: number | null = 1) {
     const fake = fakeBrokers(2, { "a-0": [0, 1] });
+    const leftovers = new Leftovers(throttle);
+    let seconds = 0;
+    const pass = async (minutes: number) => {
+      for (const end = seconds + 60 * minutes; seconds < end; seconds += 10)
+        await leftovers.remove(fake.cluster, seconds * 1_000);
+      return leftOver(fake);
+    };
+    return { fake, pass };
+  }
+
+  it("are removed five minutes after the last reassignment of a killed mover has ended", async () => {
+    const { fake, pass } = watched();
     fake.configs.set("broker:1", throttledConfigs());
     Object.assign(fake.partitions.get("a-0") ?? {}, { target: { replicas: [1], looks: 10 } });
-    const leftovers = new Leftovers();
-    let seconds = 0;
-    for (; leftOver(fake) > 0 && seconds < 3_600; seconds += 10) await leftovers.remove(fake.cluster, seconds * 1_000);
-    assert.equal(Math.floor(seconds / 60), 10 + 4);
+    assert.deepEqual([await pass(10 + 4), await pass(1)], [1, 0]);
+  });
+
+  it("stay where a mover has just set them and is about to begin its reassignments", async () => {
+    const { fake, pass } = watched();
+    await pass(4);
+    fake.configs.set("broker:1", throttledConfigs());
+    assert.equal(await pass(4), 1);
+  });
+
+  it("stay where somebody has set another rate, or only one of the two", async () => {
+    const { fake, pass } = watched();
+    fake.configs.set("broker:0", throttledConfigs().set("leader.replication.throttled.rate", "2"));
+    fake.configs.set("broker:1", new Map([["follower.replication.throttled.rate", "1"]]));
+    const before = structuredClone(fake.configs);
+    await pass(20);
+    assert.deepEqual(fake.configs, before);
+  });
+
+  it("stay where the stack's own moves are not throttled", async () => {
+    const { fake, pass } = watched(null);
+    fake.configs.set("broker:1", throttledConfigs());
+    assert.equal(await pass(20), 1);
   });
 });
 

@@ -81,7 +81,7 @@ describe("when the disk guard throttles producers", () => {
         entries: name === "AlterClientQuotas" ? [] : entries,
       });
     };
-    const guard = new DiskGuard({ free: 5, expand: null }, undefined, () => undefined);
+    const guard = new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
     const rateAt = async (minute: number) => {
       await guard.look({ call } as unknown as Cluster, minute * 60_000);
       return guardRate(entries);
@@ -114,7 +114,7 @@ describe("a look of the disk guard", () => {
     const call = (...args: Parameters<typeof answer>) => Promise.resolve().then(() => answer(...args));
     return { asked, cluster: { call } as unknown as Cluster };
   };
-  const newGuard = () => new DiskGuard({ free: 5, expand: null }, undefined, () => undefined);
+  const newGuard = () => new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
 
   it("is followed by the next before producers can reach the threshold, also where sizes were not asked for", async () => {
     const { cluster } = clusterOf(1, () => ({ free: (512 + 500) * MIB }));

@@ -51,7 +51,7 @@ export class DiskGuard {
   readonly #say: (line: string) => void;
   /** By broker. One that is down counts as it was last seen for a while: it may come back as full as it was. */
   readonly #volumes = new Map<number, Usage & { readonly seenAt: number }>();
-  readonly #leftovers = new Leftovers();
+  readonly #leftovers: Leftovers;
   readonly #claimAskedAt = new Map<number, number>();
 
   /** @param claims undefined where volumes are not expanded */
@@ -59,6 +59,7 @@ export class DiskGuard {
     this.#order = order;
     this.#claims = claims;
     this.#say = say;
+    this.#leftovers = new Leftovers(order.throttle);
   }
 
   /** Until it is stopped. Its quotas stay then: the next guard takes them over. @param connected opens the cluster by the login of now */

@@ -18,6 +18,21 @@ export interface Change {
   )[];
 }
 
+const resourceOf = (id: number) => ({ resourceType: ConfigResourceTypes.BROKER, resourceName: String(id) });
+
+/** Of these keys, the values that are set on this one broker, and the keys that it knows. */
+export async function configsOf(
+  cluster: Cluster,
+  { id, host, port }: Omit<BrokerNode, "rack">,
+  keys: readonly string[],
+) {
+  const asked = [{ ...resourceOf(id), configurationKeys: [...keys] }];
+  const { results } = await cluster.call({ host, port }, "DescribeConfigs", asked, false, false);
+  const found = results.flatMap(({ configs }) => configs);
+  const set = found.filter(({ configSource }) => configSource === ConfigSources.DYNAMIC_BROKER_CONFIG);
+  return { set: new Map(set.map(({ name, value }) => [name, value])), known: new Set(found.map(({ name }) => name)) };
+}
+
 /**
  * Changes configs that are set on single brokers; each broker takes its own only.
  * @param change gets the keys that are set there, and those that the broker knows
@@ -27,23 +42,14 @@ export async function onBrokers(
   cluster: Cluster,
   brokers: readonly Omit<BrokerNode, "rack">[],
   keys: readonly string[],
-  change: (set: ReadonlySet<string>, known: ReadonlySet<string>) => Change["configs"],
+  change: (set: ReadonlyMap<string, unknown>, known: ReadonlySet<string>) => Change["configs"],
 ): Promise<number> {
   const changed = await Promise.all(
-    brokers.map(async ({ id, host, port }) => {
-      const resource = { resourceType: ConfigResourceTypes.BROKER, resourceName: String(id) };
-      const described = await cluster.call(
-        { host, port },
-        "DescribeConfigs",
-        [{ ...resource, configurationKeys: [...keys] }],
-        false,
-        false,
-      );
-      const found = described.results.flatMap(({ configs }) => configs);
-      const set = found.filter(({ configSource }) => configSource === ConfigSources.DYNAMIC_BROKER_CONFIG);
-      const names = (some: typeof found) => new Set(some.map(({ name }) => name));
-      const configs = change(names(set), names(found));
-      if (configs.length > 0) await alter(cluster, { host, port }, [{ ...resource, configs }]);
+    brokers.map(async (broker) => {
+      const { set, known } = await configsOf(cluster, broker, keys);
+      const configs = change(set, known);
+      const { id, host, port } = broker;
+      if (configs.length > 0) await alter(cluster, { host, port }, [{ ...resourceOf(id), configs }]);
       return configs.length > 0 ? 1 : 0;
     }),
   );

@@ -6,7 +6,7 @@ import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationType
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
 import { added, type Move } from "../planner/model.ts";
-import { alter, type Change, onBrokers } from "./configs.ts";
+import { alter, type Change, configsOf, onBrokers } from "./configs.ts";
 import type { BrokerNode, ClusterState } from "./state.ts";
 
 const RATES = ["leader.replication.throttled.rate", "follower.replication.throttled.rate"] as const;
@@ -94,6 +94,16 @@ export async function unthrottle(cluster: Cluster, state: ClusterState): Promise
   });
   await alter(cluster, "controller", topics);
   return topics.length + (await removeRates(cluster, state.brokers));
+}
+
+/** Whether a broker has both rates at this value, as {@link throttle} sets them. */
+export async function isThrottledTo(
+  cluster: Cluster,
+  broker: Omit<BrokerNode, "rack">,
+  rate: number,
+): Promise<boolean> {
+  const { set } = await configsOf(cluster, broker, RATES);
+  return RATES.every((name) => set.get(name) === String(rate));
 }
 
 /** Without rates the lists on topics limit nothing. @returns how many brokers had one */

@@ -110,7 +110,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - guard
-                  - '{"free":5,"expand":null}'
+                  - '{"free":5,"expand":null,"throttle":52428800}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:

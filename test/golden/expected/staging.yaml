@@ -108,7 +108,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - guard
-                  - '{"free":5,"expand":null}'
+                  - '{"free":5,"expand":null,"throttle":52428800}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
