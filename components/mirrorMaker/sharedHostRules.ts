@@ -1,4 +1,5 @@
 /** What can be wrong with a failover by name. */
+import { externalHosts } from "../externalAccess/listener.ts";
 import type { PartRule } from "../shared/part.ts";
 import { ERROR } from "../shared/rule.ts";
 import { clustersOf, type MirrorMakerStack, sharedHostOf } from "./copies.ts";
@@ -29,6 +30,21 @@ export const SHARED_HOST_RULES: readonly PartRule<MirrorMakerStack>[] = [
           expected: "names of that cluster alone: after a failover the shared host leads to this stack",
           remedy: `set ${at(alias, "brokers")}=<its bootstrapHost>:<its mirrorPort>`,
         }));
+    },
+  },
+  {
+    id: "shared-host-own",
+    severity: ERROR,
+    overridable: false,
+    summary: "The shared host is none of the cluster's own names: those keep leading to it after a failover.",
+    check: (stack) => {
+      const [shared, access] = [sharedHostOf(stack), stack.externalAccess];
+      const own = { ...access, bootstrapHost: access.bootstrapHost ?? null, sharedHost: null };
+      if (!externalHosts(own, stack.kafka.replicas).some((host) => host.toLowerCase() === shared?.toLowerCase()))
+        return [];
+      const path = "externalAccess.sharedHost";
+      const found = `${shared}, also the bootstrapHost or a broker's host`;
+      return [{ path, found, expected: "a name that neither cluster has otherwise", remedy: `change ${path}` }];
     },
   },
   {

@@ -143,7 +143,7 @@ describe("clients outside fail over by name", function () {
       }
       const ended = await dr(...args);
       text = ended.text;
-      assert.equal(ended.code, comment.includes("exits with 3") ? 3 : 0);
+      assert.equal(ended.code, comment.includes("exits with 2") ? 2 : 0);
       if (!comment.includes("DNS record")) continue;
       const [, name, target = ""] = /set the DNS record: (\S+) CNAME (.+)$/.exec(text) ?? [];
       assert.equal(name, SHARED);

@@ -42,6 +42,15 @@ const RULES: Cases = {
       says: "<its bootstrapHost>",
     },
   ],
+  "shared-host-own": [
+    {
+      what: "a broker's host",
+      bad: outside({ bootstrapHost: "kafka.standby.corp.test", sharedHost: "b0.corp.test" }),
+      good: shared,
+      at: "externalAccess.sharedHost",
+      says: "a broker's host",
+    },
+  ],
   "mirror-port-unreachable": [
     {
       what: "the port of clients",

@@ -84,12 +84,16 @@ describe("clients that move by name", () => {
     old.producerIds[0] = 25_000;
     assert.equal(await tellStatus(scene, { ...STATUS, note: true }), EXIT.ok, text());
     assertAhead(here, 25_000 + ID_MARGIN);
+    const answering = old.before;
     old.before = () => {
       throw new Error("connect ECONNREFUSED");
     };
     assert.equal(await switchFromLost(scene, YES), EXIT.ok, text());
     assertAhead(here, 25_000 + 2 * ID_MARGIN);
     assert.equal(said.at(-1), RECORD);
+    old.before = answering;
+    assert.equal(await tellStatus(scene, STATUS), EXIT.drift);
+    assert.match(said.at(-1) ?? "", /^x old still accepts clients outside/);
   });
 
   it("keep writing during a failback until it has caught up and their cluster is closed", async () => {
@@ -97,7 +101,7 @@ describe("clients that move by name", () => {
     old.outside.closed = [0, 1];
     assert.equal(await switchOver(scene, YES), EXIT.ok, text());
     here.write("orders", "b");
-    assert.equal(await switchBack(scene, BACK), EXIT.refused, text());
+    assert.equal(await switchBack(scene, BACK), EXIT.drift, text());
     assert.match(said.slice(-2).join("\n"), /old refuses .*closed=false\n.*eu still accepts .*closed=true$/);
     assert.deepEqual(old.valuesOf("orders"), ["a", "b"]);
     assert.ok(here.isOpen("orders"));
@@ -106,6 +110,7 @@ describe("clients that move by name", () => {
     assert.equal(await switchBack(scene, BACK), EXIT.ok, text());
     assert.deepEqual(old.valuesOf("orders"), ["a", "b", "c"]);
     assertAhead(old, 1_000 + 2 * ID_MARGIN);
+    assertAhead(here, Math.max(...old.producerIds) - 1_000 + ID_MARGIN);
     assert.match(said.at(-1) ?? "", /^set the DNS record: kafka\.corp\.test CNAME <.* of old>$/);
   });
 });

@@ -72,6 +72,7 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
     out.error(
       `refused: the switchover from ${flow.from} is not complete: \`dr switch\` moves the other topics; \`dr switch --undo\` opens those again that nobody has written to at ${flow.to}`,
     );
+    if (sharedHost) out.line(`if a failback has just ended, ${recordLine(sharedHost, flow.from)}`);
     return EXIT.refused;
   }
   const { topics, own } = await returning(scene, options.topics);
@@ -110,7 +111,7 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
   if (steps.length > 0) {
     out.line(`${flow.from} has caught up, and the copy goes on. Do this, then run the same command again:`);
     for (const step of steps) out.error(`  ${step}`);
-    return EXIT.refused;
+    return EXIT.drift;
   }
   const changed = await changeOver(change, out);
   if (!changed) {
@@ -118,6 +119,8 @@ export async function switchBack(scene: Scene, options: BackOptions): Promise<Ex
     return EXIT.failed;
   }
 
+  // The next failover has to begin above the ids that the other cluster gives out from now on.
+  if (sharedHost) await raiseProducerIds(old, here, retry);
   // Neither of them may run while the other one does.
   await deleteConnector(connector.name, workers);
   const positions = [...changed.copyEnds].flatMap(([what, { copied, next }]): SourceOffset[] => {

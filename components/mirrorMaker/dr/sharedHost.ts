@@ -62,6 +62,16 @@ function toOpen(listeners: readonly ExternalListener[], name: string): string[] 
   return closed.length > 0 ? [step] : [];
 }
 
+function toClose(listeners: readonly ExternalListener[], name: string): string[] {
+  const open = listeners.filter(({ isClosed }) => !isClosed);
+  const step = `${name} still accepts clients outside (broker ${idsOf(open)}): deploy its stack with externalAccess.closed=true`;
+  return open.length > 0 ? [step] : [];
+}
+
+/** What has to be done at a cluster that clients have left. */
+export const closingSteps = async (cluster: Cluster, name: string, retry: RetryOptions): Promise<string[]> =>
+  toClose(await externalListeners(cluster, name, retry), name);
+
 /** What has to be done before a cluster can take over from one that is lost. */
 export const openingSteps = async (cluster: Cluster, name: string, retry: RetryOptions): Promise<string[]> =>
   toOpen(await externalListeners(cluster, name, retry), name);
@@ -86,12 +96,10 @@ export async function outsideState({ from, to, names, retry }: Clusters): Promis
   const same = source.map((one) => one.advertised).filter((one) => target.some(({ advertised }) => advertised === one));
   const clash = `${names.from} and ${names.to} both advertise ${some(same)}; expected broker names of each cluster's own, as clients would take one cluster's broker for the other's and records would fail: change externalAccess.hostTemplate of one stack`;
   const lockedOut = `MirrorMaker uses the listener of ${names.from}'s clients, which a switchover closes; expected another: set externalAccess.mirrorPort there, and that port in mirrorMaker.clusters.${names.from}.brokers`;
-  const open = source.filter(({ isClosed }) => !isClosed);
-  const closing = `${names.from} still accepts clients outside (broker ${idsOf(open)}): deploy its stack with externalAccess.closed=true`;
   return {
     problems: [...(same.length > 0 ? [clash] : []), ...(source.some(({ isUsed }) => isUsed) ? [lockedOut] : [])],
     opening: toOpen(target, names.to),
-    steps: [...toOpen(target, names.to), ...(open.length > 0 ? [closing] : [])],
+    steps: [...toOpen(target, names.to), ...toClose(source, names.from)],
   };
 }
 

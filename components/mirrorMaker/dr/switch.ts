@@ -102,12 +102,13 @@ export async function switchOver(scene: Scene, { topics: chosen, yes, within }: 
   for (const stay of staying) out.line(stayLine(flow, stay));
   for (const line of refused) out.error(`refused: ${line}`);
   if (refused.length > 0) return EXIT.refused;
+  // Also without --yes, while clients still write: a large gap takes minutes.
+  if (sharedHost) await raiseProducerIds(from, scene.to, retry);
   if (!yes) {
     for (const step of steps) out.line(`before --yes: ${step}`);
     out.line(AGAIN);
     return EXIT.ok;
   }
-  if (sharedHost) await raiseProducerIds(from, scene.to, retry);
   const changed = await changeOver(change, out);
   if (!changed) {
     if (sharedHost) out.error(stillClosed(flow.from));
@@ -220,6 +221,9 @@ export async function takeBack(scene: Scene, { topics: chosen, yes }: SwitchOpti
   if (hasSwitched(flow, now) || isStopped(flow, now)) await resumeCopy(flow, workers, positions);
   out.line(`clients may go on at ${flow.from}`);
   if (scene.sharedHost) {
+    out.line(
+      `if the DNS record has led to ${flow.to}, deploy that with externalAccess.closed=true until clients have left`,
+    );
     for (const step of await openingSteps(from, flow.from, retry())) out.line(step);
     out.line(recordLine(scene.sharedHost, flow.from));
   }
@@ -252,7 +256,12 @@ export async function switchFromLost(scene: Scene, { yes }: SwitchOptions): Prom
     `writers and ${count(groups.length, "consumer group")} may go on at ${flow.to}: groups at their last copied offsets, ${some(groups) || "none"}`,
   );
   out.line(`when ${flow.from} is there again, \`dr back\` says which records it alone has`);
-  if (scene.sharedHost) for (const step of await openingSteps(to, flow.to, retry())) out.line(step);
+  if (scene.sharedHost) {
+    out.line(
+      `keep clients outside away from ${flow.from}, and deploy it with externalAccess.closed=true once it answers`,
+    );
+    for (const step of await openingSteps(to, flow.to, retry())) out.line(step);
+  }
   tellRecord(scene);
   return EXIT.ok;
 }

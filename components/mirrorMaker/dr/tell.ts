@@ -4,6 +4,7 @@ import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import { connectorsNow, copyProblem, hasSwitched } from "./copying.ts";
 import { renewEnded } from "./ended.ts";
+import { sourceOf } from "./flow.ts";
 import { lessKept } from "./keeping.ts";
 import { keepEnds, noteOf } from "./knownEnds.ts";
 import { answers } from "./lost.ts";
@@ -11,7 +12,7 @@ import { openLogs } from "./partition.ts";
 import { raiseProducerIds } from "./producerIds.ts";
 import { comparedLine, rehearsed } from "./rehearse.ts";
 import { changeAlong, copiedTopics, deniedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
-import { outsideState } from "./sharedHost.ts";
+import { closingSteps, outsideState } from "./sharedHost.ts";
 import { isInSync, statusLine, statusOf, stayLine } from "./status.ts";
 
 export async function tellStatus(
@@ -24,7 +25,11 @@ export async function tellStatus(
   if (isStandby) await renewEnded(to, flow.from, retry());
   if (hasSwitched(flow, found)) {
     out.line(`clients have moved from ${flow.from} to ${flow.to}: nothing is copied; \`dr back\` is the failback`);
-    return EXIT.ok;
+    // A lost cluster comes back open, and clients that still know its brokers would write there.
+    const isAsked = scene.sharedHost && !note && !found.has(sourceOf(flow.to, flow.from)) && (await answers(from));
+    const steps = isAsked ? await closingSteps(from, flow.from, retry()) : [];
+    for (const step of steps) out.error(`x ${step}`);
+    return steps.length > 0 ? EXIT.drift : EXIT.ok;
   }
   if (!(await answers(from))) {
     out.error(`${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` says what is missing`);
