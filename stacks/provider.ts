@@ -23,13 +23,15 @@ export interface Given {
    */
   readonly kubernetes?: ProviderConfig | undefined;
   readonly aws?: pulumi.ProviderResource | undefined;
+  /** What the copied configuration and the settings come from: otherwise `destroy` may delete the cluster before what runs in it. */
+  readonly dependsOn?: pulumi.Input<pulumi.Resource[]>;
 }
 
 /** @param former what was drawn before, see identity.ts; default nothing */
 export function providers(
   { kubernetes: { context, kubeconfig } }: Pick<Settings, "kubernetes">,
   former: DrawnValues = {},
-  { scope, kubernetes, aws }: Given = { scope: IN_STACK },
+  { scope, kubernetes, aws, dependsOn = [] }: Given = { scope: IN_STACK },
 ): Providers {
   const args: k8s.ProviderArgs = {
     ...(context === null ? {} : { context }),
@@ -43,7 +45,7 @@ export function providers(
     enableSecretMutable: true,
   };
   return {
-    kubernetes: new k8s.Provider(scope.prefix + KUBERNETES_PROVIDER, args, scope.options),
+    kubernetes: new k8s.Provider(scope.prefix + KUBERNETES_PROVIDER, args, { ...scope.options, dependsOn }),
     random: new RememberingRandom(`${scope.prefix}random`, former, scope.options),
     aws,
     scope,

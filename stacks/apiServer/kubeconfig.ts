@@ -27,7 +27,12 @@ const isText = (kubeconfig: string): boolean => /[\n{]/.test(kubeconfig);
 function filesOf(kubeconfig: string): KubeConfig[] {
   const own = new KubeConfig();
   if (isText(kubeconfig)) {
-    own.loadFromString(kubeconfig);
+    try {
+      own.loadFromString(kubeconfig);
+    } catch {
+      // The parser's message quotes the text, which has credentials.
+      throw new Error("The text given as kubeconfig can't be read: check it by `kubectl config view`.");
+    }
     return [own];
   }
   const all = kubeconfig.replace(/^~(?=[/\\])/, homedir());

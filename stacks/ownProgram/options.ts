@@ -14,6 +14,7 @@ export interface PlatformOptions extends pulumi.ComponentResourceOptions {
 
 export interface Placed extends Given {
   readonly place: Place;
+  readonly dependsOn: pulumi.Resource[];
   /** Whether the program has asked for `protect`. */
   readonly protect: boolean;
   readonly awsRegion?: unknown;
@@ -38,6 +39,7 @@ export async function placed(of: pulumi.ComponentResource | PlatformOptions): Pr
     scope: component ? { prefix: prefixOf(place.name), options: { parent: component, protect: false } } : IN_STACK,
     protect: component !== undefined && isProtected(component),
     kubernetes: kubernetes && (await providerConfig(kubernetes)),
+    dependsOn: kubernetes ? [kubernetes] : [],
     aws,
     awsRegion: aws && (await providerConfig(aws))["region"],
   };

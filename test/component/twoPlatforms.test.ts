@@ -4,11 +4,14 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { setImmediate } from "node:timers/promises";
+import { inspect } from "node:util";
 import { Provider as AwsProvider } from "@pulumi/aws/provider.js";
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { SettingsInput } from "../../components/schema.ts";
-import { KafkaPlatform, kafkaPlatform } from "../../index.ts";
+import { KafkaPlatform, type KafkaPlatformComponent, kafkaPlatform } from "../../index.ts";
+import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
 import type { StateResources } from "../../stacks/lastUp/engineCalls.ts";
 import type { RolloutRecord } from "../../stacks/lastUp/read.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
@@ -170,6 +173,43 @@ describe("platforms in a program of one's own", function () {
     assert.equal(run.one("StatefulSet", "a-brokers-nodes").options.protect, true);
     assert.ok(run.all("Job").every(({ options }) => !options.protect));
     assert.ok(run.one("ConfigMap", "own").options.dependsOn.includes(run.one("Stash", "a-applied").urn));
+  });
+
+  it("are deleted before what their provider and their settings come from", async () => {
+    const run = await world(() => {
+      const { id } = new k8s.core.v1.ConfigMap("source", {});
+      const settings = { ...both.a, namespace: { name: id.apply(() => "a") } };
+      return new KafkaPlatform("a", settings, { provider: offline("cluster") });
+    });
+    const dependencies = run.one("kubernetes", "a-kubernetes").options.dependsOn;
+    assert.deepEqual(dependencies.map((urn) => urn.split("::").at(-1)).sort(), ["cluster", "source"]);
+  });
+
+  it("do not begin where a setting of another one is refused, and Node.js adds no warning to the refusal", async () => {
+    const warnings: string[] = [];
+    const note = ({ name }: Error) => warnings.push(name);
+    process.on("warning", note);
+    let a: KafkaPlatformComponent | undefined;
+    const program = () => {
+      const provider = offline("cluster");
+      a = new KafkaPlatform("a", both.a, { provider });
+      new KafkaPlatform("b", { ...both.b, namespace: { name: pulumi.secret("b") } }, { provider });
+      return Promise.allSettled([a.outputs]);
+    };
+    await assert.rejects(world(program), /\[setting-is-secret\]/);
+    await assert.rejects(async () => a?.outputs, /Platform "b" is refused/);
+    // As the SDK does, for a resource that the program declares later.
+    await assert.rejects(async () => a && pulumi.isSecret(a.brokers));
+    await setImmediate();
+    process.off("warning", note);
+    assert.ok(!warnings.includes("PromiseRejectionHandledWarning"));
+  });
+
+  it("print nothing of a kubeconfig that can't be read", () => {
+    assert.throws(
+      () => loadKubeconfig({ kubeconfig: "users:\n- user: {token: hidden\n- name: x" }),
+      (error) => !inspect(error).includes("hidden"),
+    );
   });
 
   it("refuse options that the settings contradict", async () => {
