@@ -177,7 +177,7 @@ async function measure(folder: string, say: (line: string) => void): Promise<Mea
         "is idle once it has gone through the topics' configs, too. Processor time is that of broker and client until then, with the JVM's start.",
     ),
     row(
-      `${TEAMS.length} teams ask for ${all} at once, against the same`,
+      `${TEAMS.length} teams ask for ${all} at once, against Java for as many topics`,
       ofRequests,
       "As above, and until every team has its answer. The teams' ConfigMaps and Secrets are in memory.",
     ),
