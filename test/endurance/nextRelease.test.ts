@@ -85,7 +85,9 @@ describe(`the preview of the next release, for a stack of ${RELEASED}`, function
     process.env["npm_config_ignore_scripts"] = "true";
     await npm({ cwd: project }, "install", join(home, "kafka-platform-0.1.0.tgz"));
     await installed("init", "--stack", "shop");
-    const own = { namespace: { name: NAMESPACE }, kafka: { version: versions.kafka.at(-1) } };
+    // The preset's namespace of applications would outlast this test, and other stacks want it.
+    const clients = { namespaces: { selfmonitor: null } };
+    const own = { namespace: { name: NAMESPACE }, clients, kafka: { version: versions.kafka.at(-1) } };
     const settings = Object.entries(mergeTrees(SMALL, own));
     const config = Object.fromEntries(settings.map(([key, value]) => [`kafka-platform:${key}`, value]));
     writeFileSync(join(project, STACK_FILE), stringify({ config }));
