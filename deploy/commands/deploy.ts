@@ -139,6 +139,8 @@ async function runReleasePreview(stack: string, release: string, flags: Flags): 
   // Before an install that takes a minute.
   settingsFile(stack);
   const project = { cwd: PROJECT_ROOT, signal: stopSignal() };
+  // A closed terminal would end this process without its exit handlers, which remove the copy.
+  process.once("SIGHUP", () => process.exit(STOPPED));
   const seen = await previewRelease(project, release, [stack, ...typed(flags)], say).catch((error: unknown) => {
     throw project.signal.aborted || stopped !== undefined ? new CancelledError(stack) : error;
   });

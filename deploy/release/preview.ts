@@ -2,8 +2,8 @@
  * `deploy preview --release`: what another release of kafka-platform would do to a stack, before it is installed. That release makes the
  * preview itself, with its own rules; all that this one relies on is its command line and its CHANGELOG.md.
  */
-import { existsSync, readFileSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { refusedProblems } from "../engine/classify.ts";
@@ -28,6 +28,11 @@ export async function previewRelease(
   say: (line: string) => void,
 ): Promise<ReleasePreview> {
   const scratch = await mkdtemp(join(tmpdir(), "kafka-platform-release-"));
+  // The copy has the project's ignored files, which may be secret, and `process.exit` runs no `finally`.
+  const remove = () => {
+    rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
+  };
+  process.once("exit", remove);
   try {
     say(`Installing ${withoutLogins(release)} in a temporary copy of this project …`);
     const { project: cwd, platform, installed, next } = await updatedCopy(project, release, scratch);
@@ -38,7 +43,8 @@ export async function previewRelease(
     const ended = await run({ ...project, cwd }, process.execPath, command);
     return { ...ended, release: { installed, next, notes: notes ?? null } };
   } finally {
-    await rm(scratch, { recursive: true, force: true });
+    process.off("exit", remove);
+    remove();
   }
 }
 

@@ -127,6 +127,11 @@ async function merge(project: Place, copy: Place, release: string): Promise<void
   await own("add", "--all");
   await own("commit", "--quiet", "--allow-empty", "--message", "Uncommitted changes");
   await own("fetch", "--quiet", "--", ...(await gitSource(project, release)));
+  if ((await own("rev-list", "--count", "HEAD..FETCH_HEAD")) === "0") {
+    throw new Error(
+      `--release: this checkout has ${withoutLogins(release)} already, expected a newer release. Preview without --release.`,
+    );
+  }
   await own("merge", "--quiet", "--ff", "--no-edit", "--no-verify-signatures", "FETCH_HEAD").catch(
     async (error: unknown) => {
       const files = await own("diff", "--name-only", "--diff-filter=U");
@@ -140,7 +145,7 @@ async function merge(project: Place, copy: Place, release: string): Promise<void
   await npm(copy, "ci", "--omit=dev", "--ignore-scripts");
 }
 
-/** Repository and ref to fetch. What the checkout doesn't have yet comes from its remote `upstream`, else from `origin`. */
+/** Repository and ref to fetch. A branch, and what the checkout doesn't have yet, come from its remote `upstream`, else from `origin`. */
 async function gitSource(project: Place, release: string): Promise<[repository: string, ref: string]> {
   if (release.includes(":")) {
     const [repository = "", ref = "HEAD"] = release.replace(/^git\+/, "").split("#");
@@ -149,10 +154,12 @@ async function gitSource(project: Place, release: string): Promise<[repository: 
   const ref = release.replace(VERSION_TAG, "v$1");
   const asked = (...args: string[]) => git(project, ...args).catch(() => undefined);
   const commit = await asked("rev-parse", "--verify", "--end-of-options", `${ref}^{commit}`);
-  if (commit !== undefined) return [project.cwd, commit];
+  // The checkout's own `main` is behind the one that `git pull` would merge.
+  const isBranch = (await asked("show-ref", "--verify", `refs/heads/${ref}`)) !== undefined;
+  if (commit !== undefined && !isBranch) return [project.cwd, commit];
   const remote = (await asked("remote", "get-url", "upstream")) ?? (await asked("remote", "get-url", "origin"));
   if (remote !== undefined) return [remote, ref];
   throw new Error(
-    `--release: this checkout has no ${ref}, and no remote upstream or origin. Name a git address: <url>#${ref}`,
+    `--release: this checkout has no remote upstream or origin to fetch ${ref} from. Name a git address: <url>#${ref}`,
   );
 }

@@ -150,6 +150,30 @@ describe("releases", function () {
       assert.equal(await git({ cwd: folder }, "status", "--porcelain"), "M Pulumi.prod.yaml");
     });
 
+    it("takes a branch from the remote, and refuses what a checkout has already", async () => {
+      await own("tag", "v0.9.0");
+      const folder = await checkout();
+      await release(cwd, "1.0.0");
+      assert.deepEqual(releaseJson("prod", await preview(folder, await own("branch", "--show-current"))), expected);
+      await assert.rejects(preview(folder, "v0.9.0"), /this checkout has v0\.9\.0 already/);
+    });
+
+    it("leaves no copy behind where the process exits in the middle, as after a second Ctrl-C", async () => {
+      const [folder, scratch] = [await checkout(), join(home, "scratch")];
+      mkdirSync(scratch);
+      await release(cwd, "1.0.0");
+      const script = `
+        import { previewRelease } from "./deploy/release/preview.ts";
+        await previewRelease({ cwd: process.argv[1] }, "v1.0.0", [], (line) => /^Previewing/.test(line) && process.exit(130));`;
+      const env = { ...process.env, TMPDIR: scratch };
+      const { status } = spawnSync(process.execPath, ["--input-type=module", "-e", script, folder], { cwd: ROOT, env });
+      assert.equal(status, 130);
+      assert.deepEqual(
+        readdirSync(scratch).filter((name) => name.startsWith("kafka-platform")),
+        [],
+      );
+    });
+
     it("names the files of a checkout that conflict, and a release that can't be had", async () => {
       const folder = await checkout();
       await commit({ "Pulumi.prod.yaml": "another sample" });
