@@ -15,7 +15,8 @@ export async function load(path) {
   const compiled = new URL(`../${path}.js`, import.meta.url);
   const made = !isCheckout && existsSync(compiled);
   if (made || (process.features.typescript && !isPackage)) {
-    module.enableCompileCache();
+    // Node 20 has neither.
+    module.enableCompileCache?.();
     module.registerHooks?.({ resolve });
   } else {
     const { register } = await import("tsx/esm/api");
