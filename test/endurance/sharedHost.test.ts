@@ -36,6 +36,9 @@ const IN_FLIGHT = 50;
 /** What MirrorMaker can replicate twice when the standby's only broker restarts, with time to spare. */
 const REPEATED = 200;
 
+/** Records of each partition that the main cluster has deleted before the standby replicates it. */
+const DELETED = 1_000n;
+
 const SHOP = {
   roles: [
     { role: "producer", topics: [TOPIC] },
@@ -102,7 +105,8 @@ describe("clients outside fail over by name", function () {
     return Object.fromEntries(Object.entries(data).map(([key, text]) => [key, Buffer.from(text, "base64").toString()]));
   }
   const admin = (site: Site) => stacks[site].login("kafka-admin", stacks[site].stack.namespace);
-  const recordsAt = async (site: Site) => readTopic(await admin(site), TOPIC);
+  const recordsAt = async (site: Site) =>
+    readTopic(await admin(site), TOPIC, "read_uncommitted", 60, site === "main" ? DELETED : 0n);
 
   /** The state of a test's stack is in a folder of its own, so `--stack` becomes that stack's namespace. */
   async function dr(...words: readonly string[]) {
@@ -253,7 +257,7 @@ describe("clients outside fail over by name", function () {
       value: Buffer.from("-"),
     }));
     await producer.send({ messages }).finally(() => producer.close());
-    const partitions = [0, 1].map((partition) => ({ partition, offset: 1_000n }));
+    const partitions = [0, 1].map((partition) => ({ partition, offset: DELETED }));
     await withAdmin(await admin("main"), (one) => one.deleteRecords({ topics: [{ name: TOPIC, partitions }] }));
   }
 
@@ -277,6 +281,10 @@ describe("clients outside fail over by name", function () {
   it("R-DR-05 where the main site falls silent, only records from the printed offsets on are lost", async () => {
     apps[1]?.restartProducer();
     await until("the standby is ready", 120, async () => (await dr("status")).code === 0);
+    await until("the standby has the offsets of both groups", 150, async () => {
+      const groups = await withAdmin(await admin("standby"), (one) => one.listGroups());
+      return apps.every(({ name }) => groups.has(name));
+    });
     gateways.main.process.kill("SIGSTOP");
     const text = await follow("Failover after a loss");
     const from = (/missing from offsets (.*) on/.exec(text)?.[1] ?? "").split(", ").map(Number);

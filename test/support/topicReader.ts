@@ -38,6 +38,7 @@ const SESSIONLESS = -1;
 /**
  * All records of a topic up to its end at the time of the call, in offset order within each partition.
  * @param seconds after which it gives up; default 60
+ * @param start first offset of each partition, where earlier records are deleted
  * @throws Error with the last failure, where brokers do not answer in that time
  */
 export async function readTopic(
@@ -45,6 +46,7 @@ export async function readTopic(
   topic: string,
   isolation: Isolation = "read_uncommitted",
   seconds = 60,
+  start = 0n,
 ): Promise<LogRecord[]> {
   const deadline = Date.now() + seconds * 1000;
   const { brokers, ...access } = client;
@@ -52,7 +54,7 @@ export async function readTopic(
   try {
     const metadata = await retried(deadline, () => base.metadata({ topics: [topic], forceUpdate: true }));
     const partitions = metadata.topics.get(topic)?.partitions ?? [];
-    const read = partitions.map((_, partition) => readPartition(base, topic, partition, isolation, deadline));
+    const read = partitions.map((_, partition) => readPartition(base, topic, partition, isolation, deadline, start));
     return (await Promise.all(read)).flat();
   } finally {
     await base.close();
@@ -88,9 +90,10 @@ async function readPartition(
   partition: number,
   isolation: Isolation,
   deadline: number,
+  start: bigint,
 ): Promise<LogRecord[]> {
   const records: LogRecord[] = [];
-  let next = 0n;
+  let next = start;
   let end: bigint | undefined;
   while (end === undefined || next < end) {
     const { answer } = await retried(deadline, () => fetch(base, topic, partition, next, isolation));
