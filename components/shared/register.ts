@@ -111,7 +111,9 @@ function issued(
   // By the id, which a preview does not know before the certificate is there: until then there is no Secret to read.
   const id = by instanceof pulumi.CustomResource ? by.id : "";
   const place = pulumi.all([id, namespace]).apply(([, of]) => `${of}/${secret}`);
-  const { data } = k8s.core.v1.Secret.get(child, place, { parent });
+  // `kubectl apply` repeats the data in an annotation.
+  const hidden = isSecret ? { additionalSecretOutputs: ["metadata"] } : {};
+  const { data } = k8s.core.v1.Secret.get(child, place, { parent, ...hidden });
   // Where nothing is read, as in a rendering, there are no data either.
   const known: pulumi.Output<Readonly<Record<string, string>> | undefined> = data;
   const value = known.apply((keys) => {

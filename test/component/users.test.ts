@@ -57,6 +57,12 @@ describe("KafkaUsers", () => {
     const { all, one } = await users({ passwordFrom: "main-passwords" });
     assert.deepEqual(all("RandomPassword"), []);
     expectSecret(one("Secret", "users-passwords"), "stringData");
+    // `kubectl apply` repeats the data in an annotation.
+    const read = all("Secret").filter(({ read }) => read);
+    assert.deepEqual(
+      read.map(({ options }) => options.additionalSecretOutputs.includes("metadata")),
+      [true],
+    );
   });
 
   it("R-USR-03 shows in a ConfigMap what a user may do, and no password", async () => {
