@@ -226,7 +226,9 @@ describe("other programs in YAML", function () {
     assert.match(String(second?.dependencies), /::name$/, "it depends on where its namespace's name comes from");
     program(both(3));
     const said = await refusal(example(), "preview");
-    assert.match(said, FEWER_PARTITIONS);
-    assert.match(said, /Platform "b" is refused/);
+    assert.match(
+      said,
+      /Platform "b" is refused:\s+1 problem with the change\s+\[partitions-decreased\] .* applied is 4,/,
+    );
   });
 });
