@@ -1,0 +1,24 @@
+/**
+ * How much of a broker's volume must stay free. Everything that fills or sizes a volume derives its limit from `diskGuard.free` here,
+ * so that no Job fills a volume to the point at which the disk guard throttles producers.
+ */
+
+/** The disk guard stops throttling when this many times its threshold is free again. */
+export const RELEASE_FACTOR = 1.5;
+
+/**
+ * The percentage of a volume that a reassignment or a replacement must leave free.
+ * @param guardFree `diskGuard.free` in percent, or null if the guard throttles nobody
+ */
+export function reservedPercent(guardFree: number | null): number {
+  return Math.max(10, RELEASE_FACTOR * (guardFree ?? 0));
+}
+
+/**
+ * The percentage of free space below which the disk guard expands a volume. It is above `reservedPercent` for every allowed
+ * `diskGuard.free` (at most 50), so a volume grows before producers are throttled. The cap keeps an empty volume from growing.
+ * @param guardFree `diskGuard.free` in percent, or null if the guard throttles nobody
+ */
+export function expandAtPercent(guardFree: number | null): number {
+  return Math.min(80, Math.max(25, 2 * (guardFree ?? 0)));
+}
