@@ -75,7 +75,48 @@ export const ofPulumi: readonly Correction[] = [
   ),
 ];
 
+/**
+ * The two options that pulumi-kubernetes 4.29 added, which is newer than the newest Go module. Since that release, creating an object
+ * that exists fails unless `upsertExistingObjects` is set, and `enablePatchForce` overwrites fields that another manager owns.
+ */
+const optionsOfReleasedProvider: readonly Correction[] = [
+  {
+    file: "pkg/provider/provider.go",
+    text: "\tenableSecretMutable := func() bool {",
+    instead: `\tisEnabled := func(option, variable string) bool {
+		if value, exists := vars["kubernetes:config:"+option]; exists {
+			return value == trueStr
+		}
+		return os.Getenv(variable) == trueStr
+	}
+	await.UpsertExistingObjects = isEnabled("upsertExistingObjects", "PULUMI_K8S_UPSERT_EXISTING_OBJECTS")
+	await.EnablePatchForce = isEnabled("enablePatchForce", "PULUMI_K8S_ENABLE_PATCH_FORCE")
+	enableSecretMutable := func() bool {`,
+  },
+  ...[
+    // Each provider resource has its own process, so package variables are enough.
+    [
+      "type ProviderConfig struct {",
+      "var UpsertExistingObjects, EnablePatchForce bool\n\ntype ProviderConfig struct {",
+    ],
+    [
+      "\t\t\tif c.ServerSideApply {\n",
+      "\t\t\tif c.ServerSideApply && (UpsertExistingObjects || kinds.IsPatchResource(c.URN, c.Inputs.GetKind())) {\n",
+    ],
+    [
+      "metav1.CreateOptions{\n\t\t\t\t\tFieldManager: c.FieldManager,",
+      'metav1.CreateOptions{\n\t\t\t\t\tFieldManager: "pulumi-kubernetes",',
+    ],
+    [
+      '\tif enabled, exists := os.LookupEnv("PULUMI_K8S_ENABLE_PATCH_FORCE"); exists {\n\t\treturn enabled == "true"',
+      "\tif EnablePatchForce {\n\t\treturn true",
+    ],
+    ['\t"os"\n', ""],
+  ].map(([text = "", instead = ""]) => ({ file: "pkg/await/await.go", text, instead })),
+];
+
 export const ofKubernetesProvider: readonly Correction[] = [
+  ...optionsOfReleasedProvider,
   // pulumi-kubernetes#4094: right after a change the status is that of before, and an `up` went on in the middle of a roll.
   {
     file: "pkg/await/statefulset.go",
