@@ -9,7 +9,7 @@ import type * as deploy from "../../deploy/index.ts";
 const ROOT = join(import.meta.dirname, "../..");
 
 /** The released commits, the first one first: their stacks go on under every later program. */
-export const RELEASES = ["dfaa90f", "740816e", "12e4443"] as const;
+export const RELEASES = ["dfaa90f", "740816e", "12e4443", "7152b08"] as const;
 
 export interface Released {
   readonly deploy: typeof deploy;

@@ -5,6 +5,7 @@ import type { Alert } from "../../components/monitoring/alerts/alert.ts";
 import { ALERTS } from "../../components/monitoring/alerts/catalogue.ts";
 import { DASHBOARDS, type Dashboard } from "../../components/monitoring/dashboards/dashboards.ts";
 import { defaultVersion, requireVersion, VERSION_LINES } from "../../kafka/versions.ts";
+import { writeResults } from "../endurance/run.ts";
 import { alertTimesTable } from "./alertTimes.ts";
 import { flowsTable, ownPoliciesTable } from "./policies.ts";
 import { rulesPage } from "./rules.ts";
@@ -85,4 +86,5 @@ if (import.meta.main) {
     writeFileSync(join(DOCS, file), await page());
     console.log(`docs/${file}`);
   }
+  writeResults(join(DOCS, ".."));
 }
