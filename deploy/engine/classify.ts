@@ -32,6 +32,8 @@ export interface FailureContext {
 }
 
 const PROBLEM = /^\s*\[([a-z][a-z0-9.-]*)\] (.+?): found (.*?), expected (.*?) — (.*)$/;
+/** A warning of stacks/lastUp/manualChanges.ts, without its remedy. */
+const MANUAL_CHANGE = /\[changed-by-hand\] (.*) — /;
 /** The engine's own closing remarks, which say less than what they close. */
 const REMARK = /^(update|preview|refresh|destroy|operation|resource .*) (failed|has a problem.*|canceled)$/i;
 const MISSING = [
@@ -114,7 +116,8 @@ export function classify(cause: unknown, context: FailureContext): DeployError {
   const failed = failedResources(collected);
   if (failed.length > 0) return new ResourceFailedError(stack, failed, context.stuckPods?.map(clean));
   if (context.expectNoChanges && /no changes were expected/i.test(said)) {
-    return new UnexpectedChangesError(stack, collected.steps);
+    const manualChanges = collected.messages.flatMap(({ text }) => MANUAL_CHANGE.exec(text)?.[1] ?? []);
+    return new UnexpectedChangesError(stack, collected.steps, manualChanges);
   }
   const words = errors || withoutTrace(said);
   return new EngineError(stack, [words, ...remediesFor(words)].join("\n"));

@@ -109,9 +109,11 @@ export class ResourceFailedError extends DeployError {
 export class UnexpectedChangesError extends DeployError {
   readonly steps: readonly Step[];
 
-  constructor(stackName: string, steps: readonly Step[]) {
+  /** @param manualChanges the fields that were changed by hand, with their values, one line each */
+  constructor(stackName: string, steps: readonly Step[], manualChanges: readonly string[] = []) {
     const lines = steps.map(({ op, type, name, diff }) => `  ${op} ${type} ${name} ${diff.join(", ")}`.trimEnd());
-    super(stackName, `Stack "${stackName}" was expected to have no changes, but:\n${lines.join("\n")}`);
+    const byHand = manualChanges.length > 0 ? ["Changed by hand:", ...manualChanges.map((line) => `  ${line}`)] : [];
+    super(stackName, [`Stack "${stackName}" was expected to have no changes, but:`, ...lines, ...byHand].join("\n"));
     this.steps = steps;
   }
 }

@@ -10,6 +10,7 @@ import {
   CustomObjectsApi,
   type KubeConfig,
   Observable,
+  PolicyV1Api,
   RbacAuthorizationV1Api,
   type RequestContext,
   type ResponseContext,
@@ -22,6 +23,7 @@ export interface ApiServer {
   readonly core: CoreV1Api;
   readonly apps: AppsV1Api;
   readonly batch: BatchV1Api;
+  readonly policy: PolicyV1Api;
   readonly rbac: RbacAuthorizationV1Api;
   readonly custom: CustomObjectsApi;
 }
@@ -47,6 +49,7 @@ export function apiServer(access: ClusterAccess, { timeoutMs = 60_000, ...retrie
     core: guarded(kubeconfig.makeApiClient(CoreV1Api)),
     apps: guarded(kubeconfig.makeApiClient(AppsV1Api)),
     batch: guarded(kubeconfig.makeApiClient(BatchV1Api)),
+    policy: guarded(kubeconfig.makeApiClient(PolicyV1Api)),
     rbac: guarded(kubeconfig.makeApiClient(RbacAuthorizationV1Api)),
     custom: guarded(kubeconfig.makeApiClient(CustomObjectsApi)),
   };

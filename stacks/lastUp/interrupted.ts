@@ -17,6 +17,9 @@ import { podLines } from "./restartPlan.ts";
 const isUnfinished = ({ record, stepsFinished }: LastUp): boolean =>
   record !== undefined && record.number !== stepsFinished;
 
+/** Makes the next deployment send every object and run every Job again, so that the preflight Job drains nodes that were added by hand. */
+export const asUnfinished = (last: LastUp): LastUp => ({ ...last, stepsFinished: 0 });
+
 /** The settings that nodes share, or the others. */
 const part = (values: AppliedValues, shared: boolean): AppliedValues =>
   Object.fromEntries(Object.entries(values).filter(([path, value]) => isSharedByNodes(path, value) === shared));
@@ -113,8 +116,8 @@ const newGeneration = (props: Readonly<Record<string, unknown>>, resumed: number
 const WORKLOADS: readonly string[] = ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
 
 /**
- * What would end the `up` in a conflict: somebody may have changed the budget by hand to drain a node, and a patch is of what outlives
- * the state, where an earlier one has left its own mark.
+ * Somebody may have relaxed the disruption budget by hand to drain a Kubernetes node, so resuming must not reset it. The patched Secret
+ * outlives the state, and an annotation would stay on it.
  */
 const LEFT_OUT: readonly string[] = ["kubernetes:policy/v1:PodDisruptionBudget", "kubernetes:core/v1:SecretPatch"];
 const JOB = "kubernetes:batch/v1:Job";

@@ -1,7 +1,7 @@
 /**
  * What a stack is about to make outside its own namespace may be there already, and somebody else's: a namespace of applications, what
- * another platform has put into it, or an object of the cluster. Depending on its release the provider takes such an object over, and
- * deletes it when the stack lets go of it, or fails in the middle of the `up`. So the API server is asked before, and the stack refused.
+ * another platform has put into it, or an object of the cluster. The provider would take such an object over (see provider.ts), and
+ * later delete it with the stack. So the program asks the API server first, and refuses the stack.
  */
 
 import type { KubernetesObject } from "@kubernetes/client-node";
@@ -28,7 +28,7 @@ export interface Found {
 export type Find = (settings: Settings, objects: readonly PlacedObject[]) => Promise<readonly (Found | undefined)[]>;
 
 const RULE = "made-by-others";
-/** By which the provider takes over whatever is there, as after an `up` whose state was lost. */
+/** Users set this variable to adopt whatever is there, for example after the state was lost. */
 const TAKES_OVER = "PULUMI_K8S_UPSERT_EXISTING_OBJECTS";
 const MARK = Object.entries(ownPods({}));
 export const textOf = ({ kind, namespace, name }: PlacedObject): string => [kind, namespace, name].join(" ");

@@ -4,6 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import { lazyKubeconfig } from "../apiServer/lazyClient.ts";
 import type { ProviderConfig } from "../lastUp/engineCalls.ts";
+import { type ListLiveObjects, liveObjectsInCluster } from "../lastUp/manualChanges.ts";
 import { type Find, findInCluster } from "../lastUp/othersObjects.ts";
 import { type FindResources, resourcesInCluster } from "../lastUp/rules/gatewayApi.ts";
 import { brokersInCluster, type FindBrokers } from "../lastUp/runningPlatform.ts";
@@ -15,6 +16,7 @@ export interface Lookups {
   readonly find: Find;
   readonly findBrokers: FindBrokers;
   readonly findResources: FindResources;
+  readonly listLiveObjects: ListLiveObjects;
 }
 export type OwnLookups = { readonly [K in keyof Lookups]?: Lookups[K] | undefined };
 
@@ -26,6 +28,9 @@ export function lookupsBy(provider: ProviderConfig | undefined, own: OwnLookups)
     find: own.find ?? (async (settings, objects) => findInCluster(there(settings), objects)),
     findBrokers: own.findBrokers ?? (async (settings) => brokersInCluster(there(settings))),
     findResources: own.findResources ?? (async (settings) => resourcesInCluster(there(settings))),
+    listLiveObjects:
+      own.listLiveObjects ??
+      (async (settings) => (provider?.["renderYamlToDirectory"] ? [] : liveObjectsInCluster(there(settings)))),
   };
 }
 

@@ -83,6 +83,13 @@ describe("what was drawn for a stack", function () {
     assert.equal(drawnIn(first)["cluster-id"], first.outputs["clusterId"]);
   });
 
+  it("is not overwritten by a first deployment that could not read the namespace", async () => {
+    const forces = ({ resources }: World<unknown>) =>
+      resources.find(({ type }) => type === "pulumi:providers:kubernetes")?.inputs["enablePatchForce"] === "true";
+    assert.equal(forces(await run()), true);
+    assert.equal(forces(await run({ look: () => Promise.reject(new Error("connection refused")) })), false);
+  });
+
   it("is in use again where volumes stayed, by every object, and the preview says so", async () => {
     const before = await afterDestroy();
     const fresh = Object.values(drawnIn(await run()));

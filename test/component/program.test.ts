@@ -302,6 +302,8 @@ describe("the providers", () => {
       clusterIdentifier: "kafka-platform",
       enableConfigMapMutable: "true",
       enableSecretMutable: "true",
+      upsertExistingObjects: "true",
+      enablePatchForce: "true",
     });
     assert.deepEqual(inputs["pulumi:providers:random"], {});
   });

@@ -73,7 +73,7 @@ describe("a first up where brokers run", function () {
   it("takes them over where it is told to, without a restart", async () => {
     const pod = async () => (await new Pods(stack.kubeconfig, stack.namespace).get("kafka-0")).metadata?.uid;
     const before = await pod();
-    const env = { PULUMI_K8S_UPSERT_EXISTING_OBJECTS: "true", PULUMI_K8S_ENABLE_PATCH_FORCE: "true" };
+    const env = { PULUMI_K8S_UPSERT_EXISTING_OBJECTS: "true" };
     Object.assign(process.env, env);
     const { outputs } = await lost.up(WITH_TOPIC).finally(() => {
       for (const name of Object.keys(env)) Reflect.deleteProperty(process.env, name);

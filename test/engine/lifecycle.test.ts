@@ -3,7 +3,7 @@
  * changes nothing; what failed resumes; what holds data stays. Whether Kafka itself behaves is the cluster tier's business.
  */
 import assert from "node:assert/strict";
-import { AppsV1Api, BatchV1Api, PolicyV1Api } from "@kubernetes/client-node";
+import { AppsV1Api, BatchV1Api } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, RefusedByRuleError, ResourceFailedError, type Step } from "../../deploy/index.ts";
 import { mergeTrees } from "../../stacks/settings/merge.ts";
@@ -248,25 +248,6 @@ describe("a stack's life on the engine", function () {
     await killed;
     await stack.up(ADOPTED);
     assert.equal(await isLarger(), false);
-    await stack.preview(ADOPTED, { expectNoChanges: true });
-  });
-
-  it("R-OPS-18 what somebody changed by kubectl is named by a refreshed preview, and fought over by no up", async () => {
-    const { namespace } = stack;
-    const policy = stack.kubeconfig.makeApiClient(PolicyV1Api);
-    const budget = () => policy.readNamespacedPodDisruptionBudget({ name: "kafka", namespace });
-    const allow = async (maxUnavailable: number) => {
-      const body = await budget();
-      if (body.spec) body.spec.maxUnavailable = maxUnavailable;
-      await policy.replaceNamespacedPodDisruptionBudget({ name: "kafka", namespace, body });
-    };
-    await allow(0);
-    const told = /conflict with "[^"]+" using policy\/v1: \.spec\.maxUnavailable/;
-    await assert.rejects(stack.preview(ADOPTED, { refresh: true }), told);
-    await assert.rejects(stack.up(ADOPTED, { refresh: true }), told);
-    assert.equal((await budget()).spec?.maxUnavailable, 0);
-    await allow(1);
-    await stack.up(ADOPTED, { refresh: true });
     await stack.preview(ADOPTED, { expectNoChanges: true });
   });
 

@@ -2531,8 +2531,10 @@ resources:
     inputs:
       clusterIdentifier: kafka-platform
       enableConfigMapMutable: "true"
+      enablePatchForce: "true"
       enableSecretMutable: "true"
       kubeconfig: ""
+      upsertExistingObjects: "true"
   pulumi:providers:random::random: {}
 outputs:
   namespace: amazon-api

@@ -5146,8 +5146,10 @@ resources:
     inputs:
       clusterIdentifier: kafka-platform
       enableConfigMapMutable: "true"
+      enablePatchForce: "true"
       enableSecretMutable: "true"
       kubeconfig: ""
+      upsertExistingObjects: "true"
   pulumi:providers:random::random: {}
 outputs:
   namespace: llm-analytics-hub

@@ -5139,8 +5139,10 @@ resources:
     inputs:
       clusterIdentifier: kafka-platform
       enableConfigMapMutable: "true"
+      enablePatchForce: "true"
       enableSecretMutable: "true"
       kubeconfig: ""
+      upsertExistingObjects: "true"
   pulumi:providers:random::random: {}
 outputs:
   namespace: kafka

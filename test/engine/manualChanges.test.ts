@@ -1,0 +1,96 @@
+/** Objects that somebody created or changed with kubectl, on a real engine and API server. */
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import type { SettingsInput } from "../../components/schema.ts";
+import { exitCode } from "../../deploy/commands/exitCodes.ts";
+import { UnexpectedChangesError } from "../../deploy/index.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { kubectl as kubectlPath } from "../../local/embedded.ts";
+import { layout } from "../../local/layout.ts";
+import { withAdmin } from "../support/kafkaFacts.ts";
+import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+
+const STACK: SettingsInput = {
+  preset: "none",
+  kafka: { replicas: 1 },
+  controllers: { mode: "dedicated", replicas: 1, heap: "128m" },
+  verify: { enabled: false },
+  deletionProtection: false,
+};
+
+describe("changes made with kubectl", function () {
+  this.timeout(600_000);
+  let platform: PlatformUnderTest;
+  const kubectl = (...args: string[]) => {
+    const place = ["--kubeconfig", layout(cacheFolder()).kubeconfig, "--namespace", platform.stack.namespace];
+    return execFileSync(kubectlPath(cacheFolder()), [...place, ...args], { encoding: "utf8" });
+  };
+  const replicas = (object: string) => kubectl("get", object, "--output", "jsonpath={.spec.replicas}");
+  const GUARD = "deployment/kafka-disk-guard";
+
+  before(async () => {
+    platform = await PlatformUnderTest.open("kubectl", STACK);
+  });
+  after(() => platform.close());
+
+  it("a first deployment takes over an empty namespace, as a recovery needs it to", async () => {
+    kubectl("create", "namespace", platform.stack.namespace);
+    const { warnings } = await platform.up();
+    assert.match(warnings.map(({ text }) => text).join("\n"), /an empty Namespace test-kubectl, which the stack takes/);
+  });
+
+  it("R-OPS-18 drift detection lists every difference and exits with 4, and the stack file wins", async () => {
+    kubectl("scale", GUARD, "--replicas=2");
+    kubectl("patch", "poddisruptionbudget/kafka", "--patch", '{"spec":{"maxUnavailable":0}}');
+    kubectl("delete", "service/kafka-0");
+    const detect = () => platform.preview({}, { refresh: true, expectNoChanges: true });
+    await assert.rejects(detect(), (error) => {
+      assert.ok(error instanceof UnexpectedChangesError, String(error));
+      assert.match(
+        error.message,
+        /Deployment kafka-disk-guard, spec\.replicas: found 2 \(set by kubectl\), expected 1$/m,
+      );
+      assert.match(error.message, /PodDisruptionBudget kafka, spec\.maxUnavailable: found 0 .*, expected 1$/m);
+      assert.match(error.message, /create kubernetes:core\/v1:Service /);
+      assert.equal(exitCode(error), 4);
+      return true;
+    });
+    await platform.up({}, { refresh: true });
+    assert.equal(replicas(GUARD), "1");
+    assert.deepEqual(
+      (await detect()).warnings.filter(({ text }) => text.includes("changed-by-hand")),
+      [],
+    );
+  });
+
+  it("a field that was scaled by hand and put back can be changed in the stack file", async () => {
+    kubectl("scale", GUARD, "--replicas=2");
+    kubectl("scale", GUARD, "--replicas=1");
+    platform.keep({ kafka: { diskGuard: null } });
+    const { warnings } = await platform.up();
+    assert.match(
+      warnings.map(({ text }) => text).join("\n"),
+      /found 1 \(set by kubectl\), expected 0 — the stack file wins/,
+    );
+    assert.equal(replicas(GUARD), "0");
+  });
+
+  it("a broker that was added by hand is drained before it is removed", async () => {
+    kubectl("scale", "statefulset/kafka", "--replicas=2");
+    await platform.pods.untilReady("kafka", 2);
+    await withAdmin(platform.client, (admin) =>
+      admin.createTopics({
+        topics: ["stray"],
+        partitions: -1,
+        replicas: -1,
+        assignments: [{ partition: 0, brokers: [1] }],
+      }),
+    );
+    const { warnings } = await platform.up();
+    assert.match(warnings.map(({ text }) => text).join("\n"), /found 2 \(set by kubectl\).*drains the extra nodes/);
+    assert.equal(replicas("statefulset/kafka"), "1");
+    const { topics } = await withAdmin(platform.client, (admin) => admin.metadata({ topics: ["stray"] }));
+    assert.deepEqual(topics.get("stray")?.partitions[0]?.replicas, [0]);
+    await platform.preview({}, { expectNoChanges: true });
+  });
+});
