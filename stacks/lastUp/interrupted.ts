@@ -11,6 +11,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import { isSharedByNodes } from "../settings/schemaKeys.ts";
 import { type AppliedValues, appliedValue, appliedValues } from "./appliedSettings.ts";
+import { withHistory } from "./history.ts";
 import type { LastUp, RolloutRecord } from "./read.ts";
 import { podLines } from "./restartPlan.ts";
 
@@ -75,7 +76,11 @@ export function nextRollout(
 
 /** What an `up` with these settings begins; default that of a new stack. */
 export const rolloutTo = (settings: Settings, last: LastUp = {}, firstVoters?: readonly number[]): RolloutRecord =>
-  nextRollout(last, appliedValues(settings), podLines(settings), firstVoters);
+  withHistory(
+    nextRollout(last, appliedValues(settings), podLines(settings), firstVoters),
+    last,
+    appliedValues(settings),
+  );
 
 type Metadata = { readonly name?: string; readonly annotations?: Readonly<Record<string, string>> };
 

@@ -63,6 +63,10 @@ export interface RolloutRecord {
   readonly growsFromOne?: true;
   /** Node ids of the voters that the cluster began with, where their set can change; the same in each record, until the cluster is lost. */
   readonly firstVoters?: readonly number[];
+  /** The settings that this deployment changes, after those of the interrupted deployments before it; see history.ts. */
+  readonly edits?: readonly AppliedValues[];
+  /** The last entries of topics that were removed from the settings and stayed in Kafka. */
+  readonly leftOut?: AppliedValues;
 }
 
 /** As the first two releases kept it: settings as lines of the output `appliedShape`. */

@@ -1,17 +1,16 @@
 /** What a change does to the pods: which sets restart and because of which settings, what is applied live, what stays. */
 
-import { parsePath } from "../../components/shared/settings/path.ts";
 import { shownText } from "../../kafka/values/plainSecrets.ts";
 import { type PodSet, podSets } from "../podSets.ts";
 import {
   type AppliedSettings,
   type AppliedValues,
   appliedValues,
-  changeLine,
   fillInNewSettings,
   settingsOf,
 } from "./appliedSettings.ts";
 import type { PodTemplates } from "./read.ts";
+import { restartCauses } from "./restartCauses.ts";
 
 export interface PodChange {
   readonly role: string;
@@ -24,6 +23,11 @@ export interface PodChange {
   readonly because: readonly string[];
   /** Broker properties that running pods take over. */
   readonly live: readonly string[];
+  /**
+   * Set if an interrupted deployment was restarting these pods. `done`: it finished that. `continued`: it may have restarted some of
+   * them. `undone`: the pods that it restarted go back to the previous template.
+   */
+  readonly interruption?: "done" | "continued" | "undone";
 }
 
 export const podTemplates = (settings: AppliedSettings): PodTemplates =>
@@ -51,7 +55,10 @@ export function podChanges(applied: AppliedValues, next: AppliedSettings, templa
     const running = templates?.[name] ?? old.digest;
     const restart = running !== set.digest;
     const because = restart
-      ? [...(old.digest === set.digest ? [] : causes(previous, next, old)), ...ofProgram(running, old)]
+      ? [
+          ...(old.digest === set.digest ? [] : restartCauses(previous, appliedValues(next), role)),
+          ...ofProgram(running, old),
+        ]
       : [];
     return { role, name, replicas, restart, because, live: restart ? [] : moved(old.live, set.live) };
   });
@@ -60,35 +67,6 @@ export function podChanges(applied: AppliedValues, next: AppliedSettings, templa
 /** With the digests, no two updates of the program say the same: the output stays until a change says something else. */
 const ofProgram = (running: string, { digest }: PodSet): string[] =>
   running === digest ? [] : [`this version of the program has another pod template (${running} → ${digest})`];
-
-const OF_NO_POD: readonly string[] = ["topics", "users", "allowUnsafe"];
-
-/** Every setting whose change alone gives other pods, as `setting: old → new`. */
-function causes(before: AppliedValues, next: AppliedSettings, { role, digest }: PodSet): string[] {
-  const after = appliedValues(next);
-  const changed = [...new Set([...Object.keys(before), ...Object.keys(after)])]
-    .filter((path) => !OF_NO_POD.includes(parsePath(path)[0] ?? "") && before[path] !== after[path])
-    // The last entry of a map that goes leaves an empty one behind, and the first one takes its place.
-    .filter((path) => ![before[path], after[path]].includes("{}"))
-    .sort();
-  const alone = changed.filter((path) => {
-    const value = after[path];
-    const others = Object.entries(before).filter(([other]) => other !== path);
-    const values = Object.fromEntries(value === undefined ? others : [...others, [path, value]]);
-    return digestOf(values, role) !== digest;
-  });
-  // Some settings only make sense together.
-  return (alone.length > 0 ? alone : changed).map((path) => changeLine(path, before, after));
-}
-
-/** Digest of a set's pods under settings that nobody may have checked; undefined where they make no sense. */
-function digestOf(values: AppliedValues, role: string): string | undefined {
-  try {
-    return podSets(settingsOf(values)).find((set) => set.role === role)?.digest;
-  } catch {
-    return undefined;
-  }
-}
 
 function live(key: string, of: ReadonlyMap<string, string>): string {
   const value = of.get(key);
@@ -103,21 +81,31 @@ function moved(before: ReadonlyMap<string, string>, after: ReadonlyMap<string, s
 
 /** The plan in words, a line each; none where no pod is touched and nothing is applied live. */
 export function planLines(changes: readonly PodChange[]): string[] {
-  const idle = ({ restart, live, replicas: [before, after] }: PodChange) =>
-    !restart && live.length === 0 && before === after;
+  const idle = ({ restart, live, interruption, replicas: [before, after] }: PodChange) =>
+    !restart && interruption === undefined && live.length === 0 && before === after;
   return changes.every(idle) ? [] : changes.flatMap(lines);
 }
 
-function lines({ role, name, replicas: [before, after], restart, because, live }: PodChange): string[] {
+const CONDITIONS = {
+  continued: ", unless the interrupted deployment has done so",
+  undone: ", if changed by the interrupted deployment",
+  done: "",
+} as const;
+
+function lines({ role, name, replicas: [before, after], restart, because, live, interruption }: PodChange): string[] {
   const pods = (from: number, to: number) =>
     to - from === 1 ? `${name}-${from}` : `${name}-${from} to ${name}-${to - 1}`;
   const stay = Math.min(before, after);
   const how = stay === 1 ? "restarts, with no other to serve meanwhile" : "restart, one at a time";
+  const condition = interruption === undefined ? "" : CONDITIONS[interruption];
+  const done = interruption === "done" ? "; the interrupted deployment has restarted them" : "";
   return [
     ...(after > before ? [`${role}: ${pods(before, after)} come up`] : []),
     ...(after < before ? [`${role}: ${pods(after, before)} go; their volumes stay`] : []),
-    ...(restart ? [`${role}: ${pods(0, stay)} ${how}, because of`, ...because.map((why) => `  ${why}`)] : []),
+    ...(restart
+      ? [`${role}: ${pods(0, stay)} ${how}${condition}, because of`, ...because.map((why) => `  ${why}`)]
+      : []),
     ...(live.length > 0 ? [`${role}: no restart (dynamic update)`, ...live.map((key) => `  ${key}`)] : []),
-    ...(!restart && live.length === 0 && before === after ? [`${role}: no restart`] : []),
+    ...(!restart && live.length === 0 && before === after ? [`${role}: no restart${done}`] : []),
   ];
 }

@@ -13,6 +13,8 @@ import type { DrawnValues } from "../../components/shared/drawn.ts";
 import { IN_STACK, type Scope } from "../../components/shared/scope.ts";
 import { appliedValues, formatApplied, formatValues, settingsBefore, settingsDigest } from "./appliedSettings.ts";
 import { isKnown } from "./engineCalls.ts";
+import { withLeftOutTopics } from "./history.ts";
+import { podChangesSince, type RolledOut } from "./interruptedPods.ts";
 import {
   FINISHED_STASH,
   type FinishedRecord,
@@ -25,7 +27,7 @@ import {
   STEPS_STASH,
   type StepsReached,
 } from "./read.ts";
-import { planLines, podChanges, podTemplates } from "./restartPlan.ts";
+import { planLines, podTemplates } from "./restartPlan.ts";
 import { topicLines } from "./topicPlan.ts";
 import { userLines } from "./userPlan.ts";
 
@@ -99,16 +101,18 @@ type Lines = readonly string[] | pulumi.Output<readonly string[]>;
  * before, so what a change did stays until another one has something else to say: there is nothing to see where nothing changes.
  * @param volumePlan what becomes of volumes that were there before the stack
  * @param isWhole see {@link Finished}; where `--target` left some of it out, the outputs are those of before
+ * @param rolledOut tells which restarts an interrupted deployment has finished
  */
 export function changeOutputs(
   last: LastUp,
   settings: Settings,
   volumePlan: readonly string[],
   isWhole: pulumi.Output<boolean>,
+  rolledOut: RolledOut = {},
 ): ChangeOutputs {
   const either = <T>(now: T, former: T | undefined): pulumi.Output<T> =>
     isWhole.apply<T>((whole) => (whole || former === undefined ? now : former));
-  const plans: Plans = { ...plansOf(last, settings), volumePlan };
+  const plans: Plans = { ...plansOf(last, settings, rolledOut), volumePlan };
   const shown = PLANS.flatMap((name) => {
     const former = last[name];
     const now = plans[name]?.length ? plans[name] : former;
@@ -123,12 +127,19 @@ export function changeOutputs(
 }
 
 /** None of a new stack, nor where nobody can read what was applied: whoever has allowed that compares by hand. */
-function plansOf({ applied, podTemplates: templates }: LastUp, settings: Settings): Plans {
-  const before = applied && settingsBefore(applied, settings);
+function plansOf(last: LastUp, settings: Settings, rolledOut: RolledOut): Plans {
+  const { applied } = last;
+  const before = applied && settingsBefore(withLeftOutTopics(applied, last), settings);
   if (applied === undefined || before === undefined || before instanceof Error) return {};
   return {
-    restartPlan: planLines(podChanges(applied, settings, templates)),
-    topicPlan: topicLines(before, settings),
-    userPlan: userLines(before, settings),
+    restartPlan: distinctFrom(last.restartPlan, planLines(podChangesSince(last, applied, settings, rolledOut))),
+    topicPlan: distinctFrom(last.topicPlan, topicLines(before, settings)),
+    userPlan: distinctFrom(last.userPlan, userLines(before, settings)),
   };
 }
+
+/** A preview only shows outputs that change, so it would hide a plan that has the same lines as the previous plan. */
+const distinctFrom = (previous: readonly string[] | undefined, lines: readonly string[]): readonly string[] =>
+  lines.length > 0 && isDeepStrictEqual(previous, lines)
+    ? [...lines, "(an earlier deployment had the same plan)"]
+    : lines;

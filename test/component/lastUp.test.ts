@@ -77,6 +77,18 @@ describe("the state of a release", function () {
   });
 });
 
+describe("a plan with the same lines as the previous plan", function () {
+  this.timeout(240_000);
+
+  it("is another output, because a preview only shows outputs that change", async () => {
+    const absent: SettingsInput = { preset: "none", topics: { items: { orders: { state: "absent" } } } };
+    const line = "orders: deleted if it exists, with all its records";
+    const { outputs } = await run({ preset: "none" });
+    const again = await run(absent, { ...outputs, topicPlan: [line] }, {}, true);
+    assert.deepEqual(again.outputs["topicPlan"], [line, "(an earlier deployment had the same plan)"]);
+  });
+});
+
 describe("an up that somebody has approved", function () {
   this.timeout(240_000);
   const heap = (size: string): SettingsInput => ({ preset: "none", kafka: { heap: size } });

@@ -42,6 +42,15 @@ describe("the restart plan", () => {
     assert.doesNotMatch(lines, /allowUnsafe/);
   });
 
+  it("names no setting of a component that is switched off, and none that leaves the template as it is", () => {
+    const before = { "kafka.replicas": 1, "controllers.replicas": 1 };
+    const after = { ...before, "kafka.replicas": 3, "kafka.heap": "512m", "clients.namespaces.billing.create": true };
+    assert.notEqual(settings(before).schemaRegistry.replicas, settings(after).schemaRegistry.replicas);
+    const [controllers, brokers] = podChanges(appliedValues(settings(before)), settings(after));
+    assert.deepEqual(controllers?.because, ["kafka.replicas: 1 → 3", "kafka.replicationFactor: 1 → 3"]);
+    assert.match(brokers?.because.join("\n") ?? "", /^kafka\.heap: .*(?:\nkafka\..*)+$/);
+  });
+
   it("announces a new default release to a stack that names none, which no rule keeps from it", () => {
     const applied = appliedValues(settings({ "kafka.version": "4.3.1" }));
     assert.deepEqual(checkChange(applied, settings()), []);

@@ -19,9 +19,9 @@ describe("the plan of topics", () => {
       stays: {},
     } as const;
     assert.deepEqual(lines(before, { ...after, comes: { partitions: 3 } }), [
-      "grows: 12 → 24 partitions: records of a key go to another one from then on",
-      "keeps: retention.ms 30d → 7d",
       "goes: deleted, with all its records",
+      "keeps: retention.ms 30d → 7d: older records are deleted",
+      "grows: 12 → 24 partitions: records of a key go to another one from then on",
       "comes: new, 3 partitions, replication factor 3",
     ]);
     assert.deepEqual(lines(before, before), []);
@@ -30,7 +30,21 @@ describe("the plan of topics", () => {
   it("counts what nobody would read", () => {
     const many = Object.fromEntries(Array.from({ length: 60 }, (_, index) => [`topic-${index}`, {}]));
     assert.equal(lines({}, many).length, 41);
-    assert.equal(lines({}, many).at(-1), "and 20 more");
+    assert.equal(lines({}, many).at(-1), "and 20 more: 20 new");
+  });
+
+  it("lists every deletion first, however many other topics change", () => {
+    const numbered = (prefix: string, topic: Items[string]): Items =>
+      Object.fromEntries(Array.from({ length: 45 }, (_, index) => [`${prefix}.t${index}`, topic]));
+    const plan = lines(
+      { ...numbered("grows", { partitions: 1 }), ...numbered("goes", {}) },
+      { ...numbered("comes", {}), ...numbered("grows", { partitions: 2 }), ...numbered("goes", { state: "absent" }) },
+    );
+    assert.deepEqual(
+      plan.slice(0, 45),
+      Object.keys(numbered("goes", {})).map((name) => `${name}: deleted, with all its records`),
+    );
+    assert.equal(plan.at(-1), "and 50 more: 5 changed without a loss of records, 45 new");
   });
 });
 
@@ -54,8 +68,8 @@ describe("the plan of users", () => {
       userLines(before, after).map((line) => line.split(/[:,] /, 2)),
       [
         ["partner", "locked"],
-        ["back", "unlocked"],
         ["goes", "removed"],
+        ["back", "unlocked"],
         ["comes", "new"],
       ],
     );

@@ -22,6 +22,16 @@ function storeOf(stack: TieredStack): string {
   return `${bucket === null ? `claim ${String(claim)}` : `${server}/${bucket}`}/${prefixOf(stack)}`;
 }
 
+/** Undefined unless the store changes while topics have records in it. */
+export function changedStore(
+  previous: AppliedSettings,
+  next: Settings,
+): { readonly before: string; readonly after: string; readonly topics: readonly string[] } | undefined {
+  // Brokers restart before topics change, so it doesn't help that this `up` takes the topics off the store.
+  const [before, after, topics] = [storeOf(previous), storeOf(next), tieredTopics(previous)];
+  return before === after || before === "none" || topics.length === 0 ? undefined : { before, after, topics };
+}
+
 const leaving = (previous: AppliedSettings, next: Settings) => {
   const tiered = new Set(tieredTopics(previous));
   return presentTopics(next).filter((topic) => tiered.has(topic.name) && !isTiered(topic));
@@ -34,9 +44,9 @@ export const TIERED_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ERROR,
     summary: "The store of tiered storage stays while topics use it: their older records are nowhere else.",
     check: (previous, next) => {
-      // Brokers restart before topics change, so it doesn't help that this `up` takes the topics off the store.
-      const [before, after, topics] = [storeOf(previous), storeOf(next), tieredTopics(previous)];
-      if (before === after || before === "none" || topics.length === 0) return [];
+      const change = changedStore(previous, next);
+      if (change === undefined) return [];
+      const { before, after, topics } = change;
       return [
         {
           path: "tieredStorage",
