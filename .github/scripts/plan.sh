@@ -3,7 +3,8 @@
 # the output `fingerprint` is set where there is something to apply.
 set -euo pipefail
 
-node deploy/command.mjs deploy preview "$STACK" --markdown | tee -a "$GITHUB_STEP_SUMMARY" > "$RUNNER_TEMP/plan.md"
+# The log gets the plan too, because GitHub drops a summary of more than 1 MiB.
+node deploy/command.mjs deploy preview "$STACK" --markdown | tee -a "$GITHUB_STEP_SUMMARY" | tee "$RUNNER_TEMP/plan.md"
 # By its line: further down, settings are quoted.
 # shellcheck disable=SC2016
 fingerprint=$(sed -n '3s/^Fingerprint: `\([A-Za-z0-9._-]*\)`$/\1/p' "$RUNNER_TEMP/plan.md")

@@ -9,7 +9,7 @@ on:
   workflow_dispatch:
     inputs:
       confirm-replace:
-        description: Allow a plan that deletes or replaces what holds data
+        description: Allow a plan that deletes or replaces a StatefulSet, a volume or a namespace
         type: boolean
 permissions:
   contents: read

@@ -2,7 +2,6 @@
 /** `npm run deploy`: the deploy library on the command line. It asks, shows and exits; the library does the work. */
 import "../engine/lightSdk.ts";
 import { resolve } from "node:path";
-import { createInterface } from "node:readline/promises";
 import { Command, Option } from "commander";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
@@ -24,11 +23,13 @@ import {
   type UpOptions,
 } from "../index.ts";
 import { liveProgress } from "../plan/liveProgress.ts";
+import { losses, lossLines } from "../plan/notices.ts";
 import { doneText, outputsText, planText } from "../plan/progress.ts";
 import { cutsClientsOff } from "../plan/reading.ts";
 import { previewRelease, releaseJson, releaseText } from "../release/preview.ts";
 import { count, runProgram, say } from "./arguments.ts";
 import { addBalanceCommand } from "./balance.ts";
+import { confirm, confirmByName, Unconfirmed } from "./confirm.ts";
 import { exitCode, exitCodeHelp, REFUSED, STOPPED, UNCONFIRMED, UNHEALTHY } from "./exitCodes.ts";
 import { addGroupsCommand } from "./groups.ts";
 import { addKafkaCommands } from "./kafkaCommands.ts";
@@ -57,8 +58,6 @@ interface Flags {
   readonly release?: string;
 }
 
-class Unconfirmed extends Error {}
-
 /** One Ctrl-C arrives twice: from the terminal, and passed on by npm. */
 const SAME_MS = 1_000;
 let stopped: number | undefined;
@@ -80,15 +79,6 @@ function stopSignal(): AbortSignal {
     controller.abort("SIGTERM");
   });
   return controller.signal;
-}
-
-async function confirm(question: string, flags: Flags): Promise<void> {
-  if (flags.yes) return;
-  if (!process.stdin.isTTY) throw new Unconfirmed("Not a terminal: confirm with --yes.");
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const answer = await terminal.question(`${question} [y/N] `);
-  terminal.close();
-  if (!/^y(es)?$/i.test(answer.trim())) throw new Unconfirmed("Nothing was done.");
 }
 
 async function options(stack: string, flags: Flags): Promise<UpOptions> {
@@ -161,7 +151,11 @@ async function runPreview(stack: string, { release, ...flags }: Flags): Promise<
       return;
     }
     const result = await operations.preview(stack, engine);
-    show(result, planText(result) + (flags.json ? "" : await cutOff(stack, result, engine)), flags);
+    show(
+      { ...losses(result), ...result },
+      planText(result) + (flags.json ? "" : await cutOff(stack, result, engine)),
+      flags,
+    );
   };
   if (set.length === 0) return preview(base);
   const file = settingsFile(stack, base.configFile);
@@ -174,7 +168,9 @@ async function asked(stack: string, flags: Flags, base: UpOptions): Promise<Oper
   say(planText(plan) + (await cutOff(stack, plan, base)));
   const dangerous = losesData(plan.steps);
   if (dangerous.length > 0 && !flags.confirmReplace) throw new DataLossError(stack, dangerous);
-  if (plan.steps.length > 0) await confirm(`Bring stack "${stack}" to this?`, flags);
+  // The losses are repeated, because the beginning of a long plan has scrolled out of sight.
+  if (losses(plan).losesData) await confirmByName(stack, ["", ...lossLines(plan)].join("\n"), flags);
+  else if (plan.steps.length > 0) await confirm(`Bring stack "${stack}" to this?`, flags);
   return plan;
 }
 
@@ -198,8 +194,8 @@ async function previewedUp(stack: string, flags: Flags, base: UpOptions, begun?:
   // Last, where people look: what was said at the beginning of a long run is out of sight.
   const warnings = [...waitingParts(result.warnings.map(({ text }) => text)), ...(await failingParts(stack, base))];
   show(
-    { ...result, waiting: warnings },
-    `${doneText(result)}\n${outputsText(result.outputs)}${waitingText(warnings)}`,
+    { ...losses(result), ...result, waiting: warnings },
+    [doneText(result), outputsText(result.outputs), ...lossLines(result)].join("\n") + waitingText(warnings),
     flags,
   );
 }
@@ -209,7 +205,7 @@ async function runDestroy(stack: string, flags: Flags): Promise<void> {
   const plan = await operations.previewDestroy(stack, base);
   say(planText(plan));
   for (const line of destroyedData(plan.steps)) say(`  ! ${line}`);
-  await confirm(`Delete all of stack "${stack}"?`, flags);
+  await confirmByName(stack, `This deletes all of stack "${stack}".`, flags);
   const result = await live(stack, base, (live) => operations.destroy(stack, live));
   show(result, doneText(result), flags);
 }
@@ -254,7 +250,7 @@ const program = new Command("deploy")
   .addHelpText("after", exitCodeHelp);
 
 const FLAGS = {
-  yes: new Option("--yes", "don't ask for confirmation"),
+  yes: new Option("--yes", "don't ask for confirmation, even if topics or records are deleted"),
   json: new Option("--json", "print the result as JSON on standard output; progress stays on standard error"),
   markdown: new Option("--markdown", "print the plan, or the refusal, as the comment of a pull request").conflicts(
     "json",

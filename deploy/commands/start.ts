@@ -19,6 +19,7 @@ import * as operations from "../engine/operations.ts";
 import { remediesFor } from "../engine/remedies.ts";
 import type { DeployEvent } from "../engine/results.ts";
 import { uninterrupted } from "../engine/uninterrupted.ts";
+import { lossLines } from "../plan/notices.ts";
 import { counts, line } from "../plan/progress.ts";
 import { connectionGuide } from "../start/connectionGuide.ts";
 import { leftOutText } from "../start/leftOut.ts";
@@ -164,7 +165,7 @@ const up =
       refreshingIfNeeded((refresh) => operations.up(flags.stack, { ...options, refresh, signal }), show),
     );
     context.platform = platformOf(result.outputs);
-    task.title += `: ${counts(result.changes, false)}`;
+    task.title += [`: ${counts(result.changes, false)}`, ...lossLines(result)].join("\n");
   };
 
 const platform: StartStep = { title: `pulumi up of stack ${flags.stack}`, task: up(later) };

@@ -50,9 +50,9 @@ export interface OperationResult {
    * over live. Empty where no pod is touched, and of other operations.
    */
   readonly restartPlan: readonly string[];
-  /** What a preview says that becomes of topics, a line each that changes. */
+  /** What a preview says that becomes of topics. Losses of records come first and are complete; after 40 other lines the rest is counted. */
   readonly topicPlan: readonly string[];
-  /** What a preview says that becomes of users, a line each that comes, goes, is locked or unlocked. */
+  /** What a preview says that becomes of users, a line each: revoked users first, then new and unlocked users. */
   readonly userPlan?: readonly string[];
   /** Settings that a preview found to be others than those applied last, a line each: `kafka.heap: "2g" → "3g"`. */
   readonly settingsPlan?: readonly string[];
@@ -62,7 +62,7 @@ export interface OperationResult {
   readonly isUpToDate: boolean;
   /** Of a preview: what this plan is, in one word. `up({ approved })` applies it, or refuses before anything is touched. */
   readonly fingerprint?: string;
-  /** Warnings of the run, each once. */
+  /** Warnings of the run, each once. The first ones list the data, access and safeguards that go; `losses(result)` returns them as lists. */
   readonly warnings: readonly Message[];
   readonly seconds: number;
 }

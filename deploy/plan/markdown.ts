@@ -7,10 +7,18 @@ const OUTCOMES = { refused: "refused", unchanged: "no changes", changes: "change
 /** GitHub takes 65,536 characters; the rest is for titles and for what a workflow adds. */
 const ROOM = 55_000;
 
+/**
+ * Parts of the kind `danger` are always complete, and the other parts share the room that is left. If the dangerous parts alone need
+ * more room than a comment has, the text is too long for GitHub: .github/scripts/comment.sh then refers to the run's log.
+ */
 export function reviewMarkdown({ stack, outcome, parts, fingerprint, losesData }: Review): string {
   const title = `### ${basename(stack)}: ${OUTCOMES[outcome]}${losesData ? ", with data loss" : ""}`;
   const approval = outcome === "changes" && fingerprint ? [`Fingerprint: \`${fingerprint}\``] : [];
-  return `${[title, ...approval, ...parts.map((part) => block(part, ROOM / parts.length))].join("\n\n")}\n`;
+  const dangers = parts.filter(({ kind }) => kind === "danger");
+  const taken = dangers.reduce((sum, part) => sum + block(part, Infinity).length, 0);
+  const share = (ROOM - taken) / (parts.length - dangers.length);
+  const blocks = parts.map((part) => block(part, part.kind === "danger" ? Infinity : share));
+  return `${[title, ...approval, ...blocks].join("\n\n")}\n`;
 }
 
 function block({ title, lines, kind }: PlanPart, room: number): string {

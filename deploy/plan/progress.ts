@@ -2,6 +2,7 @@
 import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
 import { STORED_OUTPUTS } from "../../stacks/lastUp/read.ts";
 import type { DeployEvent, OperationResult, Outputs, Step } from "../engine/results.ts";
+import { lossLines, withoutLosses } from "./notices.ts";
 
 /** What a step does, during and after it. */
 export const DOING: Readonly<Record<string, readonly [during: string, after: string]>> = {
@@ -55,7 +56,7 @@ export function counts(changes: OpMap, planned: boolean): string {
 
 const SIGNS: Readonly<Record<string, string>> = { create: "+", update: "~", delete: "-", replace: "±", discard: "-" };
 
-/** A plan: warnings, a line a resource that would change, what becomes of topics and pods, the counts. */
+/** A plan: what is lost, warnings, a line a resource that would change, what becomes of topics and pods, the counts. */
 export function planText(result: OperationResult): string {
   const lines = result.steps
     .filter((step) => step.op in SIGNS && !isComponent(step))
@@ -64,16 +65,22 @@ export function planText(result: OperationResult): string {
       const diff = step.op === "update" && step.diff.length > 0 ? `: ${step.diff.join(", ")}` : "";
       return `  ${SIGNS[step.op] ?? " "} ${label(step)}${diff}${why}`;
     });
-  const warnings = result.warnings.map(({ text }) => `  ! ${text}`);
+  const rest = withoutLosses(result);
+  const lost = lossLines(result);
+  const warnings = rest.warnings.map((text) => `  ! ${text}`);
   const part = (title: string, plan: readonly string[]) =>
     plan.length > 0 ? [title, ...plan.map((line) => `  ${line}`)] : [];
   const plans = [
     ...part("Volumes:", result.volumePlan),
-    ...part("Topics:", result.topicPlan),
-    ...part("Users:", result.userPlan ?? []),
+    ...part("Topics:", rest.topics),
+    ...part("Users:", rest.users),
     ...part("Pods:", result.restartPlan),
   ];
-  return [...warnings, ...lines, ...plans, `${counts(result.changes, true)} (${result.seconds} s)`].join("\n");
+  // Without the empty line, the warnings and resources would look like a part of the last section.
+  const first = lost.length > 0 ? [...lost, ""] : [];
+  return [...first, ...warnings, ...lines, ...plans, `${counts(result.changes, true)} (${result.seconds} s)`].join(
+    "\n",
+  );
 }
 
 /** What an operation did, after its live progress has said the rest. */

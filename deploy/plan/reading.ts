@@ -2,14 +2,14 @@
 import type { Connection } from "../cluster/connections.ts";
 import type { RefusedProblem } from "../engine/errors.ts";
 import type { OperationResult } from "../engine/results.ts";
-import { losesData, whyItMatters } from "./dataLoss.ts";
+import { lossSections, withoutLosses } from "./notices.ts";
 import { isComponent, label } from "./progress.ts";
 
 export interface PlanPart {
   readonly title: string;
   /** Those that begin with two spaces belong to the line above. */
   readonly lines: readonly string[];
-  /** `danger`: somebody loses something. `detail`: of use where the rest leaves questions. */
+  /** `danger`: somebody loses something; such a part is never shortened. `detail`: of use where the rest leaves questions. */
   readonly kind: "danger" | "change" | "detail";
 }
 
@@ -19,10 +19,12 @@ export const cutsClientsOff = ({ warnings }: OperationResult): boolean =>
 
 /** @param closing connections that the plan ends, of {@link connections} */
 export function planParts(plan: OperationResult, closing: readonly Connection[] | "unknown" = []): PlanPart[] {
-  const lost = losesData(plan.steps).map((step) => `${step.op} ${label(step)}: ${whyItMatters(step.type)}`);
-  const resources = plan.steps
-    .filter((step) => !isComponent(step))
-    .map((step) => `${step.op} ${label(step)}${step.diff.length > 0 ? `: ${step.diff.join(", ")}` : ""}`);
+  const rest = withoutLosses(plan);
+  const shown = plan.steps.filter((step) => !isComponent(step));
+  // Deletions come first, because a comment may have no room for the end of this list.
+  const resources = [...shown.filter(({ op }) => op === "delete"), ...shown.filter(({ op }) => op !== "delete")].map(
+    (step) => `${step.op} ${label(step)}${step.diff.length > 0 ? `: ${step.diff.join(", ")}` : ""}`,
+  );
   // What the plans of pods and topics have said is not said again.
   const isSaid = (line: string) => line.startsWith("topics.items") || plan.restartPlan.includes(`  ${line}`);
   const settings = plan.settingsPlan?.filter((line) => !isSaid(line)) ?? [];
@@ -34,15 +36,15 @@ export function planParts(plan: OperationResult, closing: readonly Connection[] 
   const isNew = plan.steps.some(({ op, type }) => op === "create" && type === "pulumi:pulumi:Stack");
   const first = isNew ? [`Its state is empty: all ${resources.length} resources are created`] : [];
   const parts: PlanPart[] = [
-    { kind: "danger", title: "Data that is lost", lines: lost },
+    ...lossSections(plan).map((section) => ({ kind: "danger" as const, ...section })),
     { kind: "danger", title: "Clients that are cut off", lines: clients },
     { kind: "change", title: "New stack", lines: first },
     { kind: "change", title: "Pods", lines: plan.restartPlan },
-    { kind: "change", title: "Topics", lines: plan.topicPlan },
-    { kind: "change", title: "Users", lines: plan.userPlan ?? [] },
+    { kind: "change", title: "Topics", lines: rest.topics },
+    { kind: "change", title: "Users", lines: rest.users },
     { kind: "change", title: "Volumes", lines: plan.volumePlan },
     { kind: "change", title: "Other settings", lines: settings },
-    { kind: "change", title: "Warnings", lines: plan.warnings.map(({ text }) => text) },
+    { kind: "change", title: "Warnings", lines: rest.warnings },
     { kind: "detail", title: "Resources", lines: resources },
   ];
   return parts.filter(({ lines }) => lines.length > 0);

@@ -2,7 +2,7 @@
 import { connections } from "../cluster/connections.ts";
 import { RefusedByRuleError } from "../engine/errors.ts";
 import { type DeployOptions, preview } from "../engine/operations.ts";
-import { losesData } from "./dataLoss.ts";
+import { losses } from "./notices.ts";
 import { isComponent } from "./progress.ts";
 import { cutsClientsOff, type PlanPart, planParts, problemParts } from "./reading.ts";
 
@@ -13,7 +13,7 @@ export interface Review {
   readonly parts: readonly PlanPart[];
   /** For `up({ approved })`; absent where the settings are refused. */
   readonly fingerprint?: string | undefined;
-  /** Whether the `up` needs `dataLoss: "allow"`. */
+  /** Whether the plan deletes records or resources that hold data. For such resources, `up` needs `dataLoss: "allow"`. */
   readonly losesData: boolean;
   /** What `Progress.done` counts up to. */
   readonly steps: number;
@@ -30,7 +30,7 @@ export async function review(stack: string, options: DeployOptions = {}): Promis
       outcome: plan.isUpToDate ? "unchanged" : "changes",
       parts: planParts(plan, found?.filter(({ closes }) => closes) ?? "unknown"),
       fingerprint: plan.fingerprint,
-      losesData: losesData(plan.steps).length > 0,
+      losesData: losses(plan).losesData,
       steps: plan.steps.filter((step) => !isComponent(step)).length,
     };
   } catch (error) {

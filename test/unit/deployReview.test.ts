@@ -4,6 +4,8 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, w
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import * as deploy from "../../deploy/index.ts";
+import { planText } from "../../deploy/plan/progress.ts";
+import { noticeWarnings } from "../../stacks/lastUp/noticeText.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 
 const PLAN: deploy.OperationResult = {
@@ -46,6 +48,52 @@ describe("deploy: the comment of a pull request", () => {
     ]);
     assert.ok(text.length < 60_000);
     assert.match(text, /… and \d+ more lines.*billing: removed/s);
+  });
+});
+
+describe("deploy: a plan that deletes records", () => {
+  const deleted = (count: number): string[] =>
+    Array.from({ length: count }, (_, index) => `payments-${index}: deleted, with all its records`);
+  const REVOKED = "billing: removed, with its password, ACLs and quotas";
+  const planOf = (lostData: readonly string[]): deploy.OperationResult => ({
+    ...PLAN,
+    steps: [],
+    topicPlan: [...lostData, ...Array.from({ length: 5000 }, (_, index) => `topic-${index}: new, 6 partitions`)],
+    userPlan: [REVOKED],
+    warnings: ["[other] a warning", ...noticeWarnings({ lostData, revokedAccess: [REVOKED] })].map((text) => ({
+      severity: "warning",
+      text,
+    })),
+  });
+
+  it("counts as data loss, which a revoked user alone does not", () => {
+    const expected = { losesData: true, lostData: deleted(1), revokedAccess: [REVOKED], disabledSafeguards: [] };
+    assert.deepEqual(deploy.losses(planOf(deleted(1))), expected);
+    assert.equal(deploy.losses(planOf([])).losesData, false);
+    assert.equal(deploy.losses(PLAN).losesData, true);
+  });
+
+  it("begins with the losses in a terminal, and lists each of them once", () => {
+    const text = planText(planOf(deleted(1)));
+    assert.deepEqual(text.split("\n").slice(0, 6), [
+      "Data that is lost:",
+      `  ${deleted(1).join()}`,
+      "Access that is revoked:",
+      `  ${REVOKED}`,
+      "",
+      "  ! [other] a warning",
+    ]);
+    assert.equal(text.match(/payments-0|billing/g)?.length, 2);
+  });
+
+  it("shortens the harmless parts of a comment to make room for the losses, and never the losses", () => {
+    const [fitting, tooLong] = [1000, 3000].map((count) => {
+      const text = comment(deploy.planParts(planOf(deleted(count))));
+      assert.ok(text.includes(["**Data that is lost**", "```text", ...deleted(count), "```"].join("\n")));
+      assert.match(text, /Data that is lost.*Access that is revoked.*billing: removed.*Topics.*more lines/s);
+      return text.length;
+    });
+    assert.ok(Number(fitting) < 60_000 && Number(tooLong) > 65_536);
   });
 });
 

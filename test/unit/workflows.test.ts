@@ -111,7 +111,7 @@ describe("the workflows' scripts", () => {
       PRINTED: review ? reviewMarkdown(review) : "",
       COMMENTS: comments,
     };
-    const { status } = spawnSync(join(GITHUB, "scripts", script), { cwd: dir, env });
+    const { status, stdout: log } = spawnSync(join(GITHUB, "scripts", script), { cwd: dir, env, encoding: "utf8" });
     const left = {
       sent: read("sent"),
       comment: read("comment.md"),
@@ -119,7 +119,7 @@ describe("the workflows' scripts", () => {
       summary: read("STEP_SUMMARY"),
     };
     rmSync(dir, { recursive: true });
-    return { status, ...left };
+    return { status, log, ...left };
   }
 
   it("comment once, and put a refusal or a failure in the place of the former plan", () => {
@@ -133,6 +133,15 @@ describe("the workflows' scripts", () => {
     assert.deepEqual([refused.status, refused.sent], [3, "PATCH repos/REPOSITORY/issues/comments/42\n"]);
     assert.match(refused.comment, /### prod: refused/);
     assert.match(run("comment.sh", undefined, 1, "42").comment, /### prod: the preview failed/);
+  });
+
+  it("refer to the log, which has all losses, if these are too many for a comment", () => {
+    const lines = Array.from({ length: 2000 }, (_, index) => `payments-${index}: deleted, with all its records`);
+    const review: Review = { ...PLAN, losesData: true, parts: [{ kind: "danger", title: "Data that is lost", lines }] };
+    const { status, comment, log } = run("comment.sh", review, 0);
+    assert.equal(status, 0);
+    assert.match(comment, /^<!--.*\n### prod: changes, with data loss\n\n.*too long for a comment.*\n\nAt abc.*\n$/);
+    for (const text of [log, run("plan.sh", review, 0).log]) assert.ok(text.includes(lines.join("\n")));
   });
 
   it("hand the fingerprint on, and tell the reviewer whether the pull request showed it", () => {
