@@ -19,7 +19,7 @@ export interface PodChange {
   readonly replicas: readonly [before: number, after: number];
   /** Whether every pod that stays is replaced, one at a time. */
   readonly restart: boolean;
-  /** Why, setting by setting; empty without a restart. */
+  /** Why, setting by setting; empty without a restart, unless an interrupted deployment has finished it. */
   readonly because: readonly string[];
   /** Broker properties that running pods take over. */
   readonly live: readonly string[];
@@ -98,14 +98,15 @@ function lines({ role, name, replicas: [before, after], restart, because, live, 
   const stay = Math.min(before, after);
   const how = stay === 1 ? "restarts, with no other to serve meanwhile" : "restart, one at a time";
   const condition = interruption === undefined ? "" : CONDITIONS[interruption];
-  const done = interruption === "done" ? "; the interrupted deployment has restarted them" : "";
+  const reasons = because.map((why) => `  ${why}`);
   return [
     ...(after > before ? [`${role}: ${pods(before, after)} come up`] : []),
     ...(after < before ? [`${role}: ${pods(after, before)} go; their volumes stay`] : []),
-    ...(restart
-      ? [`${role}: ${pods(0, stay)} ${how}${condition}, because of`, ...because.map((why) => `  ${why}`)]
+    ...(restart ? [`${role}: ${pods(0, stay)} ${how}${condition}, because of`, ...reasons] : []),
+    ...(interruption === "done"
+      ? [`${role}: no restart; the interrupted deployment has already applied`, ...reasons]
       : []),
     ...(live.length > 0 ? [`${role}: no restart (dynamic update)`, ...live.map((key) => `  ${key}`)] : []),
-    ...(!restart && live.length === 0 && before === after ? [`${role}: no restart${done}`] : []),
+    ...(!restart && !interruption && live.length === 0 && before === after ? [`${role}: no restart`] : []),
   ];
 }

@@ -249,8 +249,8 @@ describe("the restart plan after an interrupted deployment", () => {
   });
 
   it("does not announce a restart again that is known to be finished", () => {
-    const [controllers, brokers] = plan(interrupted(), image("kafak"), stored(image("kafak"), 3));
-    assert.equal(controllers, "controllers: no restart; the interrupted deployment has restarted them");
+    const [controllers, , brokers] = plan(interrupted(), image("kafak"), stored(image("kafak"), 3));
+    assert.equal(controllers, "controllers: no restart; the interrupted deployment has already applied");
     assert.match(brokers ?? "", /^brokers: .* restart, one at a time, unless the interrupted deployment has done so/);
     for (const rolledOut of [stored(image("kafak"), 1), stored(image("kafka"), 3)])
       assert.match(plan(interrupted(), image("kafak"), rolledOut)[0] ?? "", /^controllers: .* restart, .*unless/);
