@@ -14,8 +14,10 @@ type Row = readonly [operations: readonly Operation[], resource: Resource, name:
 
 /** Exactly what components/verify asks. Read and Write include Describe; whoever may write in transactions may begin them. */
 const VERIFY: readonly Row[] = [
-  // Who votes and who lags behind; which replicas are moving.
+  // Who votes and who lags behind; which replicas are moving; how full the volumes are.
   [["Describe"], "cluster", CLUSTER_NAME],
+  // Whether the disk guard throttles producers. Kafka requires this right to list quotas, and still hides sensitive broker configs.
+  [["DescribeConfigs"], "cluster", CLUSTER_NAME],
   // Where replicas are, which of them are in sync, and whether configs are as declared.
   [["Describe", "DescribeConfigs"], "topic", "*"],
   // A topic of its own, which it makes where it is missing, and may neither alter nor delete.

@@ -8,6 +8,7 @@ import { shortDigest } from "../shared/digest.ts";
 import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
 import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
+import type { HealthExpectations } from "./health.ts";
 import { verifyRole } from "./job.ts";
 import { renderVerifySpec, type VerifySpec } from "./spec.ts";
 
@@ -17,6 +18,8 @@ export interface KafkaVerifyArgs {
   /** Name of the Job before its hash, and of the ConfigMap. */
   readonly name: string;
   readonly spec: VerifySpec;
+  /** What `deploy verify` checks in addition; the Job itself ignores it. By default nothing. */
+  readonly health?: HealthExpectations;
   /** ConfigMaps of the declared topics. */
   readonly topicFiles: readonly string[];
   /** What the check is about, as plain data: it runs again when any of it changes. */
@@ -33,11 +36,12 @@ const TIMEOUT_MS = 150_000;
 const DEADLINE_SECONDS = 300;
 
 export function verifyObjects(args: Omit<KafkaVerifyArgs, "namespace">): PlatformObject[] {
-  const { name, labels } = args;
+  const { name, labels, health } = args;
   const spec = renderVerifySpec(args.spec);
   const topics = "/etc/kafka-platform/topics";
+  const order = { spec: `${INPUTS}/${SPEC_FILE}`, topics, roundTrip: args.spec.roundTripTopic };
   const pod = agentPod(args.agent, {
-    ...verifyRole.order({ spec: `${INPUTS}/${SPEC_FILE}`, topics, roundTrip: args.spec.roundTripTopic }, TIMEOUT_MS),
+    ...verifyRole.order(health ? { ...order, health } : order, TIMEOUT_MS),
     brokers: args.brokers,
     inputs: { [INPUTS]: [name], [topics]: args.topicFiles },
   });

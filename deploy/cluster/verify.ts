@@ -1,7 +1,14 @@
 /** Whether a running platform is healthy: its verification, run again as the last `up` left it. No engine takes part. */
+import type { V1PodSpec } from "@kubernetes/client-node";
 import { formatProblem } from "../../components/shared/settings/problem.ts";
+import { HEALTH_FLAG, type HealthExpectations } from "../../components/verify/health.ts";
+import type { VerifyOrder } from "../../components/verify/job.ts";
+import { withResults } from "../../components/verify/results.ts";
+import { apiServer } from "../../stacks/apiServer/client.ts";
+import { problemOf } from "../../stacks/apiServer/retry.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { agentPodOf, runOnce } from "./cluster.ts";
+import { checkObjects } from "./objectChecks.ts";
 import { lookAtPods } from "./podLook.ts";
 import { refusedRoutes } from "./refusedRoutes.ts";
 import { stackAccess } from "./stackAccess.ts";
@@ -21,9 +28,12 @@ const SECONDS = 330;
 const WHOLE_LOG = 10_000;
 /** What is not there on a dead node does not come while the checks wait for it. */
 const SHORT = ["--timeout", "10s"];
+const EARLIER_RELEASE =
+  "Disks, throttling, internal topics, claims and the brokers' Services were not checked, because an earlier release deployed this stack. Run `up` to enable these checks.";
 
 /**
- * Runs every check of the verification once, in the cluster, by the login that the platform has for it.
+ * Runs every check of the verification once, in the cluster, by the login that the platform has for it. Adds the checks that a
+ * deployment leaves out, see components/verify/health.ts.
  *
  * @throws Error where the stack has no verification: it is not up, or `verify.enabled` is false
  */
@@ -31,15 +41,31 @@ export async function verify(stack: string, options: EngineOptions = {}): Promis
   const { access, settings, warnings } = stackAccess(stack, options);
   const { namespace, names } = settings;
   const pod = await agentPodOf(access, namespace.name, names.verifyJob);
-  // It helps the reader, so that an account that may not look is no failure.
-  const { stuck } = await lookAtPods(access, [namespace.name]).catch(() => ({ stuck: [] }));
-  if (stuck.length > 0) for (const one of pod.containers) one.command = [...(one.command ?? []), ...SHORT];
+  const expected = healthExpectationsOf(pod);
+  const look = await lookAtPods(access, [namespace.name]).then(
+    ({ stuck }) => ({ stuck, warnings: stuck }),
+    // The look only helps the reader, so an account that may not list pods can still verify.
+    (error: unknown) => ({ stuck: [], warnings: [`Pods that cannot start were not looked for: ${problemOf(error)}`] }),
+  );
+  // The agent of an earlier release has no expectations in its order, and would reject the flag.
+  const flags = [...(expected ? [HEALTH_FLAG] : []), ...(look.stuck.length > 0 ? SHORT : [])];
+  for (const one of pod.containers) one.command = [...(one.command ?? []), ...flags];
   const job = { namespace: namespace.name, name: "verify", pod, seconds: SECONDS, tailLines: WHOLE_LOG };
-  const [{ succeeded, log }, failing] = await Promise.all([runOnce(access, job), failingParts(stack, options)]);
+  const [{ succeeded, log }, failing, objects] = await Promise.all([
+    runOnce(access, job),
+    failingParts(stack, options),
+    expected ? checkObjects(apiServer(access).core, namespace.name, expected) : [],
+  ]);
   const waiting = waitingParts(warnings.map(formatProblem));
   // The checks run inside the cluster, and don't pass the gateway.
   const refused = settings.externalAccess.gateway ? await refusedRoutes(access, [namespace.name]) : [];
-  const lines = [...log.split("\n"), ...refused.map((line) => `failed: ${line}`)];
-  const others = [...stuck, ...waiting, ...failing].filter((line) => !refused.includes(line));
-  return { stack, healthy: succeeded && refused.length === 0, lines, warnings: others };
+  const lines = [...withResults(log.split("\n"), objects), ...refused.map((line) => `failed: ${line}`)];
+  const others = [...look.warnings, ...waiting, ...failing].filter((line) => !refused.includes(line));
+  const healthy = succeeded && refused.length === 0 && objects.every(({ state }) => state !== "FAIL");
+  return { stack, healthy, lines, warnings: expected ? others : [...others, EARLIER_RELEASE] };
+}
+
+function healthExpectationsOf(pod: V1PodSpec): HealthExpectations | undefined {
+  const order = pod.containers[0]?.command?.find((argument) => argument.startsWith("{"));
+  return order === undefined ? undefined : (JSON.parse(order) as VerifyOrder).health;
 }

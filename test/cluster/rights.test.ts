@@ -1,9 +1,13 @@
 /** What roles may do beside topics, what limits do, and names of every kind, by a real broker's own word. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { readQuotas, setRate } from "../../components/balance/guard/guard.ts";
+import { GUARD_RATES, guardRate } from "../../components/balance/guard/quotas.ts";
 import { openOutput } from "../../components/shared/runtime/output.ts";
 import { observeAccess } from "../../components/users/job/observe.ts";
 import { platformAcls } from "../../components/users/platformAcls.ts";
+import type { Check } from "../../components/verify/job/checks.ts";
+import { healthChecks } from "../../components/verify/job/healthChecks.ts";
 import { verify } from "../../components/verify/job/verify.ts";
 import { type VerifySpec } from "../../components/verify/spec.ts";
 import { type Acl, aclText } from "../../kafka/access/acl.ts";
@@ -11,10 +15,13 @@ import { PLATFORM_USERS, ROUND_TRIP_TOPIC, VERIFY_GROUP } from "../../kafka/acce
 import type { Grant } from "../../kafka/access/roles.ts";
 import { ANY_CLIENT } from "../../kafka/access/userFile.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
+import { verification } from "../../stacks/verification.ts";
+import { runRole } from "../support/agentRole.ts";
 import { ATTEMPTS, type Call, mayDo, operationsOn } from "../support/attempts.ts";
 import { topic } from "../support/fixtures.ts";
 import { ADMIN, GuardedBroker, user } from "../support/guardedBroker.ts";
 import { until } from "../support/kube.ts";
+import { load } from "../support/settings.ts";
 
 const USERS = {
   producer: user("writer", {
@@ -145,6 +152,46 @@ describe("rights and limits on a real broker", function () {
     });
     // What is left out is none of this cluster's; see CHECKS.
     assert.equal(said.match(/^skip/gm)?.length, 6, said);
+  });
+
+  it("the verification's own login sees the disk guard's throttle, and still writes its records without waiting", async () => {
+    const options = broker.options(PLATFORM_USERS.verify);
+    const { spec, health } = verification(
+      load({ preset: "none", environment: "dev", kafka: { replicas: 1 } }).settings,
+    );
+    assert.ok(health);
+    const run = (checks: readonly Check[]) =>
+      as(PLATFORM_USERS.verify, (cluster) => {
+        const retry = { deadline: Date.now() + 30_000, say: () => "" };
+        const records = { topic: ROUND_TRIP_TOPIC, records: 10 };
+        return runRole((out) => verify({ cluster, options, spec, topics: undefined, retry }, records, out, checks));
+      });
+    const healthy = await run(healthChecks(health));
+    assert.equal(healthy.code, 0, healthy.lines.join("\n"));
+
+    const throttle = async (rate: number | undefined) => {
+      await setRate(broker.admin, await readQuotas(broker.admin), rate);
+      await until("the guard's quotas", 20, async () => guardRate(await readQuotas(broker.admin)) === rate);
+    };
+    await throttle(Math.min(...GUARD_RATES));
+    try {
+      // Another Job of the same user has written far more than the guard allows, as happens in a cluster without logins.
+      const messages = [{ topic: ROUND_TRIP_TOPIC, partition: 0, value: Buffer.alloc(900_000) }];
+      await until("a throttled write", 20, async () => {
+        const write = (client: Cluster) => (client.call as Call)("any", "Produce", -1, 10_000, messages, {});
+        const answer = await as(PLATFORM_USERS.verify, write);
+        return (answer as { readonly throttleTimeMs: number }).throttleTimeMs > 30_000;
+      });
+      const start = Date.now();
+      const { lines } = await run(healthChecks(health));
+      assert.match(
+        lines.join("\n"),
+        /^FAIL +producers are not throttled: .*\nok .*\nok +records written and read back/m,
+      );
+      assert.ok(Date.now() - start < 20_000, `took ${Date.now() - start} ms`);
+    } finally {
+      await throttle(undefined);
+    }
   });
 
   it("R-USR-13 a limit holds up whoever writes more, and nobody else", async () => {

@@ -28,7 +28,7 @@ export interface FakeJobs {
   /** Name → what is in it. */
   readonly secrets: Map<string, Readonly<Record<string, string>>>;
   readonly configMaps: Map<string, object>;
-  /** `statefulsets` and `persistentvolumeclaims` that there are. */
+  /** `statefulsets`, `services` and `persistentvolumeclaims` that there are. */
   readonly objects: Map<string, readonly object[]>;
   /** A status instead of an answer, or `reset`; whatever was asked is done all the same. */
   disturb: (call: string) => number | "reset" | undefined;
@@ -52,7 +52,7 @@ export async function startJobs(): Promise<FakeJobs> {
     [/^GET .*\/cronjobs$/, () => ({ items: fake.scheduled.map((spec) => ({ spec: { jobTemplate: inJob(spec) } })) })],
     [/^GET .*\/log$/, () => fake.log],
     [
-      /^GET .*\/(statefulsets|persistentvolumeclaims)$/,
+      /^GET .*\/(statefulsets|persistentvolumeclaims|services)$/,
       ([, plural = ""]) => ({ items: fake.objects.get(plural) ?? [] }),
     ],
     [/^POST .*\/namespaces$/, (_, body) => JSON.parse(body) as object],

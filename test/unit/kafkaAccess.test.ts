@@ -146,6 +146,7 @@ describe("what the platform's own users may do", () => {
       'allow Describe on cluster "kafka-cluster" from "*"',
       'allow Describe on group "kafka-platform.verify" from "*"',
       'allow Describe on topic "*" from "*"',
+      'allow DescribeConfigs on cluster "kafka-cluster" from "*"',
       'allow DescribeConfigs on topic "*" from "*"',
       'allow Read on topic "_kafka-platform-verify" from "*"',
       'allow Write on prefixed transactionalId "kafka-platform.verify-" from "*"',

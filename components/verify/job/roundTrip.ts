@@ -17,6 +17,11 @@ export interface RoundTrip {
 
 /** Header whose value tells one run's records from everything else on the topic. */
 const RUN_HEADER = "kafka-platform-run";
+/**
+ * Kafka meters producers by user and client id. Without logins all Jobs are the same user, so with the agent's client id these few
+ * records would wait for the bytes of a restore or a benchmark while the disk guard throttles producers.
+ */
+const CLIENT_ID = "kafka-platform-verify";
 const IS_CONTROL = 0x20;
 const BYTES = 1 << 20;
 
@@ -71,6 +76,7 @@ async function produce(
 ): Promise<Position[]> {
   const producer = new TransactionalProducer({
     ...clientOptions(options),
+    clientId: CLIENT_ID,
     idempotent: true,
     transactionalId: `${VERIFY_GROUP}-${run}`,
     retries: 10,

@@ -3,18 +3,12 @@
 import { explain, retryUntil } from "../../../kafka/client/retry.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
+import { type CheckResult, formatResult, formatSummary } from "../results.ts";
 import { CHECKS, type Check, type Context } from "./checks.ts";
 import { roundTrip } from "./roundTrip.ts";
 
-export interface CheckResult {
-  /** Stays the same in every release; the title may not. */
-  readonly id: string;
-  readonly title: string;
-  readonly state: "ok" | "FAIL" | "skip";
-  /** What was found, why it failed, or why it was skipped. */
-  readonly detail: string;
-  readonly milliseconds: number;
-}
+export { type CheckResult, formatResult };
+
 /** The document of `--json`. */
 export interface VerifyReport {
   readonly outcome: "ok" | "failed";
@@ -46,16 +40,9 @@ export async function verify(
     say(formatResult(result));
   }
   const failed = results.filter((result) => result.state === "FAIL").length;
-  const ok = results.filter((result) => result.state === "ok").length;
-  out.line(`verify: ${ok} ok, ${failed} failed, ${results.length - ok - failed} skipped`);
+  out.line(formatSummary(results));
   out.document({ outcome: failed > 0 ? "failed" : "ok", checks: results } satisfies VerifyReport);
   return failed > 0 ? EXIT.failed : EXIT.ok;
-}
-
-/** `ok    brokers registered: 3/3  (12 ms)`. */
-export function formatResult({ state, title, detail, milliseconds }: CheckResult): string {
-  const time = state === "skip" ? "" : `  (${milliseconds} ms)`;
-  return `${state.padEnd(4)}  ${title}: ${detail}${time}`;
 }
 
 async function answer(check: Check, context: Context): Promise<CheckResult> {

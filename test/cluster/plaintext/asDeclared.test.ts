@@ -98,15 +98,28 @@ describe("three brokers: SelfMonitor's staging case", function () {
       assert.match(log, new RegExp(`^ok +${title}: `, "m"));
     }
     assert.match(log, /^verify: \d+ ok, 0 failed/m);
+    assert.doesNotMatch(log, /disks have room|not throttled/, "a deployment must be able to repair a full disk");
   });
 
   it("R-VAL-18 `npm run deploy -- verify` says the same at any time, and what is wrong as soon as something is", async () => {
     const { healthy, lines } = await platform().stack.verify();
     assert.ok(healthy, lines.join("\n"));
+    for (const title of [
+      "disks have room",
+      "producers are not throttled",
+      "internal topics replicated",
+      "data claims have their size",
+    ]) {
+      assert.match(lines.join("\n"), new RegExp(`^ok +${title}: `, "m"));
+    }
+    await platform().pods.core.deleteNamespacedService({ namespace: platform().stack.namespace, name: "kafka-1" });
     await setTopicConfig(platform().client, "fraud.alerts", "retention.ms", "1000000");
     const after = await platform().stack.verify();
     await setTopicConfig(platform().client, "fraud.alerts", "retention.ms", "7776000000");
+    await platform().up({}, { refresh: true });
+    await platform().pods.core.readNamespacedService({ namespace: platform().stack.namespace, name: "kafka-1" });
     assert.equal(after.healthy, false);
+    assert.match(after.lines.join("\n"), /^FAIL +Services of the brokers exist: found no Service kafka-1\./m);
     assert.match(after.lines.join("\n"), /^FAIL +topics as declared: .*fraud\.alerts/m);
   });
 
