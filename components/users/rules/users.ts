@@ -25,6 +25,7 @@ import {
 import type { Settings } from "../../settings.ts";
 import type { Finding } from "../../shared/settings/problem.ts";
 import { SUBDOMAIN } from "../../shared/settings/values.ts";
+import { SECRET_NAMESPACE_RULES } from "./secretNamespaces.ts";
 
 /** With it `share.version` is on. */
 const SHARE_GROUPS_FROM = "4.2-IV0";
@@ -278,65 +279,7 @@ export const USER_RULES: readonly Rule[] = [
       });
     },
   },
-  {
-    id: "user-namespace-unknown",
-    severity: ERROR,
-    overridable: false,
-    summary: "A user's Secret is created in declared client namespaces.",
-    check: (settings) => {
-      const known = Object.keys(settings.clients.namespaces);
-      return presentUsers(settings).flatMap(({ name, user }) =>
-        user.namespaces
-          .filter((namespace) => !known.includes(namespace))
-          .map((namespace) => ({
-            path: userPath(name, "namespaces"),
-            found: JSON.stringify(namespace),
-            expected: known.length === 0 ? "a namespace of clients.namespaces" : known.join(" or "),
-            remedy: `declare clients.namespaces.${namespace}, or correct the name`,
-          })),
-      );
-    },
-  },
-  {
-    id: "user-without-namespace",
-    severity: WARNING,
-    overridable: true,
-    summary: "Each user's Secret is created in at least one namespace.",
-    check: (settings) =>
-      logsIn(settings)
-        ? presentUsers(settings)
-            .filter(({ user }) => user.namespaces.length === 0 && (user.password !== false || user.serviceAccounts))
-            .map(({ name }) => ({
-              path: userPath(name, "namespaces"),
-              found: "none, so that nobody gets its Secret",
-              expected: "a namespace of clients.namespaces",
-              remedy:
-                "for clients outside the cluster declare one such as clients.namespaces.partners: { create: true }",
-            }))
-        : [],
-  },
-  {
-    id: "login-in-every-namespace",
-    severity: WARNING,
-    overridable: true,
-    summary: "A user's Secret is created in the namespaces of its applications, not in all client namespaces.",
-    check: (settings) => {
-      const all = Object.keys(settings.clients.namespaces);
-      const everywhere = presentUsers(settings).filter(
-        ({ user }) => user.namespaces.length === all.length && user.password !== false,
-      );
-      const [first] = everywhere;
-      if (all.length < 2 || !first) return [];
-      return [
-        {
-          path: userPath(first.name, "namespaces"),
-          found: `all ${all.length}, as for ${everywhere.length} of the users`,
-          expected: "the namespaces of its applications",
-          remedy: `set ${userPath(first.name, "namespaces")}=[${all[0] ?? ""}]`,
-        },
-      ];
-    },
-  },
+  ...SECRET_NAMESPACE_RULES,
   {
     id: "credential-without-previous",
     severity: ERROR,

@@ -3,6 +3,8 @@
 import type { Settings } from "../../../components/settings.ts";
 import { formatPath } from "../../../components/shared/settings/path.ts";
 import type { Finding } from "../../../components/shared/settings/problem.ts";
+import { namespacesWithoutTeam, teamOfNamespace } from "../../../components/users/secretNamespaces.ts";
+import { secretName } from "../../../kafka/access/secrets.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import {
   CHANGE,
@@ -52,9 +54,31 @@ function loginsTakenAway(previous: AppliedSettings, next: Settings): Finding[] {
     const now = next.users.items[name];
     if (now === undefined || [user.state, now.state].includes("absent")) return [];
     const lost = user.namespaces.filter((namespace) => stays(namespace) && !now.namespaces.includes(namespace));
-    return lost.map((namespace) => finding(formatPath(["users", "items", name, "namespaces"]), namespace));
+    const path = formatPath(["users", "items", name, "namespaces"]);
+    const wasEverywhere = namespacesWithoutTeam(previous).every((namespace) => user.namespaces.includes(namespace));
+    return lost.map((namespace) => {
+      const team = teamOfNamespace(next, namespace);
+      const isLeak = team !== undefined && user.team === undefined && wasEverywhere;
+      return isLeak ? takenFromTeam(next, name, namespace, team) : finding(path, namespace);
+    });
   });
   return [...namespaces, ...accounts, ...users];
+}
+
+/**
+ * By default a user's Secret is created in every client namespace, including those of teams. The rule `team-gets-login` asks to correct
+ * that, so the correction is announced in the plan and not refused.
+ */
+function takenFromTeam(next: Settings, user: string, namespace: string, team: string): Finding {
+  // An override hides the warnings of its rule, but prints its errors as warnings. The deletion must be printed in both cases.
+  const isAllowed = next.allowUnsafe.some(({ rule }) => rule === "address-removed");
+  return {
+    ...(isAllowed ? {} : { severity: "warning" }),
+    path: formatPath(["users", "items", user, "namespaces"]),
+    found: `without ${namespace}, so Secret ${secretName(next.names.client, user)} is deleted from this namespace of team ${team}`,
+    expected: "that no application there uses the Secret",
+    remedy: `if an application does, ask team ${team} to declare its own user for that application first`,
+  };
 }
 
 export const IDENTITY_RULES: readonly ChangeRule[] = [

@@ -7,6 +7,7 @@ import type { Finding } from "../../../components/shared/settings/problem.ts";
 import { LIMIT_RULES, limitProblems } from "../../../components/teams/request/limits.ts";
 import { type Clash, clashes } from "../../../components/teams/request/owner.ts";
 import { ALL } from "../../../components/teams/request/rule.ts";
+import { namespacesRemedy } from "../../../components/users/secretNamespaces.ts";
 import { ownedTopicKey } from "../../../kafka/ownedKeys.ts";
 import { logsIn } from "../../../kafka/security/modes.ts";
 
@@ -147,7 +148,7 @@ export const TEAM_RULES: readonly Rule[] = [
           path: formatPath(["users", "items", user, "namespaces"]),
           found: `all client namespaces, and so ${shared} of team ${team.name}`,
           expected: "the namespaces of its applications",
-          remedy: `state them, or take ${formatPath(["clients", "namespaces", shared])} out`,
+          remedy: namespacesRemedy(settings, user),
         }));
       }),
   },

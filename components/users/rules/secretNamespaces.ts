@@ -1,0 +1,71 @@
+/** Rules for the namespaces in which a user's Secret is created. */
+import { logsIn } from "../../../kafka/security/modes.ts";
+import { ERROR, presentUsers, type Rule, userPath, WARNING } from "../../rule.ts";
+import { namespacesRemedy, namespacesWithoutTeam } from "../secretNamespaces.ts";
+
+export const SECRET_NAMESPACE_RULES: readonly Rule[] = [
+  {
+    id: "user-namespace-unknown",
+    severity: ERROR,
+    overridable: false,
+    summary: "A user's Secret is created in declared client namespaces.",
+    check: (settings) => {
+      const known = Object.keys(settings.clients.namespaces);
+      const suggested = namespacesWithoutTeam(settings);
+      return presentUsers(settings).flatMap(({ name, user }) =>
+        user.namespaces
+          .filter((namespace) => !known.includes(namespace))
+          .map((namespace) => ({
+            path: userPath(name, "namespaces"),
+            found: JSON.stringify(namespace),
+            expected: suggested.length === 0 ? "a namespace of clients.namespaces" : suggested.join(" or "),
+            remedy: `declare clients.namespaces.${namespace}, or correct the name`,
+          })),
+      );
+    },
+  },
+  {
+    id: "user-without-namespace",
+    severity: WARNING,
+    overridable: true,
+    summary: "Each user's Secret is created in at least one namespace.",
+    check: (settings) =>
+      logsIn(settings)
+        ? presentUsers(settings)
+            .filter(({ user }) => user.namespaces.length === 0 && (user.password !== false || user.serviceAccounts))
+            .map(({ name }) => ({
+              path: userPath(name, "namespaces"),
+              found: "none, so that nobody gets its Secret",
+              expected: "a namespace of clients.namespaces",
+              remedy:
+                "for clients outside the cluster declare one such as clients.namespaces.partners: { create: true }",
+            }))
+        : [],
+  },
+  {
+    id: "login-in-every-namespace",
+    severity: WARNING,
+    overridable: true,
+    summary: "A user's Secret is created in the namespaces of its applications, not in all client namespaces.",
+    check: (settings, { running }) => {
+      const all = Object.keys(settings.clients.namespaces);
+      // A team's users always get their Secret in the team's namespaces, so there is nothing to set for them.
+      const everywhere = presentUsers(settings).filter(
+        ({ user }) => user.team === undefined && user.namespaces.length === all.length && user.password !== false,
+      );
+      const [first] = everywhere;
+      if (all.length < 2 || !first) return [];
+      const deployed = running()?.users?.items[first.name]?.namespaces ?? [];
+      const isGuarded = namespacesWithoutTeam(settings).filter((name) => deployed.includes(name)).length > 1;
+      const override = isGuarded ? "; this deletes a deployed Secret, so also allow address-removed for a day" : "";
+      return [
+        {
+          path: userPath(first.name, "namespaces"),
+          found: `all ${all.length}, as for ${everywhere.length} of the users`,
+          expected: "the namespaces of its applications",
+          remedy: namespacesRemedy(settings, first.name) + override,
+        },
+      ];
+    },
+  },
+];
