@@ -45,6 +45,26 @@ export const MAGNITUDE_RULES: readonly Rule[] = [
       }),
   },
   {
+    id: "percent-as-ratio",
+    severity: WARNING,
+    overridable: true,
+    summary:
+      "`kafka.rebalance.within` is a percentage. Cruise Control's balance threshold of 1.1 corresponds to `within: 10`.",
+    check: ({ kafka: { rebalance } }) => {
+      const { within } = rebalance;
+      if (within <= 1 || within >= 2) return [];
+      const percent = Math.max(1, Math.round((within - 1) * 100));
+      return [
+        {
+          path: "kafka.rebalance.within",
+          found: `${within}, which moves replicas as soon as a broker is ${within} % over the average`,
+          expected: `a percentage, such as ${percent} for ${within} times the average`,
+          remedy: `set kafka.rebalance.within=${percent}`,
+        },
+      ];
+    },
+  },
+  {
     id: "retention-under-check",
     severity: WARNING,
     overridable: true,

@@ -195,6 +195,21 @@ export const CAPACITY: Cases = {
       says: "2.41 cores",
     },
   ],
+  "quota-under-growth": [
+    {
+      what: "a quota that rejects the expansion of the data volumes",
+      bad: {
+        kafka: { storage: { data: "100Gi", max: "1Ti" } },
+        namespace: { quota: { cpu: "20", memory: "40Gi", storage: "340Gi" } },
+      },
+      good: {
+        kafka: { storage: { data: "100Gi", max: "1Ti" } },
+        namespace: { quota: { cpu: "20", memory: "40Gi", storage: "3102Gi" } },
+      },
+      at: "namespace.quota.storage",
+      says: "set namespace.quota.storage=3102Gi",
+    },
+  ],
   "limit-range-too-small": [
     {
       what: "a LimitRange below the largest container",

@@ -18,6 +18,15 @@ export const MAGNITUDES: Cases = {
       says: "set kafka.resources.requests.cpu=500m",
     },
   ],
+  "percent-as-ratio": [
+    {
+      what: "a balance threshold that is written as a ratio",
+      bad: { kafka: { rebalance: { within: 1.1, schedule: "0 2 * * *" } } },
+      good: { kafka: { rebalance: { within: 10, schedule: "0 2 * * *" } } },
+      at: "kafka.rebalance.within",
+      says: "set kafka.rebalance.within=10",
+    },
+  ],
   "bytes-without-unit": [
     {
       what: "a topic that keeps 10 bytes",
