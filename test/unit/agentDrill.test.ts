@@ -55,6 +55,13 @@ describe("R-DR-05 a restore drill", () => {
     assert.deepEqual(proven, { orders: 1 });
   });
 
+  it("reports a damaged note of the previous drill once, and replaces it", async () => {
+    await night();
+    damage("dev/drills/v1/orders.json", (bytes) => bytes.subarray(0, 5));
+    assert.match((await night()).text, /drills\/v1\/orders\.json is damaged/);
+    assert.doesNotMatch((await night()).text, /damaged/);
+  });
+
   it("finds a record that the topic would not take back", async () => {
     const topic = log.topics.get("orders");
     assert.ok(topic);

@@ -1,7 +1,7 @@
 /** Clients that change over, step by step: what is cut off in between, or was done before, costs no record and no position. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Connection, Reader, Writer } from "@platformatic/kafka";
+import { AuthenticationError, type Connection, Reader, Writer } from "@platformatic/kafka";
 import type { Connector } from "../../components/connect/config/connector.ts";
 import { planConnectors } from "../../components/connect/job/plan.ts";
 import { switchBack } from "../../components/mirrorMaker/dr/back.ts";
@@ -366,6 +366,30 @@ describe("clients that change over to the stack", () => {
     assert.match(said.at(-1) ?? "", /--source-lost/);
     assert.equal(await switchFromLost(scene, ALL), EXIT.ok, said.join("\n"));
     assert.deepEqual(here.valuesOf("orders"), ["a"]);
+  });
+
+  it("are not told to fail over from a running cluster that rejects the login, but can still do so", async () => {
+    const { old, scene, said, workers } = await changingKafkas();
+    old.write("orders", "a");
+    workers.copy();
+    old.before = () => {
+      throw new AuthenticationError("invalid credentials");
+    };
+    await assert.rejects(switchOver(scene, ALL), /is running, but rejects the login \(invalid credentials\)/);
+    assert.doesNotMatch(said.join("\n"), /--source-lost/);
+    assert.equal(await switchFromLost(scene, ALL), EXIT.ok, said.join("\n"));
+    assert.match(said.join("\n"), /^! the source cluster is running/m);
+  }).timeout(30_000);
+
+  it("are told by the status if it could not check which topics are closed to writers", async () => {
+    const { old, scene, said } = await changingKafkas();
+    const before = old.before;
+    old.before = (name) => {
+      before(name);
+      if (name === "DescribeAcls") throw new Error("not authorized");
+    };
+    await tellStatus(scene, { here: "eu", note: false });
+    assert.match(said.join("\n"), /not checked whether topics are closed to writers at old: not authorized/);
   });
 
   it("may write where they were after any failure before they have changed over", async () => {

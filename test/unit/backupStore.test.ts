@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -241,6 +241,13 @@ describe("keys to a bucket", () => {
     await assert.rejects(findKeys(folder, "x", {}), /has no AWS_SECRET_ACCESS_KEY/);
     writeFileSync(join(folder, "AWS_SECRET_ACCESS_KEY"), "secret");
     assert.deepEqual(await findKeys(folder, "x", {}), { accessKeyId: "id", secretAccessKey: "secret" });
+  });
+
+  it("are not used without a session token that exists but cannot be read", async () => {
+    const secret = mkdtempSync(join(folder, "unreadable-"));
+    for (const key of ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"]) writeFileSync(join(secret, key), "value");
+    mkdirSync(join(secret, "AWS_SESSION_TOKEN"));
+    await assert.rejects(findKeys(secret, "x", {}), /EISDIR/);
   });
 
   describe("that AWS lends to the ServiceAccount's role", () => {

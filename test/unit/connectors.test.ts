@@ -36,6 +36,8 @@ class SmallConnect {
   reading = 0;
   /** Whether its plugin fails at each check. */
   broken = false;
+  /** Whether the plugin's checks begin to fail when a task has failed. */
+  breaksOnFailure = false;
   checks = 0;
   #server: Server | undefined;
 
@@ -99,6 +101,7 @@ class SmallConnect {
     if (!expand.includes("status")) return { info: { config } };
     const failed = state === "RUNNING" && this.failures > 0;
     if (failed) this.failures -= 1;
+    if (failed && this.breaksOnFailure) this.broken = true;
     const url = resolved(config["url"] ?? "dr");
     const trace = `java.lang.Exception: no\nCaused by: java.net.UnknownHostException: ${url}`;
     const task = failed ? { id: 0, state: "FAILED", trace } : { id: 0, state };
@@ -215,6 +218,15 @@ describe("agent connectors", () => {
     assert.equal(await run(connector("a", { config: { "connector.class": "Mirror", url: url("shop") } })), EXIT.failed);
     assert.ok(said.includes(`UnknownHostException: ${url("shop")}`), said);
     assert.ok(!said.includes(SECRET), said);
+  });
+
+  it("withholds a failed task's reason if the workers cannot say which secrets it may contain", async () => {
+    const url = "jdbc:shop:${secret:/logins/a.login:password}@db/shop";
+    connect.failures = 100;
+    connect.breaksOnFailure = true;
+    assert.equal(await run(connector("a", { config: { "connector.class": "Mirror", url } })), EXIT.failed);
+    assert.ok(!said.includes(SECRET), said);
+    assert.match(said, /failed: a: the reason is not shown/);
   });
 
   it("asks a few times only where a plugin fails as it checks the settings", async () => {

@@ -80,7 +80,7 @@ async function drillTopic(
   const sum = { objects: 0, records: 0, bytes: 0, compared: 0 };
   const problems: string[] = [];
   try {
-    const note = await readNote(store, topic);
+    const note = await readNote(store, topic, out.line);
     const inventory = await takeInventory(store, topic, note, sample);
     // After the objects were listed: what Kafka has deleted by then is no loss of the archive's.
     const original = await retryUntil(`partitions of ${topic}`, retry(), () => topicOf(cluster, topic));

@@ -17,12 +17,13 @@ const NOTHING: Note = { last: "", damaged: [], covered: {} };
 
 const keyOf = ({ prefix }: Store, topic: string): string => `${prefix}drills/v1/${topic}.json`;
 
-export async function readNote(store: Store, topic: string): Promise<Note> {
+/** @param say is told if the note is damaged, because the drill then misses objects that were lost since the previous drill */
+export async function readNote(store: Store, topic: string, say?: (line: string) => void): Promise<Note> {
   const text = await store.bucket.get(keyOf(store, topic));
   try {
     return text === undefined ? NOTHING : { ...NOTHING, ...(JSON.parse(text) as Partial<Note>) };
   } catch {
-    // It may be what is damaged.
+    say?.(`! ${keyOf(store, topic)} is damaged, so this drill cannot compare the archive with the previous drill`);
     return NOTHING;
   }
 }

@@ -37,8 +37,9 @@ function mountedKeys(folder: string): Keys {
   const read = (file: string): string | undefined => {
     try {
       return readFileSync(join(folder, file), "utf8").trim();
-    } catch {
-      return undefined;
+    } catch (error) {
+      if (error instanceof Error && "code" in error && error.code === "ENOENT") return undefined;
+      throw error;
     }
   };
   const [accessKeyId, secretAccessKey, sessionToken, ca] = [FILES.id, FILES.secret, FILES.token, FILES.ca].map(read);

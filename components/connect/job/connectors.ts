@@ -5,7 +5,7 @@ import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import type { Connector } from "../config/connector.ts";
 import { settingProblems } from "./check.ts";
-import { hideSecrets } from "./hidden.ts";
+import { hasReferences, hideSecrets } from "./hidden.ts";
 import { type ConnectorChange, isSwitched, planConnectors } from "./plan.ts";
 import type { ConnectApi, ConnectorInfo } from "./rest.ts";
 
@@ -117,10 +117,17 @@ async function allRun(api: ConnectApi, names: readonly string[], retry: RetryOpt
   }
 }
 
+const WITHHELD =
+  "the reason is not shown, because it may contain a secret; see the connector's status or the workers' log";
+
 /** A task's own reason may hold what its settings refer to, and only the workers know that. */
 async function withoutSecrets(api: ConnectApi, config: ConnectorInfo["config"], reason: string): Promise<string> {
-  const checked = await api.validate(config).catch(() => []);
-  return hideSecrets(config, checked)(reason);
+  try {
+    return hideSecrets(config, await api.validate(config))(reason);
+  } catch {
+    // Without the resolved settings the secrets cannot be recognized, and the error of the validation may repeat them too.
+    return hasReferences(config) ? WITHHELD : reason;
+  }
 }
 
 /** @param settled whether tasks would be there by now */

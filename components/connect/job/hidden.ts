@@ -11,6 +11,9 @@ const REFERENCE = /\$\{[^{}:]*:[^{}]*\}/g;
 
 const refers = (text: string | undefined): boolean => text !== undefined && text.search(REFERENCE) >= 0;
 
+/** Whether any setting refers to a secret. */
+export const hasReferences = (config: Config): boolean => Object.values(config).some(refers);
+
 const escape = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 
 /** What stands in a resolved text in the place of each reference of the declared one. */

@@ -1,8 +1,10 @@
 /** A failover, when the source is gone: with what is there, and with what is known to be missing. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { askVersions, type Cluster } from "../../../kafka/client/connection.ts";
+import { explain } from "../../../kafka/client/retry.ts";
 import { count, some } from "../../../kafka/values/words.ts";
 import type { Output } from "../../shared/runtime/output.ts";
+import { isAuthenticationFailure } from "../../users/job/changes.ts";
 import { type Ends, type Logs } from "./arrival.ts";
 import { type KnownEnds, readKnownEnds } from "./knownEnds.ts";
 import { openLogs } from "./partition.ts";
@@ -11,13 +13,24 @@ import { lastOf } from "./search.ts";
 const TRIES = 3;
 const PAUSE_MS = 2_000;
 
-/** Whether any broker of a cluster answers, asked a few times. */
+/** A cluster that rejects the login is running, so it must not be mistaken for a lost cluster. */
+export class LoginRejectedError extends Error {}
+
+/**
+ * Whether any broker of a cluster answers, asked a few times.
+ * @throws LoginRejectedError if a broker answers by rejecting the login
+ */
 export async function answers(cluster: Cluster): Promise<boolean> {
   for (let tried = 1; ; tried += 1) {
     try {
       await askVersions(cluster);
       return true;
-    } catch {
+    } catch (error) {
+      if (tried === TRIES && isAuthenticationFailure(error)) {
+        throw new LoginRejectedError(
+          `the source cluster is running, but rejects the login (${explain(error)}). Correct the Secret of that cluster in mirrorMaker.clusters`,
+        );
+      }
       if (tried === TRIES) return false;
       await sleep(PAUSE_MS);
     }

@@ -23,7 +23,7 @@ import { forgetEnded, keepEnded, readEnded } from "./ended.ts";
 import { sourceOf } from "./flow.ts";
 import { groupsOf } from "./groups.ts";
 import { lessKept } from "./keeping.ts";
-import { answers, newestOf, tellLoss } from "./lost.ts";
+import { answers, LoginRejectedError, newestOf, tellLoss } from "./lost.ts";
 import { openLogs } from "./partition.ts";
 import { raiseProducerIds } from "./producerIds.ts";
 import { changeAlong, copiedTopics, deniedTopics, endsOf, type Scene, stayingTopics } from "./scene.ts";
@@ -233,7 +233,13 @@ export async function takeBack(scene: Scene, { topics: chosen, yes }: SwitchOpti
 /** The failover: clients go on with what was copied. */
 export async function switchFromLost(scene: Scene, { yes }: SwitchOptions): Promise<ExitCode> {
   const { flow, from, to, workers, copiers, retry, out } = scene;
-  if (await answers(from)) {
+  const isRunning = await answers(from).catch((error: unknown) => {
+    if (!(error instanceof LoginRejectedError)) throw error;
+    // A source that was rebuilt without its users rejects the login too, and that must not block the failover.
+    out.line(`! ${error.message}. If it still has its records, a failover loses those that were not copied`);
+    return false;
+  });
+  if (isRunning) {
     out.error(`refused: ${flow.from} answers, so nothing has to be lost: leave out --source-lost`);
     return EXIT.refused;
   }

@@ -1,5 +1,6 @@
 /** The roles that move no client: `dr-status` and `dr-rehearse`. */
 
+import { explain } from "../../../kafka/client/retry.ts";
 import { count } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import { connectorsNow, copyProblem, hasSwitched } from "./copying.ts";
@@ -51,7 +52,11 @@ export async function tellStatus(
   for (const stay of staying) (stay.isUnmeant ? out.error : out.line)(stayLine(flow, stay));
   for (const line of await lessKept(endsOf(scene, topics), flow)) out.line(line);
   // A login that only copies may lack the right to see it.
-  const moved = isStandby ? await deniedTopics(scene, topics).catch(() => []) : [];
+  const notChecked = (error: unknown): string[] => {
+    out.line(`not checked whether topics are closed to writers at ${flow.from}: ${explain(error)}`);
+    return [];
+  };
+  const moved = isStandby ? await deniedTopics(scene, topics).catch(notChecked) : [];
   if (moved.length > 0) out.line(`no longer written to at ${flow.from}: ${moved.join(", ")}`);
   const outside = isStandby && scene.sharedHost ? await outsideState(changeAlong(scene, topics, 0)) : undefined;
   const { problems = [], opening = [] } = outside ?? {};
