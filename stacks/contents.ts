@@ -20,6 +20,7 @@ import { verifyObjects } from "../components/verify/objects.ts";
 import { teamSecret } from "../kafka/access/secrets.ts";
 import { phaseFacts } from "../kafka/coordination.ts";
 import { metricsMaps } from "../kafka/metrics.ts";
+import { messageOf } from "../kafka/values/words.ts";
 import { catalogues } from "./catalogues.ts";
 import { clientNamespaces } from "./clientNamespaces.ts";
 import * as cluster from "./cluster.ts";
@@ -183,14 +184,41 @@ const NO_PROGRAMS: ClusterPrograms = {
 /** What an `up` knows of itself where there is none. */
 export const FIRST_UP: RolloutRecord = { format: 2, number: 1, begun: [], isNew: true };
 
-/**
- * The same for rules, which look at settings before there is an `up`: what only that one knows makes no difference to them. None for
- * settings that nothing can be made of, such as an unknown release of Kafka: another rule says so.
- */
-export const objectsOf = onceEach((settings: Settings): Group[] => {
+/** A component has thrown while it described its objects. */
+export class ObjectsError extends Error {
+  constructor(cause: unknown) {
+    super(`The stack's Kubernetes objects could not be generated from its settings: ${messageOf(cause)}`, { cause });
+  }
+}
+
+/** The failure is remembered too, because many rules ask for the objects of the same settings. */
+const objectsOrError = onceEach((settings: Settings): Group[] | ObjectsError => {
   try {
     return platformObjects(stackOf(settings, NO_PROGRAMS, FIRST_UP));
-  } catch {
-    return [];
+  } catch (error) {
+    return new ObjectsError(error);
   }
 });
+
+/**
+ * The objects for rules, which check settings before a deployment. Values that only a deployment knows make no difference to them.
+ * @throws ObjectsError if a component throws, for example on an unknown release of Kafka
+ */
+export function objectsOf(settings: Settings): Group[] {
+  const objects = objectsOrError(settings);
+  if (objects instanceof ObjectsError) throw objects;
+  return objects;
+}
+
+/**
+ * Reads from the objects of the settings that were applied last. This release may be unable to describe the settings of an earlier
+ * release, and that must not block the deployment that corrects them.
+ */
+export function fromPreviousObjects<T>(read: () => T[]): T[] {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ObjectsError) return [];
+    throw error;
+  }
+}

@@ -11,6 +11,7 @@ import { formatPath } from "../../components/shared/settings/path.ts";
 import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
 import { messageOf } from "../../kafka/values/words.ts";
 import { lazyClient } from "../apiServer/lazyClient.ts";
+import { fromPreviousObjects } from "../contents.ts";
 import { type Named, namedObjects } from "../settings/rules/names.ts";
 import { appliedValues, settingsBefore } from "./appliedSettings.ts";
 import type { LastUp } from "./read.ts";
@@ -34,14 +35,20 @@ const MARK = Object.entries(ownPods({}));
 export const textOf = ({ kind, namespace, name }: PlacedObject): string => [kind, namespace, name].join(" ");
 
 /**
+ * @param hasAnswered whether the API server has answered the look for volumes
  * @returns warnings, where nobody could look or an empty namespace is taken over
  * @throws SettingsError that names what is somebody else's
  */
-export async function checkOwners(last: LastUp, next: Settings, find: Find = findInCluster): Promise<Problem[]> {
+export async function checkOwners(
+  last: LastUp,
+  next: Settings,
+  find: Find = findInCluster,
+  hasAnswered = false,
+): Promise<Problem[]> {
   if (process.env[TAKES_OVER] === "true") return [];
   const before = previousSettings(last, next);
   if (before !== undefined && sameValues(last, next)) return [];
-  const [old, now] = [before ? sharedObjects(before) : [], sharedObjects(next)];
+  const [old, now] = [before ? fromPreviousObjects(() => sharedObjects(before)) : [], sharedObjects(next)];
   const known = new Set(old.map(textOf));
   const added = now.filter((one) => !known.has(textOf(one)));
   // One that stays, and is made no more, is let go of.
@@ -52,8 +59,8 @@ export async function checkOwners(last: LastUp, next: Settings, find: Find = fin
   try {
     found = await find(next, [...added, ...deleted]);
   } catch (error) {
-    // Before the first `up` somebody has looked for volumes as well, and said so.
-    return before ? [notSeen(messageOf(error))] : [];
+    // If the look for volumes before a first deployment got no answer either, it has already warned.
+    return before || hasAnswered ? [notSeen(messageOf(error))] : [];
   }
   const problems = [
     ...added.flatMap((one, index) => problemOf(one, found[index], next)),

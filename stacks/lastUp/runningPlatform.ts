@@ -11,6 +11,7 @@ import type { DrawnValues } from "../../components/shared/drawn.ts";
 import { ownPods, selector } from "../../components/shared/labels.ts";
 import { IN_STACK } from "../../components/shared/scope.ts";
 import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
+import { messageOf } from "../../kafka/values/words.ts";
 import { lazyClient } from "../apiServer/lazyClient.ts";
 import { isKnown } from "./engineCalls.ts";
 import type { LastUp } from "./read.ts";
@@ -39,7 +40,8 @@ export const brokersInCluster: FindBrokers = async ({ kubernetes, namespace: { n
 
 /**
  * Registers the Stash of what was drawn before, as the first resource: it changes nothing in the cluster.
- * @throws SettingsError where the namespace has brokers that another state has made
+ * @param hasVolumes whether the API server has just listed volumes of a platform in the namespace
+ * @throws SettingsError where the namespace has brokers that another state has made; Error if it has volumes, and the brokers cannot be listed
  */
 export async function beginState(
   last: LastUp,
@@ -47,10 +49,18 @@ export async function beginState(
   former: DrawnValues,
   find: FindBrokers,
   scope = IN_STACK,
+  hasVolumes = false,
 ): Promise<pulumi.Stash> {
   const isFirst = last.applied === undefined && last.record === undefined && process.env[TAKES_OVER] !== "true";
-  // Where the API server doesn't answer, the look for volumes has warned of it.
-  const all = isFirst ? await find(settings).catch(() => []) : [];
+  const unanswered = (error: unknown): RunningBrokers[] => {
+    // Either no broker can run here, or the look for volumes got no answer either and has warned of it.
+    if (!hasVolumes) return [];
+    throw new Error(
+      `Namespace ${settings.namespace.name} has volumes of a platform, and its StatefulSets could not be listed to check whether that platform still runs: ${messageOf(error)}. Check your permissions, and run the command again.`,
+      { cause: error },
+    );
+  };
+  const all = isFirst ? await find(settings).catch(unanswered) : [];
   const running = all.find(({ name }) => name === settings.names.brokers) ?? all[0];
   if (running === undefined) return writeFormer(former, scope);
   const stash = writeFormer({ ...former, [FOUND]: running.uid }, scope);

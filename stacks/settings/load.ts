@@ -38,7 +38,7 @@ export interface LoadedSettings {
 /**
  * Merges, parses, resolves and checks.
  * @param stackFile plain data; nothing about it is taken for granted
- * @throws SettingsError with every problem at once
+ * @throws SettingsError with every problem at once; ObjectsError if a component throws although no rule refuses the settings
  */
 export function loadSettings(stackFile: SettingsInput | Tree, options: LoadOptions): LoadedSettings {
   const { parsed, layers, tree, problems, declared, located, refused } = withTeams(
@@ -49,13 +49,16 @@ export function loadSettings(stackFile: SettingsInput | Tree, options: LoadOptio
   let applied: Settings | undefined;
   const running = () => (applied ??= options.running?.(settings));
   const context = { parsed, today: options.today, running, ...lookUps(layers) };
+  const failures: Error[] = [];
   // A topic that was refused has said why: it is not unknown to others.
-  const found = checkRules(settings, context).filter(
+  const found = checkRules(settings, context, (error) => failures.push(error)).filter(
     (problem) => !(/unknown/.test(problem.rule) && refused.has(problem.found.replace(/^"|"$/g, ""))),
   );
   const isRefused = found.some(({ severity }) => severity === "error");
   const all = [...problems, ...(isRefused ? asItRuns(found, settings, running(), context) : found).map(located)];
   if (all.some(({ severity }) => severity === "error")) throw new SettingsError(all);
+  // A component may throw on settings that a rule refuses, and then the rule explains more. Otherwise some rules have not run.
+  if (failures[0]) throw failures[0];
   return {
     settings,
     warnings: all,

@@ -135,6 +135,13 @@ describe("what is there before a stack makes it", () => {
     assert.match(warning?.found ?? "", /ECONNREFUSED/);
   });
 
+  it("is reported as unchecked before a first deployment, unless the look for volumes has already warned", async () => {
+    const failing: Find = () => Promise.reject(new Error("the API server answers 500"));
+    const [warning] = await checkOwners({}, settings(shop(true)), failing, true);
+    assert.match(warning?.found ?? "", /answers 500/);
+    assert.deepEqual(await checkOwners({}, settings(shop(true)), failing, false), []);
+  });
+
   it("is left to the provider in a Node that Kubernetes' client can't load in, which would end the program", async () => {
     const own = Object.getOwnPropertyDescriptor(zlib, "createZstdDecompress") ?? {};
     Reflect.deleteProperty(zlib, "createZstdDecompress");

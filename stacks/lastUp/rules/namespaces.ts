@@ -1,6 +1,7 @@
 /** Ceilings of the namespace: they hold from the first moment of an `up`, while the pods are still those of before it. */
 
 import type { Settings } from "../../../components/settings.ts";
+import { fromPreviousObjects } from "../../contents.ts";
 import { limitRangeProblems, quotaProblems } from "../../settings/rules/namespaces.ts";
 import { CHANGE, type ChangeRule, ERROR } from "./rule.ts";
 
@@ -16,8 +17,10 @@ export const NAMESPACE_CHANGE_RULES: readonly ChangeRule[] = [
     check: (previous, next) => {
       const running: Settings = { ...next, ...previous };
       // What is too small anyway has its own rule.
-      const known = new Set([...problems(running), ...problems(next)].map(({ path }) => path));
-      return problems({ ...running, namespace: next.namespace })
+      const known = new Set(
+        [...fromPreviousObjects(() => problems(running)), ...problems(next)].map(({ path }) => path),
+      );
+      return fromPreviousObjects(() => problems({ ...running, namespace: next.namespace }))
         .filter(({ path }) => !known.has(path))
         .map((problem) => ({
           ...problem,
