@@ -24,7 +24,8 @@ export const ALERTS = {
     expr: ({ of }, threshold) => `min by (broker) (${of("kafka_broker_disk_full_seconds")}) < ${threshold}`,
   },
   KafkaDiskGuardDown: {
-    summary: "The disk guard is not running: nothing expands volumes or throttles producers",
+    summary:
+      "The disk guard is not running or cannot check the brokers: nothing expands volumes or throttles producers",
     runbook: "alerts.md#disks",
     threshold: 1,
     unit: "pods",

@@ -35,12 +35,17 @@ export const guardRole = orderedRole<GuardOrder>({
   async run(order, { env, connected, stopped, out }) {
     const signal = stopped();
     const { DiskGuard } = await import("./guard/guard.ts");
+    const { impatiently } = await import("./guard/connect.ts");
+    const { serveReadiness } = await import("./guard/readiness.ts");
     const { ownClaims } = await import("../rollout/volumes/kubernetes.ts");
     const { ownApi } = await import("../shared/runtime/apiServer.ts");
     const say = (line: string): void => {
       out.line(`${new Date().toISOString()} ${line}`);
     };
-    await new DiskGuard(order, order.expand ? ownClaims(ownApi(env)) : undefined, say).run(connected, signal);
+    const guard = new DiskGuard(order, order.expand || order.declared ? ownClaims(ownApi(env)) : undefined, say);
+    const server = order.port === undefined ? undefined : await serveReadiness(order.port, () => guard.isWatching());
+    await guard.run(impatiently(connected), signal);
+    server?.close();
     return EXIT.ok;
   },
 });
@@ -49,12 +54,10 @@ export const unguardRole = orderedRole<{ readonly after: number }>({
   name: "unguard",
   description: "Remove the quotas of a disk guard that is switched off, after so many milliseconds for its pod to end",
   async run({ after }, { connected, retry, out }) {
-    const { readQuotas, setRate } = await import("./guard/guard.ts");
+    const { removeGuardQuotas } = await import("./guard/quotaRequests.ts");
     const { retryUntil } = await import("../../kafka/client/retry.ts");
     await sleep(after);
-    const removed = await connected((cluster) =>
-      retryUntil("quotas", retry(), async () => setRate(cluster, await readQuotas(cluster), undefined)),
-    );
+    const removed = await connected((cluster) => retryUntil("quotas", retry(), () => removeGuardQuotas(cluster)));
     out.line(`quotas of the disk guard removed: ${removed}`);
     return EXIT.ok;
   },

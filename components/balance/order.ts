@@ -1,5 +1,7 @@
 /** What the pods of this component are told. */
 
+import type { Pacing } from "./guard/pacing.ts";
+
 export interface BalanceOrder {
   /**
    * plan: only show what would move. move: move it. scheduled: move it where that is worth it, as nobody was asked. finish: begin
@@ -26,6 +28,12 @@ export interface GuardOrder {
   readonly free: number | null;
   /** Names of the data volumes' claims by broker id, and the most that each may request. Null: none is expanded. */
   readonly expand: { readonly claims: readonly string[]; readonly maxBytes: number } | null;
+  /** The data claims of the stack's brokers by broker id, and `kafka.storage.data` in bytes. A smaller claim is raised to that size. */
+  readonly declared?: { readonly claims: readonly string[]; readonly bytes: number };
+  /** Defaults to that of a stack with default settings. */
+  readonly pacing?: Pacing;
+  /** The port of the readiness probe. By default the guard opens no port. */
+  readonly port?: number;
   /** As for a balance. The guard removes no replication throttle of another rate. */
   readonly throttle: number | null;
 }

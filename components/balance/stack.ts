@@ -10,7 +10,8 @@ export type BalanceStack = PartStack & {
   readonly kafka: {
     readonly storage: { readonly data: string; readonly max: string | null };
     readonly rebalance: Rebalance & { readonly within: number; readonly schedule: string | null };
-    readonly diskGuard: { readonly free: number } | null;
+    readonly diskGuard: { readonly free: number; readonly producersPerClientId?: number | undefined } | null;
+    readonly config?: Readonly<Record<string, string>>;
   };
 };
 

@@ -97,6 +97,10 @@ const brokers = z.strictObject({
       free: z.number().min(1).max(50).meta({
         description: "Percent of a data volume; with less free, producers are throttled; default 5",
       }),
+      producersPerClientId: count.optional().meta({
+        description:
+          "How many producers may share a user and client id and still resume within a minute of throttling; default 4",
+      }),
     })
     .nullable()
     .meta({ description: "Throttles producers before a broker's disk is full; null: off" }),

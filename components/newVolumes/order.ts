@@ -12,6 +12,8 @@ export interface WantedVolumes {
   readonly class: string | null;
   /** Size by the name of the claim template. */
   readonly sizes: Readonly<Record<string, string>>;
+  /** `diskGuard.free` in percent. Null or missing if the guard throttles nobody. */
+  readonly guardFree?: number | null;
 }
 
 export interface VolumesOrder extends WantedVolumes {

@@ -112,6 +112,7 @@ export async function changeVolumes(change: VolumesChange): Promise<readonly str
     votes: applied.controllers.mode === "combined",
     class: storage.class,
     sizes: Object.fromEntries(volumes(storage)),
+    guardFree: settings.kafka.diskGuard?.free ?? null,
   };
   const replacing = { ...wanted, action: "replace" } as const;
   if (await cluster.isRunning(replacing)) {

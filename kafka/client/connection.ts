@@ -132,6 +132,8 @@ export interface ClusterOptions {
   /** `host:port` each. */
   readonly brokers: readonly string[];
   readonly security: ClientSecurity;
+  /** Milliseconds after which a request fails and its broker gives way to the next one. Defaults to a minute. */
+  readonly requestTimeout?: number;
 }
 
 export interface Cluster {
@@ -151,12 +153,16 @@ export const askVersions = (cluster: Cluster, target: Target = "any") =>
 export const CHANGE_TIMEOUT = 30_000;
 
 /** Options of the library's clients, addresses and security among them. */
-export function clientOptions({ brokers, security: { sasl, tls } }: ClusterOptions) {
+export function clientOptions({
+  brokers,
+  security: { sasl, tls },
+  requestTimeout = 2 * CHANGE_TIMEOUT,
+}: ClusterOptions) {
   return {
     clientId: "kafka-platform-agent",
     bootstrapBrokers: [...brokers],
     connectTimeout: 5_000,
-    requestTimeout: 2 * CHANGE_TIMEOUT,
+    requestTimeout,
     ...(sasl ? { sasl } : {}),
     // The name that is dialled is the one that the certificate has to have.
     ...(tls ? { tls: { ...tls, minVersion: "TLSv1.2" as const }, tlsServerName: true } : {}),

@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import { readQuotas } from "../../components/balance/guard/guard.ts";
+import { DEFAULT_PACING } from "../../components/balance/guard/pacing.ts";
 import { guardRate, withoutGuardQuotas } from "../../components/balance/guard/quotas.ts";
 import { DiskMetrics } from "../../components/balance/metrics.ts";
 import { type Cluster, type ClusterOptions, openCluster } from "../../kafka/client/connection.ts";
@@ -49,12 +51,14 @@ describe("the disk guard on a small volume", function () {
     volume = await SmallVolume.create(platform.stack.kubeconfig, CLASS, "400Mi");
     await platform.up();
     cluster = await connect("kafka-admin");
-    declared = await readQuotas(cluster);
+    declared = withoutGuardQuotas(await readQuotas(cluster));
     writeFileSync(ballast(), Buffer.alloc(120 * MIB, 1));
     const pod = { name: await guardPod(), namespace: platform.stack.namespace };
     await until("the guard watches", 60, async () =>
       (await platform.pods.core.readNamespacedPodLog(pod)).includes("watching"),
     );
+    // A new guard throttles only after the brokers' meters have forgotten the time before its markers.
+    await sleep(DEFAULT_PACING.meterMs);
   });
   after(async () => {
     writer?.stop();
@@ -70,7 +74,7 @@ describe("the disk guard on a small volume", function () {
     await sleep(3_000);
     const written = bytes();
     await sleep(10_000);
-    assert.ok(written > 100 * MIB && bytes() - written < 2 * MIB, `${written}, then ${bytes()}`);
+    assert.ok(written > 100 * MIB && bytes() - written < 4 * MIB, `${written}, then ${bytes()}`);
     assert.equal(await restarts("kafka-0"), 0);
     assert.deepEqual(withoutGuardQuotas(await readQuotas(cluster)), declared);
   });
@@ -108,9 +112,9 @@ describe("the disk guard on a small volume", function () {
     await platform.pods.killProcess(pod);
     rmSync(ballast());
     await until("no quota of the guard", 90, async () => (await rate()) === undefined);
-    assert.deepEqual(await readQuotas(cluster), declared);
+    assert.deepEqual(withoutGuardQuotas(await readQuotas(cluster)), declared);
     const before = writer?.bytes() ?? 0;
-    await until("the producer writes again", 300, () => Promise.resolve((writer?.bytes() ?? 0) > before + 20 * MIB));
+    await until("the producer writes again", 60, () => Promise.resolve((writer?.bytes() ?? 0) > before + 20 * MIB));
     await until("producers are throttled again", 120, rate);
     writer?.stop();
   });
@@ -118,7 +122,9 @@ describe("the disk guard on a small volume", function () {
   it("leaves no quota behind when it is switched off, and the up restarts no broker", async () => {
     const { metadata } = await platform.pods.get("kafka-0");
     await platform.up({ kafka: { diskGuard: null, storage: { max: null } } });
-    await until("no quota of the guard", 120, async () => (await rate()) === undefined);
+    await until("no quota or marker of the guard", 120, async () =>
+      isDeepStrictEqual(await readQuotas(cluster), declared),
+    );
     assert.deepEqual(
       await platform.pods.list(GUARD).then((all) => all.filter((one) => one.spec?.containers[0]?.name === "guard")),
       [],

@@ -66,7 +66,7 @@ describe("a broker on a full disk", function () {
     await filled(true);
     const why = async () => (await waiting())[0];
     const told =
-      /kafka-0 waits for room: \/var\/lib\/kafka\/data has 0 MiB free, expected at least 7, [^]*Raise kafka\.storage\.data and run up/;
+      /kafka-0 waits for room: \/var\/lib\/kafka\/data has 0 MiB free, expected at least 7, [^]*Raise kafka\.storage\.data to \d+Mi and run up/;
     assert.match(await until("the node says why it waits", 120, why), told);
 
     const { metadata } = await platform.pods.get("kafka-0");

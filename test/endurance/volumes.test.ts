@@ -50,4 +50,17 @@ describe("three brokers whose volumes are to be smaller", function () {
     await load.more(300, 120);
     assertUnharmed(await load.stop(), 600, "brokers moved to smaller volumes");
   });
+
+  it("get the current size for a replaced volume, not that of the StatefulSet's claim template", async () => {
+    const { core } = platform.pods;
+    const claim = { name: "data-kafka-2", namespace: platform.stack.namespace };
+    await platform.up({ kafka: { storage: { data: "3Gi" } } });
+    const old = (await core.readNamespacedPersistentVolumeClaim(claim)).metadata?.uid;
+    await core.deleteNamespacedPersistentVolumeClaim(claim);
+    await platform.pods.remove("kafka-2");
+    await until("the new claim has 3Gi", 300, async () => {
+      const { metadata, status } = await core.readNamespacedPersistentVolumeClaim(claim);
+      return metadata?.uid !== old && status?.capacity?.["storage"] === "3Gi";
+    });
+  });
 });

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { AuthenticationError, NetworkError } from "@platformatic/kafka";
 import { secondsUntilFull, sizeLimit } from "../../components/balance/forecast.ts";
 import { expandedSize, needsSizes, pause, producerRate, type Usage } from "../../components/balance/guard/decision.ts";
 import { DiskGuard } from "../../components/balance/guard/guard.ts";
+import { DEFAULT_PACING, lowestRate } from "../../components/balance/guard/pacing.ts";
 import {
   exempt,
   GUARD_RATES,
@@ -15,9 +15,11 @@ import {
 } from "../../components/balance/guard/quotas.ts";
 import { capacitiesOf, type Volume } from "../../components/rollout/reassign/volumes.ts";
 import type { Cluster } from "../../kafka/client/connection.ts";
+import { quotaEntry as entry } from "../support/guardedCluster.ts";
 
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
 const [FIRST, SECOND, THIRD] = GUARD_RATES;
+const LOWEST = lowestRate(DEFAULT_PACING);
 const volume = (total: number, free: number, replicas = total - free): Volume & Usage => ({
   id: 0,
   total,
@@ -30,65 +32,36 @@ describe("when the disk guard throttles producers", () => {
   const rate = (one: Usage, now?: number) => producerRate([volume(500 * GIB, 400 * GIB), one], 5, now);
 
   it("below the percentage on any broker, and harder as the rest runs out", () => {
-    assert.deepEqual(
-      [26, 24, 12, 6].map((free) => rate(volume(500 * GIB, free * GIB))),
-      [undefined, FIRST, SECOND, THIRD],
-    );
+    const settled = (free: number) => {
+      let now: number | undefined;
+      for (let step = 0; step < 20; step++) now = rate(volume(500 * GIB, free * GIB), now);
+      return now && Math.round(now / 1024);
+    };
+    assert.deepEqual([26, 24.9, 20, 12].map(settled), [undefined, 1311, 417, 137]);
   });
 
   it("until half as much again is free", () => {
     assert.deepEqual(
-      [37, 38].map((free) => rate(volume(500 * GIB, free * GIB), FIRST)),
-      [FIRST, undefined],
+      [37, 38].map((free) => rate(volume(500 * GIB, free * GIB), LOWEST) !== undefined),
+      [true, false],
     );
     assert.ok(needsSizes(volume(500 * GIB, 37 * GIB), 5));
   });
 
   it("not on a large disk that others have filled, unless hardly anything is left", () => {
     const shared = (free: number) => rate(volume(250 * GIB, free, GIB));
-    assert.deepEqual([shared(80 * GIB), shared(2 * GIB), shared(100 * MIB)], [undefined, undefined, FIRST]);
+    assert.deepEqual([shared(80 * GIB), shared(2 * GIB), shared(100 * MIB)], [undefined, undefined, LOWEST]);
   });
 
   it("not on a small volume that has room", () => {
     const rates = [volume(400 * MIB, 101 * MIB), volume(GIB, 130 * MIB), volume(400 * MIB, 99 * MIB)].map((one) =>
       rate(one),
     );
-    assert.deepEqual(rates, [undefined, undefined, FIRST]);
+    assert.deepEqual(rates, [undefined, undefined, LOWEST]);
   });
 
   it("as before where no broker reports a volume", () => {
     assert.deepEqual([producerRate([], 5, undefined), producerRate([], 5, SECOND)], [undefined, SECOND]);
-  });
-
-  it("for five minutes after a full broker has gone, and no longer", async () => {
-    let up = [0, 1];
-    let entries: QuotaEntry[] = [];
-    type Change = { entities: QuotaEntry["entity"]; ops: { key: string; value: number; remove: boolean }[] };
-    const call = ({ port }: { port?: number }, name: string, changes: Change[]) => {
-      if (name === "AlterClientQuotas")
-        entries = changes.flatMap(({ entities, ops }) => (ops[0]?.remove ? [] : [{ entity: entities, values: ops }]));
-      const directory = {
-        errorCode: 0,
-        totalBytes: BigInt(GIB),
-        usableBytes: BigInt((port === 1 ? 100 : 900) * MIB),
-        topics: [],
-      };
-      const brokers = up.map((id) => ({ nodeId: id, host: "localhost", port: id }));
-      return Promise.resolve({
-        errorCode: 0,
-        brokers,
-        results: [directory],
-        entries: name === "AlterClientQuotas" ? [] : entries,
-      });
-    };
-    const guard = new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
-    const rateAt = async (minute: number) => {
-      await guard.look({ call } as unknown as Cluster, minute * 60_000);
-      return guardRate(entries);
-    };
-    assert.equal(await rateAt(0), FIRST);
-    up = [0];
-    assert.deepEqual([await rateAt(4), await rateAt(6)], [FIRST, undefined]);
   });
 
   it("looks more often where little is free", () => {
@@ -102,35 +75,21 @@ describe("when the disk guard throttles producers", () => {
 describe("a look of the disk guard", () => {
   /** @param directory gives a broker's free bytes of 10 GiB, and its topics */
   const clusterOf = (count: number, directory: (id: number) => { free: number; topics?: object[] }) => {
-    const asked: string[] = [];
     const brokers = Array.from({ length: count }, (_, id) => ({ nodeId: id, host: "localhost", port: id }));
     const answer = ({ port = 0 }: { port?: number }, name: string, wanted: unknown) => {
-      asked.push(name);
       if (name !== "DescribeLogDirs") return { errorCode: 0, brokers, entries: [] };
       const { free, topics = [] } = directory(port);
       const bytes = { totalBytes: BigInt(10 * GIB), usableBytes: BigInt(free) };
       return { results: [{ errorCode: 0, ...bytes, topics: wanted === null ? topics : [] }] };
     };
     const call = (...args: Parameters<typeof answer>) => Promise.resolve().then(() => answer(...args));
-    return { asked, cluster: { call } as unknown as Cluster };
+    return { cluster: { call } as unknown as Cluster };
   };
   const newGuard = () => new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
 
   it("is followed by the next before producers can reach the threshold, also where sizes were not asked for", async () => {
     const { cluster } = clusterOf(1, () => ({ free: (512 + 500) * MIB }));
     assert.equal(await newGuard().look(cluster), 2_000);
-  });
-
-  it("fails where a broker refuses its login, so that it logs in anew, but sets the quotas first", async () => {
-    const failing = (error: Error) =>
-      clusterOf(2, (id) => {
-        if (id === 1) throw error;
-        return { free: MIB };
-      });
-    await newGuard().look(failing(new NetworkError("connection refused")).cluster);
-    const { asked, cluster } = failing(new AuthenticationError("revoked"));
-    await assert.rejects(newGuard().look(cluster), /revoked/);
-    assert.ok(asked.includes("AlterClientQuotas"));
   });
 
   it("keeps nothing for each replica, as its heap has 64 MiB", async () => {
@@ -151,10 +110,6 @@ describe("a look of the disk guard", () => {
 });
 
 describe("quotas of the disk guard", () => {
-  const entry = (names: Record<string, string | null>, values: Record<string, number>): QuotaEntry => ({
-    entity: Object.entries(names).map(([entityType, entityName]) => ({ entityType, entityName })),
-    values: Object.entries(values).map(([key, value]) => ({ key, value })),
-  });
   const DECLARED = [
     entry({ user: "fast" }, { producer_byte_rate: 1e7 }),
     entry({ user: "slow" }, { producer_byte_rate: FIRST }),
@@ -184,6 +139,11 @@ describe("quotas of the disk guard", () => {
   it("never replace a default that somebody has set", () => {
     const found = [entry({ user: null }, { producer_byte_rate: 5e6 })];
     assert.deepEqual([names(set(found, FIRST)), quotaChanges(found, undefined)], [["*/*"], []]);
+  });
+
+  it("spare producers without a client id if a quota for the default client id keeps their meter running", () => {
+    const found = [entry({ user: "fast", "client-id": null }, { producer_byte_rate: 5e6 })];
+    assert.deepEqual(names(set(found, FIRST)), ["*/*"]);
   });
 
   it("leave other quotas of the same entity visible", () => {

@@ -71,7 +71,7 @@ describe("init script on a full volume", () => {
     await waits();
     assert.match(
       log(),
-      /data has 4 MiB free, expected at least 20, [^\n]*delete records[^\n]*Raise controllers\.storage\.data/,
+      /data has 4 MiB free, expected at least 20, [^\n]*delete records[^\n]*Raise controllers\.storage\.data to 1536Mi/,
     );
     volumeSize(root, 0);
     await sleep(100);

@@ -108,6 +108,12 @@ describe("the Job that replaces the brokers' volumes", () => {
       assert.deepEqual([cluster.lost, deleted(cluster)], [[], []]);
     });
 
+  it("refuses a volume on which the disk guard would throttle producers from the start", async () => {
+    const cluster = Object.assign(new ReplacedBrokers(), topic([0, 1], 1, 0.65 * 2 ** 30));
+    assert.equal(reasonsOf(await cluster.run({ action: "check", guardFree: 5 })), "planned");
+    assert.match(reasonsOf(await cluster.run({ action: "check", guardFree: 40 })), /more than 15 % of 1Gi/);
+  });
+
   it("deletes nothing of another cluster", async () => {
     const cluster = new ReplacedBrokers();
     assert.match(reasonsOf(await cluster.run({}, 60, "other")), /found cluster own, expected other/);

@@ -1,9 +1,11 @@
 /** When the disk guard throttles producers, and when it expands a volume: pure. */
 
+import { expandAtPercent, RELEASE_FACTOR } from "../../../kafka/diskHeadroom.ts";
 import type { Volume } from "../../rollout/reassign/volumes.ts";
 import type { Claim } from "../../rollout/volumes/claims.ts";
 import { claimBytes } from "../../rollout/volumes/claims.ts";
-import { GUARD_RATES } from "./quotas.ts";
+import { DEFAULT_PACING, lowerRate, lowestRate } from "./pacing.ts";
+import { recognisableRate } from "./quotas.ts";
 
 /** What the guard keeps of a volume. The sizes of all replicas of a large cluster would not fit into its heap. */
 export interface Usage extends Omit<Volume, "sizes"> {
@@ -12,31 +14,52 @@ export interface Usage extends Omit<Volume, "sizes"> {
 }
 
 const MIB = 2 ** 20;
-/** So many times the threshold has to be free again before producers are let go. */
-const RELEASE = 1.5;
+/** At the first rate, one client id would need this many seconds to write as much as the threshold. */
+const FIRST_RATE_SECONDS = 20_000;
+/** The rate is halved this many times between the threshold and a full volume, unless it reaches the lowest rate before. */
+const HALVINGS = 10;
 /** Bytes a second that producers may fill a volume with, as far as the time between two looks goes. */
 const FASTEST = 250 * MIB;
+
+const leastThreshold = (total: number): number => Math.min(128 * MIB, total / 4);
 
 /**
  * Bytes that have to stay free. The percentage is of what Kafka has or could have, so that a large disk which others have filled is no
  * reason to throttle. On a small volume that would be less than producers write between two looks.
  */
 export const threshold = (volume: Usage, percent: number): number =>
-  Math.max((percent / 100) * (volume.replicas + volume.free), Math.min(128 * MIB, volume.total / 4));
+  Math.max((percent / 100) * (volume.replicas + volume.free), leastThreshold(volume.total));
 
 /** Whether a decision depends on the sizes of a volume's replicas, which take a large answer. */
 export const needsSizes = ({ total, free }: Volume, percent: number): boolean =>
-  free < (RELEASE * percent * total) / 100;
+  free < (RELEASE_FACTOR * percent * total) / 100;
 
 /**
- * Followers fill too, so the fullest volume decides for all brokers.
- * @param now the rate that is set; undefined, also as the result, where nobody is throttled
+ * The rate for each client id and broker. Followers fill too, so the fullest volume decides for all brokers.
+ *
+ * Throttling always starts at the first rate, however little is free. Meters may still hold the writes of a throttling that has just
+ * ended, and those were made at no more than the first rate.
+ * @param now the rate that is set; undefined, also as the result, if nobody is throttled
+ * @param lowest the rate below which producers would wait for too long
+ * @returns at most one step below `now`
  */
-export function producerRate(volumes: readonly Usage[], percent: number, now: number | undefined): number | undefined {
+export function producerRate(
+  volumes: readonly Usage[],
+  percent: number,
+  now: number | undefined,
+  lowest = lowestRate(DEFAULT_PACING),
+): number | undefined {
   if (volumes.length === 0) return now;
   const left = Math.min(...volumes.map((volume) => volume.free / threshold(volume, percent)));
-  if (left >= (now === undefined ? 1 : RELEASE)) return undefined;
-  return GUARD_RATES[left < 0.25 ? 2 : left < 0.5 ? 1 : 0];
+  if (left >= (now === undefined ? 1 : RELEASE_FACTOR)) return undefined;
+  const first = Math.min(...volumes.map((volume) => threshold(volume, percent))) / FIRST_RATE_SECONDS;
+  const allowed = (rate: number): number => Math.max(lowest, recognisableRate(rate));
+  if (now === undefined) return allowed(first);
+  const target = allowed(first / 2 ** (HALVINGS * Math.max(0, 1 - left)));
+  // Differences of less than a step are ignored, so that the quotas are not rewritten at every check.
+  if (now < lowest || lowerRate(target) >= now) return target;
+  const next = allowed(lowerRate(now));
+  return target <= next ? next : now;
 }
 
 /** Milliseconds until the next look: too few for producers to use up what is free above the threshold. */
@@ -46,8 +69,12 @@ export function pause(volumes: readonly Usage[], percent: number, isThrottled: b
   return 1000 * Math.min(10, Math.max(0.5, seconds));
 }
 
-/** Before the first alert, at 80 %. */
-export const isFilling = ({ total, free }: Usage): boolean => free < total / 4;
+/**
+ * Whether a volume is due for expansion. That is always before producers are throttled, and by default before the first alert at 80 %.
+ * @param percent `diskGuard.free`, or null if the guard throttles nobody
+ */
+export const isFilling = ({ total, free }: Usage, percent: number | null = null): boolean =>
+  free < Math.max((expandAtPercent(percent) / 100) * total, RELEASE_FACTOR * leastThreshold(total));
 
 /**
  * Bytes to request for a claim whose volume is filling: half as much again, as clouds change a volume only every few hours.

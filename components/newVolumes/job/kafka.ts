@@ -2,6 +2,7 @@
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { describeQuorum, lateVoters } from "../../../kafka/client/quorum.ts";
 import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
+import { expandAtPercent } from "../../../kafka/diskHeadroom.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { count, some } from "../../../kafka/values/words.ts";
 import { QUORUM_LAG } from "../../brokers/sidecar/rules.ts";
@@ -10,8 +11,8 @@ import { claimBytes } from "../../rollout/volumes/claims.ts";
 import { podNames, type WantedVolumes } from "../order.ts";
 
 const MIN_ISR = "min.insync.replicas";
-/** Percent of a new volume: from 75 on the disk guard would expand it again. */
-const FULLEST = 70;
+/** Percent of a new volume that stays free in addition to the share at which the disk guard would expand it again. */
+const MARGIN = 5;
 
 const listed = (what: string, noun: string, names: readonly string[]): string[] =>
   names.length === 0 ? [] : [`${count(names.length, noun)} ${what}: ${some(names)}`];
@@ -48,7 +49,8 @@ export async function holdings(cluster: Cluster, ids: readonly number[], wanted:
       .filter(({ replicas }) => replicas.includes(id))
       .reduce((sum, { topic, partition }) => sum + (sizes.get(partitionName(topic, partition)) ?? 0), 0);
   const size = wanted.sizes["data"] ?? "0";
-  const tooFull = ids.filter((id) => bytesOf(id) > (FULLEST / 100) * claimBytes(size));
+  const fullest = 100 - expandAtPercent(wanted.guardFree ?? null) - MARGIN;
+  const tooFull = ids.filter((id) => bytesOf(id) > (fullest / 100) * claimBytes(size));
 
   return {
     refusals: [
@@ -60,7 +62,7 @@ export async function holdings(cluster: Cluster, ids: readonly number[], wanted:
       ),
       ...tooFull.map(
         (id) =>
-          `broker ${id} holds ${humanBytes(bytesOf(id))}, more than ${FULLEST} % of ${size}; choose a larger size, or lower the retention first`,
+          `broker ${id} holds ${humanBytes(bytesOf(id))}, more than ${fullest} % of ${size}; choose a larger size, or lower the retention first`,
       ),
     ],
     bytes: ids.reduce((sum, id) => sum + bytesOf(id), 0),

@@ -1,0 +1,234 @@
+/**
+ * Java producers write again within a minute after there is room. The broker, its quotas, the producers and the disk guard are real.
+ * Only the size and the free space of the volume are simulated. Set KAFKA_HOME to test another release of Kafka.
+ */
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Brokers, startBrokers } from "../../bench/brokers.ts";
+import { kafkaHome } from "../../bench/tools.ts";
+import { DiskGuard } from "../../components/balance/guard/guard.ts";
+import { DEFAULT_PACING, lowestRate } from "../../components/balance/guard/pacing.ts";
+import { alterQuotas, readQuotas, removeGuardQuotas } from "../../components/balance/guard/quotaRequests.ts";
+import { guardRate } from "../../components/balance/guard/quotas.ts";
+import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
+import { until } from "../support/kube.ts";
+import { type SteadyProducer, SteadyProducers } from "../support/steadyProducers.ts";
+
+const [MB, MIB, GIB] = [1e6, 2 ** 20, 2 ** 30];
+const PASSWORD = "only-for-this-test";
+const LOWEST = lowestRate(DEFAULT_PACING);
+/** Long enough to fill the broker's meters with unthrottled writes. */
+const WARM_UP_MS = 14_000;
+
+type Names = Readonly<Record<string, string | null>>;
+const [OF_USER, OF_CLIENT] = [{ user: "other" }, { user: "other", "client-id": "batch" }];
+
+describe("producers that the disk guard has throttled", function () {
+  this.timeout(300_000);
+  let folder: string;
+  let brokers: Brokers;
+  let cluster: Cluster;
+  let java: SteadyProducers;
+  let guard: { readonly stop: AbortController; readonly running: Promise<void> } | undefined;
+  let volume = { total: 0, percentFree: 0 };
+  let producers: SteadyProducer[] = [];
+  /** The longest wait of each producer. Java forgets it after a minute. */
+  const waits = new Map<string, number>();
+
+  const simulatedVolume = () => {
+    const free = Math.round((volume.total * volume.percentFree) / 100);
+    const topics = [{ name: "one", partitions: [{ partitionIndex: 0, partitionSize: BigInt(volume.total - free) }] }];
+    return { results: [{ errorCode: 0, totalBytes: BigInt(volume.total), usableBytes: BigInt(free), topics }] };
+  };
+  const stopGuard = async () => {
+    guard?.stop.abort();
+    await guard?.running;
+  };
+  const restartGuard = async () => {
+    await stopGuard();
+    const call: Cluster["call"] = (target, name, ...args) =>
+      name === "DescribeLogDirs" ? Promise.resolve(simulatedVolume() as never) : cluster.call(target, name, ...args);
+    const stop = new AbortController();
+    const own = new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
+    guard = { stop, running: own.run((body) => body({ ...cluster, call }), stop.signal) };
+  };
+  const declare = (quotas: readonly Names[]) =>
+    alterQuotas(
+      cluster,
+      quotas.map((names) => ({
+        entity: Object.entries(names).map(([entityType, entityName]) => ({ entityType, entityName })),
+        rate: 100 * MIB,
+      })),
+    );
+  const rate = async () => guardRate(await readQuotas(cluster));
+  const progress = async () => {
+    const all = [];
+    for (const producer of producers) {
+      const shown = await java.show(producer);
+      waits.set(producer.name, Math.max(waits.get(producer.name) ?? 0, shown.waitMs));
+      all.push(shown);
+    }
+    return all;
+  };
+
+  /** Starts the guard and the producers, and lets them write at full speed. */
+  async function begin(totalGib: number, all: SteadyProducer[]): Promise<void> {
+    volume = { total: totalGib * GIB, percentFree: 5.1 };
+    await restartGuard();
+    producers = all;
+    for (const producer of all) await java.start(producer);
+    await sleep(WARM_UP_MS);
+  }
+
+  async function throttle(percentFree: number): Promise<void> {
+    volume.percentFree = percentFree;
+    await until("the guard throttles", 30, rate);
+    await until("every producer is told to wait", 30, async () => (await progress()).every(({ waitMs }) => waitMs > 0));
+  }
+
+  /** Makes room, and waits until every producer has written more than the guard's quota would have allowed. */
+  async function assertRelease(): Promise<void> {
+    const start = Date.now();
+    volume.percentFree = 8;
+    await until("the guard's quotas are gone", 10, async () => (await rate()) === undefined);
+    const before = await progress();
+    const isWriting = async () =>
+      (await progress()).every(({ bytes }, at) => bytes > (before[at]?.bytes ?? 0) + 2 * MB);
+    while (!(await isWriting()) && Date.now() - start < 60_000) await sleep(250);
+    const seconds = (Date.now() - start) / 1000;
+    const told = [...waits].map(([name, ms]) => `${name} ${Math.round(ms / 1000)} s`).join(", ");
+    console.log(`      all write again after ${Math.round(seconds)} s; longest waits: ${told}`);
+    assert.ok(seconds < 60 && Math.max(...waits.values()) < 50_000, told);
+  }
+
+  const assertNoneFailed = async () => {
+    assert.deepEqual(
+      (await progress()).filter(({ failed }) => failed > 0),
+      [],
+    );
+  };
+
+  before(async () => {
+    folder = mkdtempSync(join(tmpdir(), "guard-release-"));
+    const libs = join(await kafkaHome(join(folder, "kafka"), console.log), "libs");
+    const logins = ["shop", "team"].map((user) => `user_${user}="${PASSWORD}"`).join(" ");
+    brokers = await startBrokers({
+      folder: join(folder, "brokers"),
+      libs,
+      heap: "512m",
+      listeners: { APPS: "SASL_PLAINTEXT" },
+      properties: {
+        "sasl.enabled.mechanisms": "PLAIN",
+        "listener.name.apps.plain.sasl.jaas.config": `org.apache.kafka.common.security.plain.PlainLoginModule required ${logins};`,
+        "broker.session.timeout.ms": "60000",
+        // The test writes gigabytes, and keeps only the newest segments.
+        "log.segment.bytes": String(16 * MIB),
+        "log.retention.ms": "1000",
+        "log.retention.check.interval.ms": "5000",
+        "log.segment.delete.delay.ms": "0",
+      },
+    });
+    cluster = openCluster({ brokers: brokers.addresses, security: { protocol: "PLAINTEXT" } });
+    const topics = Object.entries({ one: 1, wide: 64 }).map(([name, numPartitions]) => ({
+      name,
+      numPartitions,
+      replicationFactor: 1,
+      assignments: [],
+      configs: [],
+    }));
+    await until("the topics exist", 90, async () => {
+      const answer = await cluster.call("any", "CreateTopics", topics, 30_000, false).catch(() => undefined);
+      return answer?.topics.every(({ errorCode }) => errorCode === 0);
+    });
+    java = new SteadyProducers(libs, brokers.further["APPS"]?.[0] ?? "", PASSWORD);
+  });
+  afterEach(async () => {
+    await stopGuard();
+    for (const producer of producers.splice(0)) await java.stop(producer);
+    waits.clear();
+    const quotas = await readQuotas(cluster);
+    await alterQuotas(
+      cluster,
+      quotas.map(({ entity }) => ({ entity, rate: undefined })),
+    );
+    await until("no quota is left", 10, async () => (await readQuotas(cluster)).length === 0);
+  });
+  after(async () => {
+    java.close();
+    await cluster.close();
+    await brokers.stop();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  const slowAndFast = (): SteadyProducer[] => [
+    { name: "slow", user: "shop", clientId: "slow", topic: "one", rate: 2 * MB },
+    { name: "fast", user: "team", clientId: "fast", topic: "one", rate: 20 * MB },
+  ];
+  const CASES: readonly (readonly [title: string, quotas: readonly Names[]])[] = [
+    ["no quota", []],
+    ["a quota for another user's client id", [OF_CLIENT]],
+    ["a quota for another user", [OF_USER]],
+    ["a quota of each kind", [OF_USER, OF_CLIENT]],
+    ["a quota for the fast producer's user, and a default that was set by hand", [{ user: "team" }, { user: null }]],
+  ];
+  for (const [title, quotas] of CASES)
+    it(`write again at 2 and 20 MB/s and lose no record, with ${title}`, async () => {
+      await declare(quotas);
+      // On a volume of this size the guard starts at its lowest rate, which gives the longest waits.
+      await begin(20, slowAndFast());
+      await throttle(4);
+      await sleep(3_000);
+      assert.equal(await rate(), LOWEST);
+      await assertRelease();
+      await assertNoneFailed();
+    });
+
+  it("write again after a second throttling that follows the first at once, and a quota that was added meanwhile", async () => {
+    await declare([OF_CLIENT]);
+    await begin(500, slowAndFast());
+    await throttle(4);
+    await declare([{ user: "team" }]);
+    await assertRelease();
+    await restartGuard();
+    await throttle(0.5);
+    await sleep(3_000);
+    await assertRelease();
+    await assertNoneFailed();
+  });
+
+  it("write again after 100 s with 1 % free and a restart of the guard, if four producers of full requests share a client id", async () => {
+    const shared = [1, 2, 3, 4].map((at) => ({
+      name: `shared-${at}`,
+      user: "shop",
+      clientId: "shared",
+      topic: "wide",
+      rate: 5 * MB,
+    }));
+    await begin(100, shared);
+    await throttle(1);
+    const written = async () => (await progress()).reduce((sum, { bytes }) => sum + bytes, 0);
+    const [first = 0, before] = [await rate(), await written()];
+    for (let seconds = 0; seconds < 100; seconds += 10) {
+      if (seconds === 20) await restartGuard();
+      await sleep(10_000);
+      await progress();
+    }
+    // Without the guard they would have written 2,000 MB.
+    const bytes = (await written()) - before;
+    assert.ok(bytes < 50 * MB, `${bytes} bytes were written while throttled`);
+    assert.deepEqual([first > LOWEST, await rate()], [true, LOWEST]);
+    await assertRelease();
+  });
+
+  it("are free of all of the guard's quotas and markers once it is switched off", async () => {
+    await declare([OF_USER]);
+    await begin(20, []);
+    await throttle(4);
+    await stopGuard();
+    assert.equal(await removeGuardQuotas(cluster), 5);
+    await until("only the declared quota is left", 10, async () => (await readQuotas(cluster)).length === 1);
+  });
+});

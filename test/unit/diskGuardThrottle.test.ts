@@ -1,0 +1,183 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Socket } from "node:net";
+import { AuthenticationError, NetworkError } from "@platformatic/kafka";
+import { impatiently } from "../../components/balance/guard/connect.ts";
+import { DiskGuard } from "../../components/balance/guard/guard.ts";
+import { DEFAULT_PACING, lowestRate, pacingOf } from "../../components/balance/guard/pacing.ts";
+import { removeGuardQuotas } from "../../components/balance/guard/quotaRequests.ts";
+import { GUARD_RATES, guardRate, withoutGuardQuotas } from "../../components/balance/guard/quotas.ts";
+import { serveReadiness } from "../../components/balance/guard/readiness.ts";
+import { openCluster } from "../../kafka/client/connection.ts";
+import { GuardedCluster, quotaEntry } from "../support/guardedCluster.ts";
+
+const [MIB, GIB] = [2 ** 20, 2 ** 30];
+const LOWEST = lowestRate(DEFAULT_PACING);
+const OWN_RATE = quotaEntry({ user: "shop", "client-id": "batch" }, { producer_byte_rate: 1e8 });
+const newGuard = (free: number | null = 5) =>
+  new DiskGuard({ free, expand: null, throttle: null }, undefined, () => undefined);
+
+function setUp() {
+  const fake = new GuardedCluster();
+  let guard = newGuard();
+  return {
+    fake,
+    restart: (free?: number | null) => (guard = newGuard(free)),
+    /** Lets the guard check at this second, while broker 0 has this percentage of 500 GiB free. */
+    rateAt: async (second: number, percentFree: number) => {
+      fake.volumes.set(0, { total: 500 * GIB, free: percentFree * 5 * GIB });
+      await guard.look(fake.cluster, second * 1000);
+      return guardRate(fake.quotas);
+    },
+  };
+}
+
+describe("the disk guard's throttle", () => {
+  it("keeps a hidden marker quota of each kind while nobody is throttled", async () => {
+    const { fake, rateAt } = setUp();
+    assert.equal(await rateAt(0, 50), undefined);
+    const kinds = fake.quotas.map(({ entity }) => entity.map(({ entityType }) => entityType).join("+"));
+    assert.deepEqual([kinds, withoutGuardQuotas(fake.quotas)], [["user", "user+client-id"], []]);
+  });
+
+  it("starts only when the meters have forgotten the writes from before the markers", async () => {
+    const { rateAt } = setUp();
+    assert.deepEqual([await rateAt(0, 4), await rateAt(12, 4)], [undefined, undefined]);
+    assert.ok(await rateAt(13, 4));
+  });
+
+  it("starts at once after a restart, but not just after a producer has lost its own quota", async () => {
+    const { fake, rateAt, restart } = setUp();
+    fake.quotas = [OWN_RATE];
+    await rateAt(0, 50);
+    restart();
+    assert.ok(await rateAt(1, 4));
+    await rateAt(2, 50);
+    fake.quotas = fake.quotas.filter((entry) => entry !== OWN_RATE);
+    assert.deepEqual([await rateAt(3, 4), await rateAt(15, 4)], [undefined, undefined]);
+    assert.ok(await rateAt(16, 4));
+  });
+
+  it("lowers the rate by at most a quarter in 13 s, also across restarts, down to the lowest rate", async () => {
+    const { rateAt, restart } = setUp();
+    await rateAt(-60, 50);
+    const rates: number[] = [];
+    for (let second = 0; second < 200; second++) {
+      if (second === 30) restart();
+      rates.push((await rateAt(second, 0.1)) ?? 0);
+    }
+    assert.ok((rates[0] ?? 0) > MIB);
+    for (const [second, rate] of rates.entries()) assert.ok(rate >= 0.75 * (rates[second - 13] ?? 0), `at ${second} s`);
+    assert.equal(rates.at(-1), LOWEST);
+  });
+
+  it("starts a second throttling no lower than the first has ended", async () => {
+    const { rateAt, restart } = setUp();
+    await rateAt(-60, 50);
+    const first = await rateAt(0, 4.9);
+    assert.equal(await rateAt(5, 8), undefined);
+    restart();
+    assert.equal(await rateAt(6, 0.1), first);
+  });
+
+  for (const old of GUARD_RATES)
+    it(`raises or removes the rate ${old} of an earlier release at once`, async () => {
+      const left = [quotaEntry({ user: null }, { producer_byte_rate: old })];
+      const [full, empty] = [setUp(), setUp()];
+      [full.fake.quotas, empty.fake.quotas] = [left, left];
+      assert.deepEqual([guardRate(left), await full.rateAt(0, 1), await empty.rateAt(0, 50)], [old, LOWEST, undefined]);
+    });
+
+  it("leaves only other people's quotas when it is switched off, or only expands volumes", async () => {
+    for (const isRunning of [true, false]) {
+      const { fake, rateAt, restart } = setUp();
+      fake.quotas = [OWN_RATE];
+      await rateAt(0, 4);
+      assert.ok(await rateAt(20, 4));
+      restart(null);
+      await (isRunning ? rateAt(21, 4) : removeGuardQuotas(fake.cluster));
+      assert.deepEqual(fake.quotas, [OWN_RATE]);
+    }
+  });
+
+  it("lasts for five minutes after a full broker has gone, and no longer", async () => {
+    const { fake, rateAt } = setUp();
+    await rateAt(-60, 50);
+    fake.volumes.set(1, { total: GIB, free: 100 * MIB });
+    assert.equal(await rateAt(0, 50), LOWEST);
+    fake.volumes.delete(1);
+    assert.deepEqual([await rateAt(240, 50), await rateAt(360, 50)], [LOWEST, undefined]);
+  });
+
+  it("is set before the guard fails for a refused login, which makes it log in again", async () => {
+    const { fake, rateAt } = setUp();
+    fake.volumes.set(1, new NetworkError("connection refused"));
+    await rateAt(0, 50);
+    fake.volumes.set(1, new AuthenticationError("revoked"));
+    await assert.rejects(rateAt(20, 1), /revoked/);
+    assert.ok(guardRate(fake.quotas));
+  });
+
+  it("has a lowest rate that pays off the largest record and the other producers' requests in 30 s", () => {
+    const topics = { items: [{ name: "video", state: "present", config: { "max.message.bytes": String(20 * MIB) } }] };
+    const cases = [
+      [pacingOf({ kafka: { config: {} } }), 4],
+      [pacingOf({ kafka: { config: {} } }, 1), 1],
+      [pacingOf({ kafka: { config: { "message.max.bytes": String(8 * MIB) } } }), 11],
+      [pacingOf({ kafka: { config: {} }, topics }, 10), 29],
+    ] as const;
+    for (const [pacing, mib] of cases) {
+      const seconds = (mib * MIB) / lowestRate(pacing);
+      assert.ok(seconds > 29 && seconds <= 30, `${mib} MiB take ${seconds} s`);
+    }
+  });
+});
+
+describe("the disk guard and brokers that don't answer", () => {
+  it("asks the next broker if the first accepts connections and hangs", async () => {
+    const sockets: Socket[] = [];
+    const servers = [0, 1].map(() => createServer((socket) => sockets.push(socket.resume())).listen(0, "127.0.0.1"));
+    await Promise.all(servers.map((server) => once(server, "listening")));
+    const brokers = servers.map((server) => `127.0.0.1:${(server.address() as AddressInfo).port}`);
+    const options = { brokers, security: { protocol: "PLAINTEXT" } } as const;
+    const stop = new AbortController();
+    const guard = newGuard();
+    const running = guard.run(
+      impatiently((body) => body(openCluster(options), options), 100),
+      stop.signal,
+    );
+    try {
+      await Promise.all(servers.map((server) => once(server, "connection", { signal: AbortSignal.timeout(4_000) })));
+      assert.equal(guard.isWatching(), false);
+    } finally {
+      stop.abort();
+      await running;
+      for (const socket of sockets) socket.destroy();
+      for (const server of servers) server.close();
+    }
+  }).timeout(10_000);
+
+  it("is Ready only for a minute after it has read a volume", async () => {
+    const [fake, guard] = [new GuardedCluster(), newGuard()];
+    let now = 0;
+    const server = await serveReadiness(0, () => guard.isWatching(now));
+    const statusAt = async (second: number, isChecking: boolean) => {
+      now = second * 1000;
+      if (isChecking) await guard.look(fake.cluster, now);
+      return (await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`)).status;
+    };
+    try {
+      fake.volumes.set(0, { total: GIB, free: GIB });
+      const statuses = [
+        await statusAt(0, false),
+        await statusAt(1, true),
+        await statusAt(60, false),
+        await statusAt(62, false),
+      ];
+      fake.volumes.set(0, new NetworkError("no answer"));
+      assert.deepEqual([...statuses, await statusAt(70, true)], [503, 200, 200, 503, 503]);
+    } finally {
+      server.close();
+    }
+  });
+});
