@@ -1,6 +1,7 @@
 /** Rules for the namespaces in which a user's Secret is created. */
 import { logsIn } from "../../../kafka/security/modes.ts";
 import { ERROR, presentUsers, type Rule, userPath, WARNING } from "../../rule.ts";
+import type { Settings } from "../../settings.ts";
 import { namespacesRemedy, namespacesWithoutTeam } from "../secretNamespaces.ts";
 
 export const SECRET_NAMESPACE_RULES: readonly Rule[] = [
@@ -55,7 +56,9 @@ export const SECRET_NAMESPACE_RULES: readonly Rule[] = [
       );
       const [first] = everywhere;
       if (all.length < 2 || !first) return [];
-      const deployed = running()?.users?.items[first.name]?.namespaces ?? [];
+      // Settings that an early release applied have no users.
+      const applied: Partial<Settings> | undefined = running();
+      const deployed = applied?.users?.items[first.name]?.namespaces ?? [];
       const isGuarded = namespacesWithoutTeam(settings).filter((name) => deployed.includes(name)).length > 1;
       const override = isGuarded ? "; this deletes a deployed Secret, so also allow address-removed for a day" : "";
       return [
