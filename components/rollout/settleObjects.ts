@@ -29,6 +29,8 @@ export interface KafkaSettleArgs {
   readonly prepareQuorum?: boolean;
   /** Where voters listen that can join the quorum, see components/brokers/config/voterEndpoints.ts; default: it is static. */
   readonly voters?: string | undefined;
+  /** The lowest id of the brokers that this change adds. They lose any cordon that Kafka remembers for their ids. Default: none is added. */
+  readonly joinedFrom?: number | undefined;
 }
 
 export const settleObjects = (args: Omit<KafkaSettleArgs, "namespace">): PlatformObject[] => [
@@ -42,6 +44,8 @@ export const settleObjects = (args: Omit<KafkaSettleArgs, "namespace">): Platfor
         {
           replicas: args.replicas,
           throttle: throttleOf(args.rebalance),
+          keepFree: args.rebalance.keepFree,
+          joinedFrom: args.joinedFrom,
           spread: args.rebalance.onScaleUp === "spread",
           prepareQuorum: args.prepareQuorum ?? false,
           voters: args.voters === undefined ? undefined : parseVoters(args.voters),

@@ -63,6 +63,8 @@ export interface AgentUsers {
 export interface AgentCopies {
   /** Replication factor of Kafka's internal topics. */
   readonly internal: number;
+  /** The replication factor of `__remote_log_metadata`, if the brokers' configuration specifies one. */
+  readonly remoteLogMetadata?: number | undefined;
   readonly rebalance: Rebalance;
   /** False takes the brokers' volumes as they are: they are not asked for room. */
   readonly checks: boolean;
@@ -132,7 +134,13 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
   // Never for the CronJob: nobody looks at what it does.
   const allowed = {
     endOfCompaction: args.endsCompaction ?? false,
-    replication: copies && { internal: copies.internal, throttle: throttleOf(copies.rebalance), room: copies.checks },
+    replication: copies && {
+      internal: copies.internal,
+      throttle: throttleOf(copies.rebalance),
+      room: copies.checks,
+      keepFree: copies.rebalance.keepFree,
+      remoteLogMetadata: copies.remoteLogMetadata,
+    },
   };
   const spec = specOf(allowed, copies?.rebalance);
   const digest = shortDigest({ shards, brokerFile, spec, users: users?.subject });

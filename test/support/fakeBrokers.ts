@@ -26,6 +26,10 @@ export interface FakeBrokers {
   readonly onZooKeeper: Map<number, { readonly migrating: boolean }>;
   /** Bytes of each broker's volume, of which replicas take one gibibyte each; 0 where volumes tell nothing. */
   volume: number;
+  /** The bytes of a broker's volume, where they differ from `volume`. */
+  readonly volumes: Map<number, number>;
+  /** Bytes a second that producers wrote in the last hour, by `topic-partition`; default none. */
+  readonly writes: Map<string, number>;
   /** Finalised level of metadata.version. */
   metadataLevel: number | undefined;
   /** Leader of the quorum; -1 for none. */
@@ -60,6 +64,8 @@ export function fakeBrokers(count: number, layout: Readonly<Record<string, numbe
     onZooKeeper: new Map(),
     metadataLevel: undefined,
     volume: 0,
+    volumes: new Map(),
+    writes: new Map(),
     quorumLeader: 100,
     voters: [100, 101, 102],
     lateVoters: new Set(),
@@ -102,6 +108,9 @@ interface ConfigResource {
   readonly configs: readonly { readonly name: string; readonly configOperation: number; readonly value?: string }[];
 }
 const TOPIC = 2;
+const [DELETE, APPEND, SUBTRACT] = [1, 2, 3];
+/** `log.dirs` of every broker. */
+export const LOG_DIRECTORY = "/var/lib/kafka/data/kafka-log0";
 const key = ({ resourceType, resourceName }: Pick<ConfigResource, "resourceType" | "resourceName">) =>
   `${resourceType === TOPIC ? "topic" : "broker"}:${resourceName}`;
 
@@ -159,10 +168,24 @@ const HANDLERS: Record<string, (fake: FakeBrokers, args: readonly unknown[], tar
       replicas.includes(id) ? { partitionIndex, partitionSize: BigInt(2 ** 30) } : undefined,
     );
     const used = held.reduce((sum, { partitions }) => sum + partitions.length, 0) * 2 ** 30;
-    const sizes = { totalBytes: BigInt(fake.volume), usableBytes: BigInt(Math.max(0, fake.volume - used)) };
+    const total = fake.volumes.get(id) ?? fake.volume;
+    const sizes = { totalBytes: BigInt(total), usableBytes: BigInt(Math.max(0, total - used)) };
     return { errorCode: 0, results: [{ errorCode: 0, topics: held, ...sizes }] };
   },
-  ListOffsets: () => ({ topics: [] }),
+  // Each offset stands for one byte of a partition's gibibyte, and the log starts at an offset that leaves room for an hour of writes.
+  ListOffsets: (fake, args) => ({
+    topics: (args[2] as { name: string; partitions: { partitionIndex: number; timestamp: bigint }[] }[]).map(
+      ({ name, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex, timestamp }) => {
+          const written = 3_600 * (fake.writes.get(`${name}-${partitionIndex}`) ?? 0);
+          const beforeEnd = timestamp === -1n ? 0 : timestamp < 0n ? 2 ** 30 : written;
+          return { partitionIndex, errorCode: 0, offset: BigInt(2 ** 50 - beforeEnd) };
+        }),
+      }),
+    ),
+  }),
+  ListGroups: () => ({ groups: [] }),
   AlterPartitionReassignments: (fake, args) => {
     const topics = args[2] as { name: string; partitions: { partitionIndex: number; replicas: number[] }[] }[];
     return {
@@ -196,7 +219,11 @@ const HANDLERS: Record<string, (fake: FakeBrokers, args: readonly unknown[], tar
       }));
       const minIsr = { name: "min.insync.replicas", value: String(fake.minIsr), configSource: 5 };
       const { configurationKeys } = resource as unknown as { configurationKeys: string[] };
-      const configs = [minIsr, ...set].filter(({ name }) => configurationKeys.includes(name));
+      const defaults = [
+        { name: "log.dirs", value: LOG_DIRECTORY, configSource: 4 },
+        { name: "cordoned.log.dirs", value: "", configSource: 5 },
+      ].filter(({ name }) => resource.resourceType !== TOPIC && !set.some((one) => one.name === name));
+      const configs = [minIsr, ...defaults, ...set].filter(({ name }) => configurationKeys.includes(name));
       return { resourceName: resource.resourceName, errorCode: 0, errorMessage: null, configs };
     }),
   }),
@@ -205,8 +232,11 @@ const HANDLERS: Record<string, (fake: FakeBrokers, args: readonly unknown[], tar
       const own = fake.configs.get(key(resource)) ?? new Map<string, string>();
       fake.configs.set(key(resource), own);
       for (const { name, configOperation, value = "" } of resource.configs) {
-        if (configOperation === 1) own.delete(name);
-        else own.set(name, configOperation === 2 && own.has(name) ? `${own.get(name) ?? ""},${value}` : value);
+        const [list, given] = [(own.get(name) ?? "").split(",").filter(Boolean), new Set(value.split(","))];
+        if (configOperation === DELETE) own.delete(name);
+        else if (configOperation === APPEND) own.set(name, [...new Set([...list, ...given])].join());
+        else if (configOperation === SUBTRACT) own.set(name, list.filter((entry) => !given.has(entry)).join());
+        else own.set(name, value);
         const now = own.get(name) ?? "";
         if (now.length > 32_767 || /,\*|\*,/.test(now)) {
           return { resourceName: resource.resourceName, errorCode: 40, errorMessage: `${name}: invalid` };

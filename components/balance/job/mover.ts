@@ -6,8 +6,10 @@ import { count, some } from "../../../kafka/values/words.ts";
 import { added, type BrokerPlace, type Move } from "../../rollout/planner/model.ts";
 import { beginMoves, cancelMoves, UnfinishedError, untilMoved } from "../../rollout/reassign/mover.ts";
 import { type ClusterState, observeCluster, partitionName } from "../../rollout/reassign/state.ts";
+import { ratesOf, type ThrottleRun } from "../../rollout/reassign/throttle.ts";
 import { readVolume } from "../../rollout/reassign/volumes.ts";
 import { electPreferred } from "../../rollout/settle/leaders.ts";
+import { foreignThrottle } from "./otherThrottles.ts";
 import { MoveQueue } from "./queue.ts";
 
 export interface MoverOptions {
@@ -18,6 +20,8 @@ export interface MoverOptions {
   readonly throttle: number | null;
   /** Bytes that no copy may take of a broker's free space. */
   readonly keepFree: (broker: number) => number;
+  /** Whether these copies can catch up under the throttle if they run at the same time; default always. */
+  readonly fitsThrottle?: (copies: readonly Move[]) => boolean;
   /** Why somebody else needs the cluster now, if so. */
   readonly giveWay: () => Promise<string | undefined>;
   /** How long the cluster may be unhealthy before running copies are cancelled, in milliseconds; default 30 s. */
@@ -58,7 +62,7 @@ export async function executePlan(cluster: Cluster, moves: readonly Move[], opti
   let [healthyAt, busyAt] = [Date.now(), Date.now()];
   let said: string | undefined;
   let cancelled: string | undefined;
-  const step = async (state: ClusterState) => {
+  const step = async (state: ClusterState, run: ThrottleRun) => {
     if (cancelled !== undefined) return [];
     const now = Date.now();
     queue.update(state, now);
@@ -67,7 +71,7 @@ export async function executePlan(cluster: Cluster, moves: readonly Move[], opti
 
     // Not retried on this state: a broker that has crashed is listed for some seconds more, and may never answer again.
     const problem =
-      unhealthy(state, options.brokers.length) ?? (await failureOf(beginNext(cluster, state, queue, options)));
+      unhealthy(state, options.brokers.length) ?? (await failureOf(beginNext(cluster, state, queue, options, run)));
     if (problem !== undefined && problem !== said) retry.say(problem);
     said = problem;
     if (problem === undefined) healthyAt = now;
@@ -83,7 +87,7 @@ export async function executePlan(cluster: Cluster, moves: readonly Move[], opti
     return open;
   };
   try {
-    await untilMoved(cluster, options, step);
+    await untilMoved(cluster, { retry, throttle: options.throttle, keepsForeignRates: true }, step);
   } catch (error) {
     if (error instanceof PausedError) return end("paused", error.message);
     if (error instanceof UnfinishedError) return end("paused", "kafka.rebalance.timeout is over");
@@ -110,11 +114,17 @@ async function beginNext(
   state: ClusterState,
   queue: MoveQueue,
   options: MoverOptions,
+  run: ThrottleRun,
 ): Promise<void> {
   const volumes = await Promise.all(state.brokers.map((broker) => readVolume(cluster, broker, false)));
   const room = volumes.flatMap((one) => (one ? [[one.id, one.free - options.keepFree(one.id)] as const] : []));
-  const steps = queue.next(state, new Map(room));
-  await beginMoves(cluster, state, steps, options.throttle);
+  const steps = queue.next(state, new Map(room), options.fitsThrottle);
+  if (steps.some((step) => added(step).length > 0)) {
+    // An administrator may have changed the rate since the balance began.
+    const foreign = foreignThrottle(await ratesOf(cluster, state.brokers), options.throttle);
+    if (foreign !== undefined) throw new PausedError(foreign);
+  }
+  await beginMoves(cluster, state, steps, options.throttle, run);
   queue.begun(steps, Date.now());
   for (const { topic, partition, from, replicas, bytes } of steps.filter((step) => added(step).length > 0))
     options.retry.say(

@@ -18,6 +18,9 @@ export interface NodeSet {
   readonly status?: { readonly observedGeneration?: number; readonly updatedReplicas?: number };
 }
 
+/** The name, before its suffix, of the Job that replaces the brokers' volumes one at a time. */
+const NEW_VOLUMES_JOB = "kafka-new-volumes";
+
 /** The Job that looks for renewed certificates ends within seconds, unless it has nodes to restart. */
 const RENEWAL_LOOK_MS = 60_000;
 
@@ -39,6 +42,13 @@ function brokersAfter({ spec }: Job): number | undefined {
   return (JSON.parse(order ?? "{}") as Partial<PreflightOrder>).replicas;
 }
 
+/** Whether a Job reconciles topics and may change their replication factors. Most topic Jobs move nothing. */
+function changesReplicationFactors({ spec }: Job): boolean {
+  const [, program = "", role, order = ""] = spec.template.spec.containers[0]?.command ?? [];
+  if (!program.endsWith("agent.mjs") || role !== "reconcile" || !order.startsWith("{")) return false;
+  return (JSON.parse(order) as { readonly replication?: unknown }).replication !== undefined;
+}
+
 /**
  * @param pod name of the pod that asks, which begins with that of its Job
  * @returns why it has to give way; undefined where it need not
@@ -55,6 +65,10 @@ export function reasonToGiveWay(
   const up =
     [...named(names.preflight), ...named(names.settle)].find(isActive) ?? named(names.preflight).find(hasDrained);
   if (up) return `an \`up\` is under way (Job ${up.metadata.name})`;
+  const topics = jobs.filter(isActive).find(changesReplicationFactors);
+  if (topics) return `an \`up\` is changing replication factors (Job ${topics.metadata.name})`;
+  const volumes = named(NEW_VOLUMES_JOB).find(isActive);
+  if (volumes) return `brokers are getting new volumes (Job ${volumes.metadata.name})`;
   const renewal = named(names.renewals).find(
     (job) => isActive(job) && Date.now() - Date.parse(job.metadata.creationTimestamp) > RENEWAL_LOOK_MS,
   );

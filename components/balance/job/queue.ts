@@ -88,12 +88,21 @@ export class MoveQueue {
     return true;
   }
 
-  /** @param room bytes that may still be copied to each broker, were nothing running */
-  next({ partitions }: ClusterState, room: ReadonlyMap<number, number>): Move[] {
+  /**
+   * @param room bytes that may still be copied to each broker, were nothing running
+   * @param fitsThrottle whether these copies can catch up if they run at the same time
+   */
+  next(
+    { partitions }: ClusterState,
+    room: ReadonlyMap<number, number>,
+    fitsThrottle: (copies: readonly Move[]) => boolean = () => true,
+  ): Move[] {
     const found = new Map(partitions.map((one) => [nameOf(one), one]));
     const [busy, left] = [new Map<number, number>(), new Map(room)];
     const involved = (step: Move) => [...added(step), found.get(nameOf(step))?.leader ?? -1];
+    const together: Move[] = [];
     const count = (step: Move) => {
+      together.push(step);
       for (const id of involved(step)) busy.set(id, (busy.get(id) ?? 0) + 1);
       for (const id of added(step)) left.set(id, (left.get(id) ?? 0) - step.bytes);
     };
@@ -107,6 +116,7 @@ export class MoveQueue {
       if (copies(step)) {
         const fits = added(step).every((id) => (left.get(id) ?? 0) >= step.bytes);
         if (!fits || involved(step).some((id) => (busy.get(id) ?? 0) >= AT_ONCE)) continue;
+        if (!fitsThrottle([...together, step])) continue;
         count(step);
       }
       chosen.push(step);

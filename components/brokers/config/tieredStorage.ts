@@ -35,6 +35,12 @@ export function metadataTopic(config: Config): MetadataTopic | undefined {
   return { factor: `${prefix}remote.log.metadata.topic.replication.factor`, client };
 }
 
+/** The replication factor that `kafka.config` specifies for that topic, if any. */
+export function statedMetadataFactor(config: Config): number | undefined {
+  const stated = config[metadataTopic(config)?.factor ?? ""];
+  return stated === undefined ? undefined : Number(stated);
+}
+
 interface Input extends SecurityInput {
   readonly kafka: { readonly replicas: number; readonly config: Config };
 }

@@ -10,7 +10,7 @@ export interface Usage {
 
 export interface Node {
   readonly broker: Broker;
-  /** Its position in `Assignment.nodes`; -1 for a broker that is down or about to go. */
+  /** Its position in `Assignment.nodes`; -1 for a broker that is down, cordoned or about to go. */
   readonly index: number;
   /** A broker without a rack is a rack of its own. */
   readonly rack: string;
@@ -46,8 +46,11 @@ export class Assignment {
 
   /** @param isCounted all replicas and all volumes count as equal */
   constructor(brokers: readonly Broker[], partitions: readonly Partition[], isCounted = false) {
-    this.nodes = brokers.map((broker, index) => toNode(isCounted ? { ...broker, ...UNIT } : broker, index));
-    const byId = new Map(this.nodes.map((node) => [node.broker.id, node]));
+    const usable = brokers.filter(({ isCordoned }) => !isCordoned);
+    this.nodes = usable.map((broker, index) => toNode(isCounted ? { ...broker, ...UNIT } : broker, index));
+    // The replicas of a cordoned broker still count for the racks of their partitions.
+    const cordoned = brokers.filter(({ isCordoned }) => isCordoned).map((broker) => toNode(broker, -1));
+    const byId = new Map([...this.nodes, ...cordoned].map((node) => [node.broker.id, node]));
     const topics = new Map<string, Int32Array>();
     this.items = partitions.map((partition) => {
       const original = partition.replicas.map((id) => entry(byId, id, () => toNode({ id, rack: null, ...UNIT }, -1)));

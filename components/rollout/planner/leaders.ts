@@ -25,7 +25,7 @@ export function spreadLeaders({ nodes, items, changed }: Assignment, { within, m
     let best: { item: Item; to: Node; gain: number } | undefined;
     for (const item of excess(from) > 0 ? ledBy(from) : []) {
       const relief = excess(from) - excess(from, -sentFor(item), -1);
-      for (const to of item.replicas.slice(1)) {
+      for (const to of item.replicas.slice(1).filter(({ index }) => index >= 0)) {
         const gain = relief + excess(to) - excess(to, sentFor(item), 1);
         if (gain > (best?.gain ?? 0) + EPSILON) best = { item, to, gain };
       }

@@ -18,6 +18,8 @@ export interface Broker extends BrokerPlace {
   readonly capacity: number;
   /** Bytes on it that belong to no replica. */
   readonly other: number;
+  /** A cordoned broker gets no replicas and does not count for averages; default false. */
+  readonly isCordoned?: boolean;
 }
 
 export interface Partition extends Placement {

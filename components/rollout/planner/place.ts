@@ -31,20 +31,24 @@ export function place(assignment: Assignment, slots: readonly Slot[]): void {
 }
 
 /**
- * Takes replicas away until `wanted` are left: one whose rack has another, then one that is out of sync, then that of the fullest broker.
- * The only replica in sync always stays. So does the preferred leader, unless it would be left alone and is out of sync.
+ * Takes replicas away until `wanted` are left: first one on a broker that is down, then one whose rack has another, then one that is out
+ * of sync, then that of a cordoned broker or of the fullest. The only replica in sync always stays. So does the preferred leader, unless
+ * its broker is down, or it would be left alone and is out of sync.
  */
 export function shrink(assignment: Assignment, item: Item, wanted: number): void {
   const { replicas, isr = replicas } = item.partition;
+  const isDown = ({ index, broker }: Node) => index < 0 && !broker.isCordoned;
   while (item.replicas.length > wanted) {
     const inSync = item.replicas.filter(({ broker }) => isr.includes(broker.id));
     const stays = (node: Node) =>
-      node === item.replicas[0]
+      node === item.replicas[0] && !isDown(node)
         ? wanted > 1 || inSync.length === 0 || inSync.includes(node)
         : inSync.length === 1 && inSync[0] === node;
     const from = cheapest(item.replicas.filter((node) => !stays(node)).reverse(), (node) => [
+      isDown(node) ? 0 : 1,
       addsRack(item, node, node) ? 1 : 0,
       inSync.includes(node) ? 1 : 0,
+      node.broker.isCordoned ? 0 : 1,
       -node.size.load / node.broker.capacity,
     ]);
     if (!from) return;

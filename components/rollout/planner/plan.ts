@@ -107,7 +107,7 @@ function withNewReplicas(
   positions: (partition: Partition) => number[],
   { before, after }: Partial<Record<"before" | "after", (assignment: Assignment) => void>>,
 ): BoundedPlan {
-  const up = new Set(brokers.map(({ id }) => id));
+  const up = new Set(brokers.filter(({ isCordoned }) => !isCordoned).map(({ id }) => id));
   const fits = (one: Partition) => positions(one).length <= up.size - one.replicas.filter((id) => up.has(id)).length;
   const moves = bySize(brokers, partitions.filter(fits)).flatMap((assignment) => {
     before?.(assignment);

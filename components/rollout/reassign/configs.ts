@@ -14,13 +14,17 @@ export interface Change {
   readonly resourceName: string;
   readonly configs: (
     | { readonly name: string; readonly configOperation: Operations["DELETE"] }
-    | { readonly name: string; readonly configOperation: Operations["SET" | "APPEND"]; readonly value: string }
+    | {
+        readonly name: string;
+        readonly configOperation: Operations["SET" | "APPEND" | "SUBTRACT"];
+        readonly value: string;
+      }
   )[];
 }
 
 const resourceOf = (id: number) => ({ resourceType: ConfigResourceTypes.BROKER, resourceName: String(id) });
 
-/** Of these keys, the values that are set on this one broker, and the keys that it knows. */
+/** Of these keys, the values that are set on this one broker, the values in effect, and the keys that it knows. */
 export async function configsOf(
   cluster: Cluster,
   { id, host, port }: Omit<BrokerNode, "rack">,
@@ -30,7 +34,20 @@ export async function configsOf(
   const { results } = await cluster.call({ host, port }, "DescribeConfigs", asked, false, false);
   const found = results.flatMap(({ configs }) => configs);
   const set = found.filter(({ configSource }) => configSource === ConfigSources.DYNAMIC_BROKER_CONFIG);
-  return { set: new Map(set.map(({ name, value }) => [name, value])), known: new Set(found.map(({ name }) => name)) };
+  return {
+    set: new Map(set.map(({ name, value }) => [name, value])),
+    values: new Map(found.map(({ name, value }) => [name, value])),
+    known: new Set(found.map(({ name }) => name)),
+  };
+}
+
+/** Changes the configs of one broker, which accepts only its own. */
+export async function alterBroker(
+  cluster: Cluster,
+  { id, host, port }: Omit<BrokerNode, "rack">,
+  configs: Change["configs"],
+): Promise<void> {
+  if (configs.length > 0) await alter(cluster, { host, port }, [{ ...resourceOf(id), configs }]);
 }
 
 /**
@@ -48,8 +65,7 @@ export async function onBrokers(
     brokers.map(async (broker) => {
       const { set, known } = await configsOf(cluster, broker, keys);
       const configs = change(set, known);
-      const { id, host, port } = broker;
-      if (configs.length > 0) await alter(cluster, { host, port }, [{ ...resourceOf(id), configs }]);
+      await alterBroker(cluster, broker, configs);
       return configs.length > 0 ? 1 : 0;
     }),
   );

@@ -63,3 +63,7 @@ export async function observeLoad(
   });
   return { ...load, partitions };
 }
+
+/** Sizes, and rates only if there is a throttle to compare them with. */
+export const observeForMoves = (cluster: Cluster, state: ClusterState, throttle?: number | null): Promise<Load> =>
+  throttle === null || throttle === undefined ? observeSizes(cluster, state) : observeLoad(cluster, state);

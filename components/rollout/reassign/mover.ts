@@ -5,18 +5,40 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { chunks } from "../../../kafka/client/chunks.ts";
 import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import {
+  explainCode,
+  isTransient,
+  type RetryOptions,
+  retryUntil,
+  TransientError,
+} from "../../../kafka/client/retry.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { count, some } from "../../../kafka/values/words.ts";
 import { added, type Move, type Placement } from "../planner/model.ts";
 import { type ClusterState, observeCluster, partitionName } from "./state.ts";
-import { throttle, throttleRunning, unthrottle } from "./throttle.ts";
+import {
+  describeRates,
+  foreignRates,
+  ratesOf,
+  type ThrottleRun,
+  throttle,
+  throttleRunning,
+  unthrottle,
+} from "./throttle.ts";
+import { ThrottledReplicas } from "./throttledReplicas.ts";
 
 export interface MoveOptions {
   readonly retry: RetryOptions;
   /** Bytes a second and broker; null for no limit. Undefined leaves moves alone that run already. */
   readonly throttle: number | null | undefined;
+  /** The share of each volume that a plan must leave free; default 0.1. */
+  readonly keepFree?: number | undefined;
+}
+
+export interface WaitOptions extends Pick<MoveOptions, "retry" | "throttle"> {
+  /** Leaves throttles alone as long as a broker has a rate other than `throttle`; default false, which replaces and removes them. */
+  readonly keepsForeignRates?: boolean;
 }
 
 /** A KRaft controller takes 10,000 records a request; half of that leaves room for its own. */
@@ -35,21 +57,36 @@ export class UnfinishedError extends TransientError {}
  */
 export async function untilMoved(
   cluster: Cluster,
-  { retry, throttle: limit }: MoveOptions,
-  step: (state: ClusterState) => Promise<readonly Placement[]>,
+  { retry, throttle: limit, keepsForeignRates = false }: WaitOptions,
+  step: (state: ClusterState, run: ThrottleRun) => Promise<readonly Placement[]>,
 ): Promise<void> {
   const start = Date.now();
   let [said, most, quiet] = [0, 0, 0];
   const rate = limit ?? null;
-  for (let isFirst = limit !== undefined; ; isFirst = false) {
+  const run = { say: retry.say, replicas: new ThrottledReplicas(retry.say) };
+  const foreign = async ({ brokers }: ClusterState) =>
+    keepsForeignRates ? foreignRates(await ratesOf(cluster, brokers), rate) : [];
+  for (let isFirst = limit !== undefined && !keepsForeignRates; ; isFirst = false) {
     const open = await retryUntil("an answer about reassignments", retry, async () => {
       const seen = await observeCluster(cluster);
-      if (isFirst) await throttleRunning(cluster, seen, rate);
-      return step(seen);
+      if (isFirst) await throttleRunning(cluster, seen, rate, retry.say);
+      // A step must run even while a broker does not answer, because it may have to cancel copies. The next look releases the rest.
+      try {
+        if (rate !== null && (await foreign(seen)).length === 0) await run.replicas.releaseFinished(cluster, seen);
+      } catch (error) {
+        if (!isTransient(error)) throw error;
+      }
+      return step(seen, run);
     });
     // Metadata of one broker may be a moment behind: only a second look in a row ends the wait.
     quiet = open.length === 0 ? quiet + 1 : 0;
-    if (open.length === 0 && (quiet > 1 || most === 0)) return removeThrottles(cluster, retry);
+    if (open.length === 0 && (quiet > 1 || most === 0)) {
+      const kept = keepsForeignRates
+        ? await retryUntil("an answer about throttles", retry, async () => foreign(await observeCluster(cluster)))
+        : [];
+      if (kept.length === 0) return removeThrottles(cluster, retry);
+      return retry.say(`throttles stay, because somebody else has set ${describeRates(kept)}`);
+    }
     most = Math.max(most, open.length);
     const seconds = Math.round((Date.now() - start) / 1000);
     const names = some(open.map(({ topic, partition }) => partitionName(topic, partition)));
@@ -72,9 +109,8 @@ export async function untilMoved(
 
 /** Each attempt looks at the cluster again: a broker may have gone down, or somebody may have begun a reassignment. */
 export async function removeThrottles(cluster: Cluster, retry: RetryOptions): Promise<void> {
-  const attempt = async () => unthrottle(cluster, await observeCluster(cluster));
-  const removed = await retryUntil("removal of throttles", retry, attempt);
-  if (removed > 0) retry.say(`throttles taken away from ${count(removed, "topic or broker")}`);
+  const attempt = async () => unthrottle(cluster, await observeCluster(cluster), retry.say);
+  await retryUntil("removal of throttles", retry, attempt);
 }
 
 /** @param rate bytes a second and broker; null for no limit */
@@ -83,9 +119,10 @@ export async function beginMoves(
   state: ClusterState,
   moves: readonly Move[],
   rate: number | null,
+  run: ThrottleRun = {},
 ): Promise<void> {
   const copies = moves.filter((move) => added(move).length > 0);
-  if (rate !== null && copies.length > 0) await throttle(cluster, state, copies, rate);
+  if (rate !== null && copies.length > 0) await throttle(cluster, state, copies, rate, run);
   await reassign(cluster, moves, ({ replicas }) => [...replicas]);
 }
 

@@ -1,6 +1,7 @@
 /** The brokers' data volumes as the brokers themselves report them (KIP-827). */
 
 import type { Cluster } from "../../../kafka/client/connection.ts";
+import { reservedPercent } from "../../../kafka/diskHeadroom.ts";
 import { sum } from "../../../kafka/values/lists.ts";
 import { humanBytes } from "../../../kafka/values/units.ts";
 import { type Broker, type BrokerPlace, incoming, type Move } from "../planner/model.ts";
@@ -54,17 +55,23 @@ export function capacitiesOf(brokers: readonly BrokerPlace[], volumes: readonly 
   return brokers.map(({ id, rack }) => ({ id, rack, ...(measured.get(id) ?? assumed) })).sort((a, b) => a.id - b.id);
 }
 
-/** A broker whose volume is full stops: some of it is left for what is written meanwhile. */
-const FULLEST = 0.9;
-
-/** @returns brokers that would have too little room were all moves begun at once, each with what it would hold */
-export function withoutRoom(volumes: readonly Volume[], moves: readonly Move[]): string[] {
+/**
+ * @param keepFree the share of a volume that must stay free for new records, and to keep the disk guard from throttling producers
+ * @returns brokers that would have too little room if all moves began at once, each with what it would hold
+ */
+export function withoutRoom(
+  volumes: readonly Volume[],
+  moves: readonly Move[],
+  keepFree: number = reservedPercent(null) / 100,
+): string[] {
   const coming = incoming(moves);
+  const reason = keepFree > reservedPercent(null) / 100 ? " because of kafka.diskGuard.free" : "";
+  const reserve = `${Number((100 * keepFree).toFixed(1))} % must stay free${reason}`;
   return volumes.flatMap(({ id, total, free }) => {
     const more = coming.get(id) ?? 0;
     const held = total - free + more;
-    return more > 0 && held > FULLEST * total
-      ? [`broker ${id} would hold ${humanBytes(held)} of ${humanBytes(total)}`]
+    return more > 0 && held > (1 - keepFree) * total
+      ? [`broker ${id} would hold ${humanBytes(held)} of ${humanBytes(total)} (${reserve})`]
       : [];
   });
 }

@@ -9,7 +9,7 @@ import { addVoters, removeVoters, type WantedVoters } from "../../../kafka/clien
 import { count, some } from "../../../kafka/values/words.ts";
 import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
 import type { Output } from "../../shared/runtime/output.ts";
-import { uncordon } from "../reassign/cordon.ts";
+import { cordonedBrokers, cordonNote, uncordon } from "../reassign/cordon.ts";
 import { drain, executeMoves, spread } from "../reassign/reassign.ts";
 import { type ClusterState, observeCluster, partitionName } from "../reassign/state.ts";
 import { electPreferred } from "./leaders.ts";
@@ -23,6 +23,10 @@ export interface SettleOptions {
   readonly spread: boolean;
   /** Bytes a second and broker; null for no limit. */
   readonly throttle: number | null;
+  /** The share of each volume that moves must leave free; default 0.1. */
+  readonly keepFree?: number | undefined;
+  /** The lowest id of the brokers that the deployment adds, or keeps after an interrupted scale-down; default none. */
+  readonly joinedFrom?: number | undefined;
   readonly deadline: number;
   /** Whether the metadata log is to know its voters; default false. */
   readonly prepareQuorum?: boolean;
@@ -47,8 +51,8 @@ export interface SettleReport {
 
 export async function settle(cluster: Cluster, options: SettleOptions, out: Output): Promise<ExitCode> {
   const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
-  const moving = { retry, throttle: options.throttle };
-  const { replicas } = options;
+  const moving = { retry, throttle: options.throttle, keepFree: options.keepFree };
+  const { replicas, joinedFrom } = options;
 
   await everyBroker(cluster, replicas, retry);
   const voters = options.voters ? await addVoters(cluster, options.voters, retry) : [];
@@ -56,17 +60,17 @@ export async function settle(cluster: Cluster, options: SettleOptions, out: Outp
   const left = options.voters ? await removeVoters(cluster, { stay: [...options.voters.keys()] }, retry) : [];
   await executeMoves(cluster, [], moving);
   // One that was about to go and stays after all, or that has the id of one that went.
-  await retryUntil("brokers that stay", retry, async () =>
-    uncordon(
-      cluster,
-      (await observeCluster(cluster)).brokers.filter(({ id }) => id < replicas),
-    ),
-  );
+  const cordoned = await retryUntil("brokers that stay", retry, async () => {
+    const stay = (await observeCluster(cluster)).brokers.filter(({ id }) => id < replicas);
+    await uncordon(cluster, stay, { joinedFrom, say: out.line });
+    return cordonedBrokers(cluster, stay);
+  });
+  for (const id of cordoned) out.line(cordonNote(id));
   // A topic that was made between the preflight and the scale-down may have put replicas on a broker that is gone.
   const rescued = await drain(cluster, replicas, moving);
   await inSync(cluster, retry);
   const state = await observeCluster(cluster);
-  const joined = newcomers(state);
+  const joined = newcomers({ ...state, brokers: state.brokers.filter(({ id }) => !cordoned.includes(id)) });
   let moved = 0;
   if (joined.length > 0 && !options.spread)
     out.line(`${brokers(joined)} hold few replicas; kafka.rebalance.onScaleUp says to leave it so`);
@@ -127,7 +131,8 @@ async function inSync(cluster: Cluster, retry: RetryOptions): Promise<void> {
 /** Brokers that hold less than half of what a broker holds on average. */
 export function newcomers(state: ClusterState): number[] {
   const load = new Map(state.brokers.map(({ id }) => [id, 0]));
-  for (const { target } of state.partitions) for (const id of target) load.set(id, (load.get(id) ?? 0) + 1);
+  for (const id of state.partitions.flatMap(({ target }) => target))
+    if (load.has(id)) load.set(id, (load.get(id) ?? 0) + 1);
   const mean = [...load.values()].reduce((sum, one) => sum + one, 0) / Math.max(1, load.size);
   return [...load].filter(([, held]) => held < mean / 2).map(([id]) => id);
 }

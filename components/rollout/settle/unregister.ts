@@ -2,6 +2,7 @@
 import { UnsupportedApiError } from "@platformatic/kafka";
 import type { Cluster } from "../../../kafka/client/connection.ts";
 import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { registeredBrokers } from "../reassign/registered.ts";
 
 const NOT_REGISTERED = 102;
 /** Ids follow pod ordinals, so that a few free ones in a row are the end. */
@@ -14,7 +15,7 @@ export async function unregister(cluster: Cluster, replicas: number, retry: Retr
       ({ nodeId }) => nodeId >= replicas,
     );
     if (up.length > 0) throw new TransientError(`broker ${up[0]?.nodeId ?? ""} is still up`);
-    const known = await registered(cluster);
+    const known = await registeredBrokers(cluster);
     if (known) {
       const gone = known.filter((id) => id >= replicas);
       for (const id of gone) await forget(cluster, id);
@@ -26,18 +27,6 @@ export async function unregister(cluster: Cluster, replicas: number, retry: Retr
     }
     return gone;
   });
-}
-
-/** Every registered id; undefined where brokers cannot tell, before Kafka 4.0. */
-async function registered(cluster: Cluster): Promise<number[] | undefined> {
-  try {
-    const { errorCode, errorMessage, brokers } = await cluster.call("any", "DescribeCluster");
-    if (errorCode !== 0) throw new TransientError(explainCode(errorCode, errorMessage));
-    return brokers.map(({ brokerId }) => brokerId);
-  } catch (error) {
-    if (error instanceof UnsupportedApiError) return undefined;
-    throw error;
-  }
 }
 
 /** @returns whether the broker was registered; ZooKeeper keeps no books of brokers that are down */

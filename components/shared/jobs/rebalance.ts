@@ -8,6 +8,8 @@ export interface Rebalance {
   readonly timeout: number;
   /** Whether partitions move onto brokers that join. */
   readonly onScaleUp: "spread" | "leave";
+  /** The share of each volume that moves must leave free, from 0 to 1; default 0.1. */
+  readonly keepFree?: number | undefined;
 }
 
 /** Time for what surrounds a move: starting, asking, ending. Milliseconds. */

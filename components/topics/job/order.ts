@@ -6,32 +6,41 @@
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { Action, ActualTopic } from "./plan.ts";
+import { KEEPS_ALL_RECORDS, REMOTE_LOG_METADATA } from "./remoteLogMetadata.ts";
 
 export const MIN_ISR = "min.insync.replicas";
 
 /** Topics that brokers make for themselves, by `offsets.topic.replication.factor` and its like; those settings reach new ones only. */
-export const INTERNAL = ["__consumer_offsets", "__transaction_state", "__share_group_state"] as const;
+export const INTERNAL = [
+  "__consumer_offsets",
+  "__transaction_state",
+  "__share_group_state",
+  REMOTE_LOG_METADATA,
+] as const;
 
 /**
  * Kafka's own topics as they are to be, as far as they exist.
  * @param minInSync for those that state it themselves since they were made; the others follow the brokers'
+ * @param remoteLogFactor the replication factor of `__remote_log_metadata`
  */
 export function internalTopics(
   actual: ReadonlyMap<string, ActualTopic>,
   replicationFactor: number,
   minInSync: string | undefined,
+  remoteLogFactor: number = replicationFactor,
 ): TopicSpec[] {
   return INTERNAL.flatMap((name): TopicSpec[] => {
     const topic = actual.get(name);
     if (!topic) return [];
     const { partitions, config } = topic;
     const stated = config[MIN_ISR] !== undefined && minInSync !== undefined ? { [MIN_ISR]: minInSync } : {};
+    const isIndex = name === REMOTE_LOG_METADATA;
     return [
       {
         name,
         partitions,
-        replicationFactor,
-        config: { ...config, ...stated },
+        replicationFactor: isIndex ? remoteLogFactor : replicationFactor,
+        config: { ...config, ...stated, ...(isIndex ? KEEPS_ALL_RECORDS : {}) },
         state: "present",
         recreate: false,
       },

@@ -23,6 +23,7 @@ import { awaitLeaders } from "./leaders.ts";
 import { type Observation, observe } from "./observe.ts";
 import { INTERNAL, inStages, internalTopics, MIN_ISR } from "./order.ts";
 import { type Action, type FeatureChange, type Plan, planTopics } from "./plan.ts";
+import { REMOTE_LOG_METADATA, replicaWarning, tieredReplicas, withoutSizeLimit } from "./remoteLogMetadata.ts";
 import { share } from "./unattended.ts";
 
 /** What the cluster should hold. */
@@ -42,8 +43,12 @@ export interface ReplicationOptions {
   readonly internal: number;
   /** Bytes a second and broker; null for no limit. */
   readonly throttle: number | null;
-  /** Whether brokers are asked for room first. */
+  /** Whether to check first that all brokers are up and have room, and that the throttle is high enough. */
   readonly room: boolean;
+  /** The share of each volume that new replicas must leave free; default 0.1. */
+  readonly keepFree?: number | undefined;
+  /** The replication factor of `__remote_log_metadata`; default `internal`, or that of a tiered topic if it is higher. */
+  readonly remoteLogMetadata?: number | undefined;
 }
 
 export interface ReconcileOptions {
@@ -113,7 +118,9 @@ export async function reconcile(
     lessRetention: options.unattended,
     sizeLimit: brokerConfig?.["log.retention.bytes"],
   };
-  const described = new Set([...topics.map((spec) => spec.name), ...(replication ? INTERNAL : [])]);
+  // Only the run that configures the brokers looks after the index of tiered storage. A team's run has no rights on it.
+  const ownTopics = replication ? INTERNAL : brokerConfig === undefined ? [] : [REMOTE_LOG_METADATA];
+  const described = new Set([...topics.map((spec) => spec.name), ...ownTopics]);
   const look = () =>
     retryUntil(`brokers at ${options.brokers.join(",")}`, retry, () => observe(cluster, described, options.others));
   const asked = !options.check && !options.unattended;
@@ -147,7 +154,9 @@ export async function reconcile(
       return end("failed", NO_PLAN, `${line}; the next run sees to it`);
     }
     const { features, configs, users } = await ofCluster(seen.brokers);
-    const internal = replication ? internalTopics(seen.topics, replication.internal, brokerConfig?.[MIN_ISR]) : [];
+    const internal = internalSpecs(seen, desired, options);
+    const warning = replication || brokerConfig === undefined ? undefined : replicaWarning(seen.topics, topics);
+    if (warning !== undefined && round === 0) out.line(warning);
     const planned = planTopics([...topics, ...internal], seen.topics, allowed);
     const whole = withAccess(withCluster(planned, features, configs), users);
     const { scheduled, left } = options.unattended ? share(whole.actions) : { scheduled: whole.actions, left: [] };
@@ -184,7 +193,7 @@ export async function reconcile(
       plan.actions.flatMap((one) => (one.kind === "replicationFactor" ? [[one.topic, one.to] as const] : [])),
     );
     const unfit = await retryUntil("an answer about replicas", retry, () =>
-      blocker(cluster, wanted, replication?.room ?? true),
+      blocker(cluster, wanted, replication?.room ?? true, replication),
     );
     if (unfit !== undefined) return endWithLocks("refused", `refused: ${unfit}`);
     const configure = (actions: readonly Action[], validateOnly: boolean) =>
@@ -209,7 +218,8 @@ export async function reconcile(
     const isDone = () => applied.failures.length === 0 && !applied.raced;
     if (isDone() && options.wait) await awaitLeaders(cluster, plan, seen.brokers, retry);
     if (isDone() && wanted.size + after.length > 0) {
-      await applyReplicationFactors(cluster, wanted, { retry, throttle: replication?.throttle });
+      const asTheyAre = replication?.room === false;
+      await applyReplicationFactors(cluster, wanted, { retry, throttle: replication?.throttle, asTheyAre });
       applied = await execute(after);
     }
     if (applied.failures.length > 0) {
@@ -227,6 +237,17 @@ export async function reconcile(
     out.progress("topics changed meanwhile; looking again");
     await sleep(backOff(round));
   }
+}
+
+/** Kafka's own topics as this run wants them. */
+function internalSpecs(
+  seen: Observation,
+  { topics, brokerConfig }: Desired,
+  { replication, check }: ReconcileOptions,
+): TopicSpec[] {
+  if (!replication) return brokerConfig === undefined ? [] : withoutSizeLimit(seen.topics, check);
+  const { internal, remoteLogMetadata = Math.max(internal, tieredReplicas(topics)) } = replication;
+  return internalTopics(seen.topics, internal, brokerConfig?.[MIN_ISR], remoteLogMetadata);
 }
 
 const featuresOf = (actions: readonly Action[]): FeatureChange[] =>

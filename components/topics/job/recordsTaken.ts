@@ -19,5 +19,7 @@ export function takesRecords({ key, from, to }: ConfigChange): boolean {
     return (to ?? "delete").split(",").some((policy) => !former.includes(policy));
   }
   const amount = (text: string) => (Number(text) < 0 ? Number.POSITIVE_INFINITY : Number(text));
+  // No limit at all keeps every record, whatever the default was.
+  if (to !== null && Number(to) < 0) return false;
   return KEPT.test(key) && (from === null || to === null || amount(to) < amount(from));
 }
