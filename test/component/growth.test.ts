@@ -253,7 +253,12 @@ describe("the order of a change", () => {
     const kafka = { replicas: 5, replicationFactor: 3, rebalance: { throttle: "20Mi", timeout: "2h" } } as const;
     const moving = await made({ kafka, allowUnsafe: [{ rule, reason: "more copies", until: "2027-01-01" }] });
     const job = moving.one("Job", "topics-reconcile");
-    assert.deepEqual(orderOf(reconcileRole, job).replication, { internal: 3, throttle: 20 * 2 ** 20, room: true });
+    assert.deepEqual(orderOf(reconcileRole, job).replication, {
+      internal: 3,
+      throttle: 20 * 2 ** 20,
+      room: true,
+      keepFree: 0.1,
+    });
     assert.deepEqual(commandOf(job).slice(2, 4), ["--timeout", "7500000ms"]);
     assert.equal(at(job, "spec.activeDeadlineSeconds"), 7800);
     assert.ok(moving.one("KafkaTopics").options.dependsOn.includes(moving.one("Job", "settle-run").urn));
@@ -261,6 +266,13 @@ describe("the order of a change", () => {
     for (const scheduled of [moving, still].map(({ one }) => one("CronJob", "topics-drift")))
       assert.equal(orderOf(reconcileRole, scheduled).replication, undefined);
     assert.equal(orderOf(reconcileRole, still.one("Job", "topics-reconcile")).replication, undefined);
+  });
+
+  it("tells the Jobs that move replicas how much of a volume the disk guard needs", async () => {
+    const allowUnsafe = [{ rule: "replication-factor-changed", reason: "more copies", until: "2027-01-01" }];
+    const { one } = await made({ kafka: { diskGuard: { free: 15 } }, allowUnsafe });
+    assert.equal(orderOf(settleRole, one("Job", "settle-run")).keepFree, 0.225);
+    assert.equal(orderOf(reconcileRole, one("Job", "topics-reconcile")).replication?.keepFree, 0.225);
   });
 
   it("ends the compaction of topics only in an up that allows it, and never by the scheduled run", async () => {

@@ -221,6 +221,10 @@ const HANDLERS: Record<string, Handler> = {
       return { name, errorCode: topic ? 0 : UNKNOWN_TOPIC, topicId: idOf(kafka, topic), partitions };
     }),
   }),
+  DescribeCluster: (_kafka, _items, _validateOnly, brokers) => ({
+    errorCode: 0,
+    brokers: Array.from({ length: brokers }, (_, brokerId) => ({ brokerId, isFenced: false })),
+  }),
   DescribeUserScramCredentials: ({ credentials }) => ({
     errorCode: 0,
     results: [...credentials].map(([user, info]) => ({ user, credentialInfos: [info] })),

@@ -101,6 +101,12 @@ const PLUGINS = {
 } as const;
 export type PluginName = keyof typeof PLUGINS;
 
+/** The archive of a plugin, for brokers or workers that run on this machine. */
+export function pluginFile(plugin: PluginName): Promise<string> {
+  mkdirSync(folder, { recursive: true });
+  return PLUGINS[plugin]();
+}
+
 export interface PluginServer {
   readonly archive: (plugin: PluginName) => Archive;
   stop(): void;

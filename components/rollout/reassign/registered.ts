@@ -9,7 +9,7 @@ export async function registeredBrokers(cluster: Cluster): Promise<number[] | un
   try {
     const { errorCode, errorMessage, brokers } = await cluster.call("any", "DescribeCluster");
     if (errorCode !== 0) throw new TransientError(explainCode(errorCode, errorMessage));
-    return brokers.map(({ brokerId }) => brokerId);
+    return brokers.map(({ brokerId }) => brokerId).sort((a, b) => a - b);
   } catch (error) {
     if (error instanceof UnsupportedApiError) return undefined;
     throw error;
