@@ -45,7 +45,7 @@ async function claimsHaveTheirSize(
 ): Promise<Outcome> {
   const list = await core.listNamespacedPersistentVolumeClaim({ namespace }).catch(ignoring(403));
   if (!list) return forbidden("persistentvolumeclaims");
-  const claims = new Map(list.items.map((claim) => [claim.metadata?.name, claim as Claim]));
+  const claims = new Map(list.items.map(({ metadata, spec, status }) => [metadata?.name, { spec, status } as Claim]));
   const patch = JSON.stringify({ spec: { resources: { requests: { storage: dataSize } } } });
   const problems = dataClaims.flatMap((name) => {
     const step = nextStep({ name, size: dataSize }, claims.get(name));
