@@ -22,7 +22,7 @@ interface BrokerClaim {
 }
 
 const requested = (claim: Claim): number => claimBytes(claim.spec?.resources?.requests?.storage ?? "0");
-const createdAt = (claim: Claim): number => Date.parse(claim.metadata?.creationTimestamp ?? "");
+const createdAt = (claim: Claim): number => new Date(claim.metadata?.creationTimestamp ?? "").getTime();
 const quantity = (bytes: number): string =>
   bytes % GIB === 0 ? `${bytes / GIB}Gi` : bytes % MIB === 0 ? `${bytes / MIB}Mi` : String(bytes);
 

@@ -3,7 +3,7 @@ import { humanBytes, quantityBytes } from "../../../kafka/values/units.ts";
 
 /** The part of a PersistentVolumeClaim that growth is about. */
 export interface Claim {
-  readonly metadata?: { readonly creationTimestamp?: string; readonly deletionTimestamp?: string };
+  readonly metadata?: { readonly creationTimestamp?: string | Date; readonly deletionTimestamp?: string | Date };
   readonly spec?: { readonly resources?: { readonly requests?: { readonly storage?: string } } };
   readonly status?: {
     readonly phase?: string;
