@@ -4,6 +4,7 @@ import { type Job, reasonToGiveWay } from "../../components/balance/job/otherJob
 import { drain, spread } from "../../components/rollout/reassign/reassign.ts";
 import { applyReplicationFactors, blocker } from "../../components/rollout/reassign/replicationFactor.ts";
 import { reconcileRole } from "../../components/topics/job.ts";
+import type { Cluster } from "../../kafka/client/connection.ts";
 import { layoutOf } from "../support/agentRole.ts";
 import { type FakeBrokers, fakeBrokers } from "../support/fakeBrokers.ts";
 import { argv } from "../support/orders.ts";
@@ -175,14 +176,13 @@ describe("a balance", () => {
 
   it("reports a disk that a foreign file has filled", async () => {
     const fake = Object.assign(fakeBrokers(3, roundRobin(3, 3)), { volume: 100 * GIB });
-    const { call } = fake.cluster;
     const filled = async (target: { port?: number }, name: "DescribeLogDirs", ...args: [null]) => {
-      const answer = await call(target as never, name, ...args);
+      const answer = await fake.cluster.call(target as never, name, ...args);
       if (target.port !== 9094 || !Object.hasOwn(answer, "results")) return answer;
       return { ...answer, results: answer.results.map((one) => ({ ...one, usableBytes: BigInt(7 * GIB) })) };
     };
     const { log } = await runBalanceRole(
-      { ...fake, cluster: { ...fake.cluster, call: filled as typeof call } },
+      { ...fake, cluster: { ...fake.cluster, call: filled as Cluster["call"] } },
       { action: "plan" },
     );
     assert.deepEqual(log.match(/disk of broker.*replica\./g), [

@@ -85,7 +85,8 @@ export async function untilMoved(
         ? await retryUntil("an answer about throttles", retry, async () => foreign(await observeCluster(cluster)))
         : [];
       if (kept.length === 0) return removeThrottles(cluster, retry);
-      return retry.say(`throttles stay, because somebody else has set ${describeRates(kept)}`);
+      retry.say(`throttles stay, because somebody else has set ${describeRates(kept)}`);
+      return;
     }
     most = Math.max(most, open.length);
     const seconds = Math.round((Date.now() - start) / 1000);
