@@ -3,6 +3,7 @@
  * Only the size and the free space of the volume are simulated. Set KAFKA_HOME to test another release of Kafka.
  */
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -197,6 +198,26 @@ describe("producers that the disk guard has throttled", function () {
     await sleep(3_000);
     await assertRelease();
     await assertNoneFailed();
+  });
+
+  it("write again if the broker restarts while they are throttled", async () => {
+    await declare([OF_CLIENT]);
+    await begin(20, slowAndFast());
+    await throttle(4);
+    const [broker] = brokers.processes;
+    assert.ok(broker);
+    broker.kill("SIGTERM");
+    await once(broker, "exit");
+    const [, stopped] = await progress();
+    await brokers.start(0);
+    await until(
+      "the broker accepts records",
+      90,
+      async () => ((await progress())[1]?.bytes ?? 0) > (stopped?.bytes ?? 0),
+    );
+    await sleep(3_000);
+    assert.equal(await rate(), LOWEST);
+    await assertRelease();
   });
 
   it("write again after 100 s with 1 % free and a restart of the guard, if four producers of full requests share a client id", async () => {
