@@ -35,8 +35,8 @@ describe("backups of a platform on pods", function () {
 
   const admin = () => platform.login("kafka-admin", platform.stack.namespace);
   const backup = async (...args: string[]) => {
-    const { code, said } = await tryBackup(platform, ...args);
-    return { code, lines: said.trimEnd().split("\n") };
+    const { code, out, said } = await tryBackup(platform, ...args);
+    return { code, said, lines: out.trimEnd().split("\n") };
   };
   const makeSecret = (keys: Readonly<Record<string, string>>) => {
     const body: unknown = { metadata: { name: SECRET }, stringData: keys };
@@ -93,9 +93,9 @@ describe("backups of a platform on pods", function () {
       }),
     );
     const made = await backup("now");
-    assert.equal(made.code, 0, made.lines.join("\n"));
+    assert.equal(made.code, 0, made.said);
     const diff = await backup("diff");
-    assert.equal(diff.code, 0, diff.lines.join("\n"));
+    assert.equal(diff.code, 0, diff.said);
   });
 
   it("R-TOP-17 another backup is made before the next change", async () => {
@@ -110,22 +110,19 @@ describe("backups of a platform on pods", function () {
     await platform.up();
     await makeSecret(s3.secret);
     const planned = await backup("restore");
-    assert.equal(planned.code, 0, planned.lines.join("\n"));
+    assert.equal(planned.code, 0, planned.said);
     assert.ok(
       planned.lines.some((line) => line.startsWith(`+ create ${TOPIC} `)),
-      planned.lines.join("\n"),
+      planned.said,
     );
     const restored = await backup("restore", "--yes");
-    assert.equal(restored.code, 0, restored.lines.join("\n"));
-    assert.match(
-      restored.lines.join("\n"),
-      /group billing in by\.hand: not set past the end .*0 at 7, which ends at 0/,
-    );
+    assert.equal(restored.code, 0, restored.said);
+    assert.match(restored.said, /group billing in by\.hand: not set past the end .*0 at 7, which ends at 0/);
     // With its records back in their places, the group goes on where it was.
     assert.deepEqual((await backup("diff")).lines.slice(0, -1), [`- group ${GROUP} in ${TOPIC}  is gone`]);
     await write(10);
     assert.equal((await backup("restore", "--yes")).code, 0);
     const diff = await backup("diff");
-    assert.equal(diff.code, 0, diff.lines.join("\n"));
+    assert.equal(diff.code, 0, diff.said);
   });
 });
