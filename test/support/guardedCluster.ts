@@ -17,6 +17,8 @@ export class GuardedCluster {
   /** The volumes of the brokers that are up, by broker id. An error is thrown to whoever asks that broker. */
   readonly volumes = new Map<number, { total: number; free: number } | Error>();
   quotas: QuotaEntry[] = [];
+  /** Thrown to whoever asks a broker for the sizes of its replicas. */
+  listingError: Error | undefined;
 
   readonly cluster = {
     call: (target: { port?: number }, name: string, argument: unknown) =>
@@ -38,6 +40,7 @@ export class GuardedCluster {
     const volume = this.volumes.get(id);
     if (name !== "DescribeLogDirs" || volume === undefined) throw new Error(`unexpected ${name} to broker ${id}`);
     if (volume instanceof Error) throw volume;
+    if (argument === null && this.listingError) throw this.listingError;
     const [totalBytes, usableBytes] = [BigInt(Math.round(volume.total)), BigInt(Math.round(volume.free))];
     const topics = [{ name: "t", partitions: [{ partitionIndex: 0, partitionSize: totalBytes - usableBytes }] }];
     return { results: [{ errorCode: 0, totalBytes, usableBytes, topics: argument === null ? topics : [] }] };

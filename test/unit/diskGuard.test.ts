@@ -126,6 +126,11 @@ describe("quotas of the disk guard", () => {
     assert.deepEqual(exempt(DECLARED), ["fast/batch"]);
   });
 
+  it("leave a user's own rate in force if a few client ids could exceed it at the guard's rate", () => {
+    const team = entry({ user: "team" }, { producer_byte_rate: 2 * FIRST });
+    assert.deepEqual(names(set([team], FIRST)), ["*", "*/*"]);
+  });
+
   it("are found again by a guard that knows nothing, and are all that it removes", () => {
     const found = [...DECLARED, ...set(DECLARED, FIRST)];
     assert.deepEqual([guardRate(DECLARED), guardRate(found), quotaChanges(found, FIRST)], [undefined, FIRST, []]);

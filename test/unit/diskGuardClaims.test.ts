@@ -6,6 +6,7 @@ import type { Claim } from "../../components/rollout/volumes/claims.ts";
 import { GuardedCluster } from "../support/guardedCluster.ts";
 
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
+const TODAY = Date.parse("2026-01-09T00:10:00Z");
 
 /** A broker whose claim was created on this day. Sizes are in GiB. */
 interface Broker {
@@ -51,7 +52,7 @@ async function check({ data, max, free = 5, refusal, replicas }: Stack, brokers:
   const guard = new DiskGuard(order, { read: (name) => Promise.resolve(claims.get(name)), grow }, (line) =>
     log.push(line),
   );
-  for (const now of [0, 60_000]) {
+  for (const now of [TODAY, TODAY + 60_000]) {
     await guard.look(fake.cluster, now);
     await setImmediate();
   }
@@ -70,6 +71,10 @@ describe("the size of a new data claim", () => {
   it("is raised to that of the smallest older claim, also for two brokers that a deployment is just adding", async () => {
     const brokers = [GROWN, { size: 507, used: 300 }, NEW, NEW];
     assert.deepEqual(await grown({ data: 100, max: 1024, replicas: 2 }, brokers), ["data-2 338Gi", "data-3 338Gi"]);
+  });
+
+  it("no longer follows the older claims after its first day", async () => {
+    assert.deepEqual(await grown({ data: 100, max: 1024 }, [GROWN, { ...NEW, day: 7 }]), []);
   });
 
   it("stays within kafka.storage.max", async () => {

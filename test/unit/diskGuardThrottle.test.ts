@@ -40,6 +40,13 @@ describe("the disk guard's throttle", () => {
     assert.deepEqual([kinds, withoutGuardQuotas(fake.quotas)], [["user", "user+client-id"], []]);
   });
 
+  it("starts for a full broker that is too slow to list its replicas", async () => {
+    const { fake, rateAt } = setUp();
+    fake.listingError = new NetworkError("Connection closed");
+    await rateAt(0, 1);
+    assert.notEqual(await rateAt(20, 1), undefined);
+  });
+
   it("starts only when the meters have forgotten the writes from before the markers", async () => {
     const { rateAt } = setUp();
     assert.deepEqual([await rateAt(0, 4), await rateAt(12, 4)], [undefined, undefined]);

@@ -11,6 +11,8 @@ const [MIB, GIB] = [2 ** 20, 2 ** 30];
 const EVERY_MS = 30_000;
 /** Claims that were created within this time of each other count as equally old. */
 const SAME_AGE_MS = 60_000;
+/** A claim that is older than this has received its replicas, so only its own usage decides about its size. */
+const NEW_CLAIM_MS = 86_400_000;
 
 /** Asks a broker for the bytes of its replicas; 0 if the broker is down. */
 export type ReplicaBytes = (id: number) => Promise<number>;
@@ -52,7 +54,8 @@ export class ClaimSizes {
     const all = await this.#read(volumes);
     for (const own of all) {
       const volume = volumes.find(({ id }) => id === own.id);
-      await this.#resize(own, all, volume, replicaBytes).catch((error: unknown) => {
+      const others = now - createdAt(own.claim) < NEW_CLAIM_MS ? all : [];
+      await this.#resize(own, others, volume, replicaBytes).catch((error: unknown) => {
         this.#report(own.name, error);
       });
     }

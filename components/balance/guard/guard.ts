@@ -128,9 +128,9 @@ export class DiskGuard {
       this.#volumes.set(id, { id, total, free, replicas: total - free, seenAt: now });
       return;
     }
-    // A broker may be too slow to list its replicas. Its free space still counts then, with the replicas of the last check.
-    const last = this.#volumes.get(id);
-    if (last) this.#volumes.set(id, { ...last, total, free, seenAt: now });
+    // A broker may be too slow to list its replicas. Its free space still counts then, with the replicas of the last check, if any.
+    const replicas = this.#volumes.get(id)?.replicas ?? total - free;
+    this.#volumes.set(id, { id, total, free, replicas, seenAt: now });
     const sized = await readVolume(cluster, address, true);
     if (sized)
       this.#volumes.set(id, { id, total: sized.total, free: sized.free, replicas: replicaBytes(sized), seenAt: now });

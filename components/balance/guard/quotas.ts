@@ -104,12 +104,19 @@ export function quotaChanges(entries: readonly QuotaEntry[], rate: number | unde
   ];
 }
 
+/**
+ * A user's own rate limits all of its producers together, but the guard's rate replaces it with a limit for each client id. A user whose
+ * rate is not this many times the guard's rate keeps it, so that throttling does not let a user with several client ids write more.
+ */
+const CLIENT_IDS_PER_USER = 10;
+
 function throttled(entries: readonly QuotaEntry[], rate: number): Entity[] {
   const user = (entityName: string | null) => ({ entityType: "user", entityName });
   const others = producerQuotas(entries);
   const withOwnRate = others.flatMap((entry) => {
     const name = nameIn(entry.entity, "user");
-    return entry.entity.length === 1 && typeof name === "string" && (rateOf(entry) ?? 0) > rate ? [name] : [];
+    const isFaster = (rateOf(entry) ?? 0) > CLIENT_IDS_PER_USER * rate;
+    return entry.entity.length === 1 && typeof name === "string" && isFaster ? [name] : [];
   });
   // Only the default user's quota applies to a producer whose client id is empty. If somebody has set a quota for a user's default
   // client id, the meter of such a producer is already running, and throttling it would stop it for a long time.
