@@ -45,7 +45,7 @@ function noticesBetween(previous: AppliedSettings | undefined, next: Settings): 
 
 /**
  * Compares the settings with those that were applied last, and with those of interrupted deployments, which may have created a topic
- * or raised its retention.
+ * or raised its retention. A first deployment that failed may have created topics too.
  * @param hasVolumes whether the first deployment of a stack finds volumes, or cannot look for any; it takes over their topics and users
  */
 export function noticesOf(last: LastUp, next: Settings, hasVolumes = false): Notices {
@@ -55,7 +55,7 @@ export function noticesOf(last: LastUp, next: Settings, hasVolumes = false): Not
         const previous = settingsBefore(withLeftOutTopics(values, last), next);
         return noticesBetween(previous instanceof Error ? undefined : previous, next);
       })
-    : hasVolumes
+    : hasVolumes || last.record !== undefined
       ? [noticesBetween(undefined, next)]
       : [];
   const merged = (kind: keyof Notices): string[] => [...new Set(all.flatMap((notices) => notices[kind]))];

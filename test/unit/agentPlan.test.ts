@@ -54,6 +54,14 @@ describe("topic plan", () => {
       ],
     ],
     [
+      "no shorter retention for a topic that somebody else made and that follows the brokers' default",
+      { config: { ...OWN, "retention.ms": "3600000" } },
+      { config: {}, defaults: { "retention.ms": "604800000" } },
+      [
+        "! refuse user.events  retention.ms 604800000 → 3600000: somebody else made this topic, and older records would go at once; state that retention.ms for it, and less in a later `up`",
+      ],
+    ],
+    [
       "the configs of a topic that somebody else made, where it keeps as much",
       { config: { ...OWN, "retention.ms": "-1" } },
       { config: { "retention.ms": "604800000" } },

@@ -163,6 +163,10 @@ describe("the records that a plan reports as lost", () => {
     assert.deepEqual(noticesOf({}, next, true).lostData, ["orders: deleted if it exists, with all its records"]);
   });
 
+  it("an absent topic after a first deployment that failed", () => {
+    assert.match(lost(begun({}, orders({})), orders({ state: "absent" })).join(), /^orders: deleted if it exists/);
+  });
+
   it("are remembered in a record that the same settings leave unchanged", () => {
     const steps = [orders({}), {}, orders({ retention: "1d" }), { kafka: { heap: "900m" } }];
     steps.reduce((last: LastUp, input) => {
@@ -186,6 +190,20 @@ describe("the access that a plan reports as revoked", () => {
     const absent = app({ state: "absent" });
     assert.match(revoked(deployed(app({}), app()), absent), /^app: removed if it exists, with its password/);
     assert.equal(revoked(deployed(app({}), app(), absent), absent), "");
+  });
+
+  it("a new deny ACL, and a password that is replaced by one from a Secret", () => {
+    const denied = app({ acls: [{ permission: "deny", operations: ["All"], resource: "topic", name: "*" }] });
+    assert.match(revoked(deployed(app({})), denied), /^app: gets the ACL deny All on topic "\*"/);
+    assert.equal(revoked(deployed(denied), denied), "");
+    assert.equal(revoked(deployed(app({})), app({ passwordFrom: "app" })), "app: loses the password of generation 1");
+  });
+
+  it("no ACL that a new prefix covers", () => {
+    const byName = app({ roles: [{ role: "producer", topics: ["orders"] }] });
+    const byPrefix = app({ roles: [{ role: "producer", prefixes: ["ord"] }] });
+    assert.equal(revoked(deployed(byName), byPrefix), "");
+    assert.match(revoked(deployed(byPrefix), byName), /^app: loses .*allow Write on prefixed topic "ord"/);
   });
 
   it("a previous password, and a permission", () => {

@@ -177,9 +177,13 @@ function planTopic(
     });
   }
   const changes = configChanges(spec.config, actual.config);
-  const takesOver = changes.some(isTakenOver);
+  const deletesByRetention = (next[POLICY] ?? "delete").includes("delete");
+  const missingMarks = changes.filter(isTakenOver).length;
+  const takesOver = missingMarks > 0;
+  // If only one config is missing, somebody deleted it from one of the stack's topics, so the inherited retention was never intended.
+  const inherited = missingMarks > 1 && deletesByRetention ? actual.defaults : undefined;
   for (const field of takesOver && !lessRetention ? RETENTION : []) {
-    const { [field]: found } = actual.config;
+    const found = actual.config[field] ?? (field in spec.config ? inherited?.[field] : undefined);
     const { [field]: wanted = field === "retention.bytes" ? sizeLimit : null } = spec.config;
     if (found === undefined || !takesRecords({ key: field, from: found, to: wanted })) continue;
     refusals.push({
