@@ -9,6 +9,7 @@ import {
   CoreV1Api,
   CustomObjectsApi,
   type KubeConfig,
+  NetworkingV1Api,
   Observable,
   PolicyV1Api,
   RbacAuthorizationV1Api,
@@ -23,6 +24,7 @@ export interface ApiServer {
   readonly core: CoreV1Api;
   readonly apps: AppsV1Api;
   readonly batch: BatchV1Api;
+  readonly networking: NetworkingV1Api;
   readonly policy: PolicyV1Api;
   readonly rbac: RbacAuthorizationV1Api;
   readonly custom: CustomObjectsApi;
@@ -49,6 +51,7 @@ export function apiServer(access: ClusterAccess, { timeoutMs = 60_000, ...retrie
     core: guarded(kubeconfig.makeApiClient(CoreV1Api)),
     apps: guarded(kubeconfig.makeApiClient(AppsV1Api)),
     batch: guarded(kubeconfig.makeApiClient(BatchV1Api)),
+    networking: guarded(kubeconfig.makeApiClient(NetworkingV1Api)),
     policy: guarded(kubeconfig.makeApiClient(PolicyV1Api)),
     rbac: guarded(kubeconfig.makeApiClient(RbacAuthorizationV1Api)),
     custom: guarded(kubeconfig.makeApiClient(CustomObjectsApi)),

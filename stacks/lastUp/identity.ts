@@ -53,7 +53,7 @@ export async function identityBefore(last: LastUp, settings: Settings, look?: Lo
 
   const remains = await seen(settings, look);
   if (remains instanceof Error)
-    return isDrawn ? own : { ...own, claims: undefined, warnings: [notSeen(settings, remains)] };
+    return { ...own, claims: isDrawn ? own.claims : undefined, warnings: [notSeen(settings, remains)] };
   const { drawn } = remains;
   if (drawn !== undefined && last.clusterId !== undefined && drawn[ID] !== last.clusterId)
     return { ...own, isStale: true };

@@ -121,5 +121,5 @@ const notChecked = (reason: string): Problem => ({
   found: `no list of the running objects (${reason})`,
   expected: "an answer of the API server",
   remedy:
-    "check the kubeconfig and its context, because this deployment overwrites changes made by hand without listing them",
+    "check the kubeconfig and its context. Until then, updating a field that was changed by hand fails with a conflict",
 });

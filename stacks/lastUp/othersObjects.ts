@@ -1,17 +1,18 @@
 /**
- * What a stack is about to make outside its own namespace may be there already, and somebody else's: a namespace of applications, what
- * another platform has put into it, or an object of the cluster. The provider would take such an object over (see provider.ts), and
+ * An object that a stack is about to create may exist and belong to somebody else: a namespace, an object in a namespace that the stack
+ * does not create, or a cluster-scoped object. The provider would take such an object over (see provider.ts), and
  * later delete it with the stack. So the program asks the API server first, and refuses the stack.
  */
 
 import type { KubernetesObject } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { ownPods } from "../../components/shared/labels.ts";
+import { ofKind } from "../../components/shared/objects.ts";
 import { formatPath } from "../../components/shared/settings/path.ts";
 import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
 import { messageOf } from "../../kafka/values/words.ts";
 import { lazyClient } from "../apiServer/lazyClient.ts";
-import { fromPreviousObjects } from "../contents.ts";
+import { fromPreviousObjects, objectsOf } from "../contents.ts";
 import { type Named, namedObjects } from "../settings/rules/names.ts";
 import { appliedValues, settingsBefore } from "./appliedSettings.ts";
 import type { LastUp } from "./read.ts";
@@ -48,7 +49,7 @@ export async function checkOwners(
   if (process.env[TAKES_OVER] === "true") return [];
   const before = previousSettings(last, next);
   if (before !== undefined && sameValues(last, next)) return [];
-  const [old, now] = [before ? fromPreviousObjects(() => sharedObjects(before)) : [], sharedObjects(next)];
+  const [old, now] = [before ? fromPreviousObjects(() => checkedObjects(before)) : [], checkedObjects(next)];
   const known = new Set(old.map(textOf));
   const added = now.filter((one) => !known.has(textOf(one)));
   // One that stays, and is made no more, is let go of.
@@ -83,6 +84,18 @@ function previousSettings({ applied }: LastUp, next: Settings): Settings | undef
   return before === undefined || before instanceof Error ? undefined : { ...before, kubernetes: next.kubernetes };
 }
 
+/** In a namespace that the stack does not create, another Kafka may use the same names. */
+function checkedObjects(settings: Settings): Named[] {
+  if (settings.namespace.create) return sharedObjects(settings);
+  // The other Secrets are issued by cert-manager, so they don't have the platform's labels.
+  const secrets = new Set(ofKind(objectsOf(settings), "Secret").map(({ name }) => name));
+  const own = namedObjects(settings).filter(
+    ({ kind, namespace, name }) =>
+      namespace === settings.namespace.name && !kind.startsWith("Cluster") && (kind !== "Secret" || secrets.has(name)),
+  );
+  return [...sharedObjects(settings), ...own];
+}
+
 /** Objects of the cluster, and those in namespaces of applications. */
 export function sharedObjects(settings: Settings): Named[] {
   const { namespace, clients } = settings;
@@ -98,6 +111,7 @@ export function pathOf({ kind, namespace, name, path }: Named, settings: Setting
     return name === settings.namespace.name
       ? "namespace.create"
       : formatPath(["clients", "namespaces", name, "create"]);
+  if (namespace === settings.namespace.name) return path ?? "namespace.name";
   // Names of the cluster's objects begin with the namespace, which is not to change.
   return path ?? (namespace === "" ? "names.brokers" : formatPath(["clients", "namespaces", namespace]));
 }
@@ -159,7 +173,7 @@ const platformOf = (data: Readonly<Record<string, string>> = {}): string[] =>
   (/^[^.]+\.([^.]+)\.svc\b/.exec(data["KAFKA_BOOTSTRAP_SERVERS"] ?? "") ?? []).slice(1);
 
 export const findInCluster: Find = async (settings, objects) => {
-  const { core, rbac, ignoring } = await lazyClient(settings.kubernetes);
+  const { apps, batch, core, networking, policy, rbac, ignoring } = await lazyClient(settings.kubernetes);
   const labelSelector = MARK.map((one) => one.join("=")).join();
   const isEmpty = async (namespace: string): Promise<boolean> => {
     const one = { namespace, limit: 1 };
@@ -187,6 +201,12 @@ export const findInCluster: Find = async (settings, objects) => {
       return told(found, platformOf(found.data));
     },
     Secret: async (one) => told(await core.readNamespacedSecret(one)),
+    Service: async (one) => told(await core.readNamespacedService(one)),
+    StatefulSet: async (one) => told(await apps.readNamespacedStatefulSet(one)),
+    Deployment: async (one) => told(await apps.readNamespacedDeployment(one)),
+    CronJob: async (one) => told(await batch.readNamespacedCronJob(one)),
+    PodDisruptionBudget: async (one) => told(await policy.readNamespacedPodDisruptionBudget(one)),
+    NetworkPolicy: async (one) => told(await networking.readNamespacedNetworkPolicy(one)),
     ServiceAccount: async (one) => told(await core.readNamespacedServiceAccount(one)),
     Role: async (one) => told(await rbac.readNamespacedRole(one)),
     RoleBinding: async (one) => told(await rbac.readNamespacedRoleBinding(one)),

@@ -83,11 +83,15 @@ describe("what was drawn for a stack", function () {
     assert.equal(drawnIn(first)["cluster-id"], first.outputs["clusterId"]);
   });
 
-  it("is not overwritten by a first deployment that could not read the namespace", async () => {
+  it("is not overwritten by a first deployment that could not read the namespace, or by its retry", async () => {
     const forces = ({ resources }: World<unknown>) =>
       resources.find(({ type }) => type === "pulumi:providers:kubernetes")?.inputs["enablePatchForce"] === "true";
     assert.equal(forces(await run()), true);
-    assert.equal(forces(await run({ look: () => Promise.reject(new Error("connection refused")) })), false);
+    const look = () => Promise.reject(new Error("connection refused"));
+    const first = await run({ look });
+    assert.equal(forces(first), false);
+    const retry = await run({ look, last: first.outputs, state: stateAfter(first, ["identity"]) });
+    assert.equal(forces(retry), false);
   });
 
   it("is in use again where volumes stayed, by every object, and the preview says so", async () => {

@@ -1,6 +1,6 @@
 /** A second platform of a cluster, whose stack names what the first one has: refused in the preview, by a real API server's word. */
 import assert from "node:assert/strict";
-import type { V1ConfigMap, V1Namespace } from "@kubernetes/client-node";
+import type { V1ConfigMap, V1Namespace, V1Service } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { ownPods } from "../../components/shared/labels.ts";
 import { StackUnderTest } from "../support/stackUnderTest.ts";
@@ -36,5 +36,11 @@ describe("a namespace of applications that another platform has made", function 
     });
     const { changes } = await stack.preview(settings(false, "kafka-second"));
     assert.ok((changes["create"] ?? 0) > 10);
+  });
+
+  it("is not used for the platform itself while somebody else's Service there has one of its names", async () => {
+    const service: unknown = { metadata: { name: "kafka" }, spec: { ports: [{ port: 9092 }] } };
+    await stack.core.createNamespacedService({ namespace: clients, body: service as V1Service });
+    await assert.rejects(stack.preview({ namespace: { name: clients, create: false } }), /found a Service kafka in/);
   });
 });

@@ -47,6 +47,18 @@ async function problems(there: Readonly<Record<string, Found>>, next: SettingsIn
 }
 
 describe("what is there before a stack makes it", () => {
+  it("is refused if another Kafka in an existing namespace uses the same name", async () => {
+    const stack: SettingsInput = { namespace: { name: "shared", create: false }, security: { mode: "scram-tls" } };
+    const foreign: Found = { labels: { app: "kafka" }, platforms: [] };
+    const { text, asked } = await problems({ "Service shared/kafka": foreign }, stack);
+    assert.match(text, /names\.bootstrap: found a Service kafka in shared that somebody else has made/);
+    assert.deepEqual(
+      asked.filter((name) => /^Secret shared\/.*-(ca|tls)$/.test(name)),
+      [],
+    );
+    assert.equal((await problems({ "Service shared/kafka": OURS }, stack)).text, "");
+  });
+
   it("is refused by name where another platform has it, whatever it is", async () => {
     const zones = { rackAwareness: { enabled: true } } satisfies SettingsInput;
     for (const [name, says] of [
