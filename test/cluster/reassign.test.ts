@@ -60,7 +60,7 @@ describe("reassignment on two real brokers", function () {
     await load.more(300);
     assertUnharmed(await load.stop(), 600);
     assert.ok(
-      lines.some((line) => /^throttles taken away/.test(line)),
+      lines.some((line) => /^removed replication throttles/.test(line)),
       lines.join("\n"),
     );
     for (const id of [0, 1]) {
@@ -76,7 +76,7 @@ describe("reassignment on two real brokers", function () {
     assert.equal(code, 3);
     assert.match(
       lines.join("\n"),
-      /refused: 1 partition with more replicas than the 1 broker that stay and are up: both-0 × 2/,
+      /refused: 1 partition with more replicas than the 1 remaining usable broker: both-0 × 2/,
     );
     assert.ok((await replicasOf("one")).some(({ replicas }) => replicas.includes(1)));
     await withAdmin(client, (admin) => admin.deleteTopics({ topics: ["both"] }));

@@ -219,7 +219,7 @@ describe("three brokers, five, and three again", function () {
       kafka: { replicas: 2, replicationFactor: 2, minInSyncReplicas: 1 },
       ...allowing("the preflight is what is tested", "replication-factor-changed", "brokers-below-copies"),
     };
-    await assert.rejects(platform.up(two), /more replicas than the 2 brokers that stay and are up/);
+    await assert.rejects(platform.up(two), /more replicas than the 2 remaining usable brokers/);
     assert.deepEqual(await uids(), before);
   });
 });

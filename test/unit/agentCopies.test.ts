@@ -144,7 +144,7 @@ describe("reconcile with another replication factor", () => {
     [
       "with fewer brokers than copies",
       { deadline: Date.now() },
-      /^refused: .* than the 2 brokers that are up: orders-0 × 3/m,
+      /^refused: .* than the 2 usable brokers: orders-0 × 3/m,
     ],
   ] as const) {
     it(`R-OPS-02 changes nothing ${what}`, async () => {

@@ -13,7 +13,7 @@ describe("preflight", function () {
     fake.up.delete(1);
     const { code, lines } = await flight(fake, { replicas: 3, checks: false });
     assert.equal(code, 3);
-    assert.match(lines.join("\n"), /more replicas than the 2 brokers that stay and are up: a-0/);
+    assert.match(lines.join("\n"), /more replicas than the 2 remaining usable brokers: a-0/);
   });
 
   it("R-OPS-02 empties brokers that go, throttled, and takes the throttle away", async () => {
@@ -87,7 +87,7 @@ describe("preflight", function () {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2], "b-0": [2] });
     const { code, lines } = await flight(fake, { replicas: 2 });
     assert.equal(code, 3);
-    assert.match(lines.join("\n"), /1 partition with more replicas than the 2 brokers that stay and are up: a-0 × 3/);
+    assert.match(lines.join("\n"), /1 partition with more replicas than the 2 remaining usable brokers: a-0 × 3/);
     assert.ok(!fake.calls.includes("AlterPartitionReassignments"));
   });
 });

@@ -76,7 +76,7 @@ describe("an administrator's cordon", () => {
     const draining = () => drain(fake.cluster, 3, { retry: retryFor(), throttle: null, lag: 0 });
     assert.deepEqual([await draining(), replicasOn(fake, 2)], [1, 0]);
     fake.partitions.set("v-0", { replicas: [3, 0, 1], isr: [3, 0, 1], leader: 3 });
-    await assert.rejects(draining(), /2 brokers that stay and are up and not cordoned: v-0 × 3.*broker 2 is cordoned/);
+    await assert.rejects(draining(), /2 remaining usable brokers: v-0 × 3.*broker 2 is cordoned/);
   });
 
   it("keeps a higher replication factor from using the broker", async () => {

@@ -48,6 +48,13 @@ describe("a change of the replication factor while a broker is down", () => {
     assert.match((await blocker(fake.cluster, factor(2), true)) ?? "", /would keep a replica there/);
   });
 
+  it("is refused for an offline partition, whose ISR is empty since Kafka 4.1", async () => {
+    const fake = fakeBrokers(3, roundRobin(1, 3));
+    stopBroker(fake, 0);
+    Object.assign(fake.partitions.get("t-0") ?? {}, { isr: [], leader: -1 });
+    assert.match((await blocker(fake.cluster, factor(2), false)) ?? "", /1 partition without a leader: t-0/);
+  });
+
   it("adds no replicas, even if that broker is empty, until the broker is back", async () => {
     const fake = fakeBrokers(4, { "t-0": [0, 1], "t-1": [3, 1] });
     for (const [id, rack] of ["a", "b", "c", "a"].entries()) fake.racks.set(id, rack);

@@ -148,9 +148,19 @@ describe("writes that use up the throttle", function () {
     assert.equal(await draining(120 * MIB), 6);
   });
 
-  it("stop a scale-up and a higher replication factor", async () => {
+  it("make a scale-up move partitions in turn, and stop it only if one partition is too much", async () => {
     const fake = writing(uneven(12), 10 * MIB);
-    await assert.rejects(runSettle(fake, { throttle: 50 * MIB }), /would never catch up/);
+    await assert.rejects(runSettle(fake, { throttle: 10 * MIB }), /would never catch up.*throttle=20Mi/);
+    let most = 0;
+    fake.before = () => {
+      most = Math.max(most, movingCount(fake));
+    };
+    const { report } = await runSettle(fake, { throttle: 50 * MIB });
+    assert.deepEqual([report["spread"], most, leftOver(fake)], [6, 3, 0]);
+  });
+
+  it("stop a higher replication factor", async () => {
+    const fake = writing(uneven(12), 10 * MIB);
     const factors = new Map([["t", 2]]);
     assert.match((await blocker(fake.cluster, factors, true, { throttle: 50 * MIB })) ?? "", /throttle=240Mi/);
     assert.equal(await blocker(fake.cluster, factors, true, { throttle: null }), undefined);
@@ -233,6 +243,9 @@ describe("an administrator's throttle", function () {
     const fake = fakeBrokers(2, { "t-0": [0, 1] });
     setRates(fake, 5_000_000);
     fake.configs.set("topic:t", new Map([[LISTS[0], "0:0"]]));
-    assert.match((await runSettle(fake)).log, /taken away .*: leader\S+=5000000 on broker 0, 1 .*replicas of t$/m);
+    assert.match(
+      (await runSettle(fake)).log,
+      /removed replication throttles: leader\S+=5000000 on broker 0, 1 .*replicas of t$/m,
+    );
   });
 });

@@ -26,6 +26,6 @@ describe("the removal of throttles", () => {
   it("is reported by the preflight", async () => {
     const fake = fakeBrokers(2, { "a-0": [0, 1] });
     fake.configs.set("broker:0", throttledConfigs());
-    assert.match(JSON.stringify(await preflight(fake)), /throttles taken away from 1 topic or broker/);
+    assert.match(JSON.stringify(await preflight(fake)), /removed replication throttles: \w/);
   });
 });

@@ -66,7 +66,7 @@ export function reasonToGiveWay(
     [...named(names.preflight), ...named(names.settle)].find(isActive) ?? named(names.preflight).find(hasDrained);
   if (up) return `an \`up\` is under way (Job ${up.metadata.name})`;
   const topics = jobs.filter(isActive).find(changesReplicationFactors);
-  if (topics) return `an \`up\` is changing replication factors (Job ${topics.metadata.name})`;
+  if (topics) return `a deployment is changing replication factors (Job ${topics.metadata.name})`;
   const volumes = named(NEW_VOLUMES_JOB).find(isActive);
   if (volumes) return `brokers are getting new volumes (Job ${volumes.metadata.name})`;
   const renewal = named(names.renewals).find(

@@ -1,6 +1,6 @@
 /**
- * The moves of an `up`: emptying brokers that go, and filling those that have joined. A whole plan is handed to Kafka at once, so
- * that it is finished even if the Job is not.
+ * The moves of an `up`: emptying brokers that go, and filling those that have joined. If the throttle allows it, a whole plan is
+ * handed to Kafka at once, so that it is finished even if the Job is not.
  */
 
 import type { Cluster } from "../../../kafka/client/connection.ts";
@@ -77,7 +77,7 @@ export async function drain(cluster: Cluster, replicas: number, options: DrainOp
       const names = impossible.map(
         ({ topic, partition, replicas: all }) => `${partitionName(topic, partition)} × ${all.length}`,
       );
-      const usable = `${count(stay.length - cordoned.length, "broker")} that stay and are up${cordoned.length > 0 ? " and not cordoned" : ""}`;
+      const usable = count(stay.length - cordoned.length, "remaining usable broker");
       const found = `${count(impossible.length, "partition")} with more replicas than the ${usable}: ${some(names)}`;
       throw new ImpossibleError([found, FEWER_REPLICAS, ...cordoned.map(cordonNote)].join("; "));
     }
@@ -110,7 +110,7 @@ function stillSince(before: ReadonlyMap<string, number>, partitions: ClusterStat
 /**
  * Gives the brokers that have joined their share, once. Volumes that are about to grow get a while for it.
  * @returns partitions that were moved
- * @throws TransientError where brokers have no room for what would move, or at the deadline; ImpossibleError if the throttle is too low
+ * @throws TransientError where brokers have no room for what would move, or at the deadline; ImpossibleError if the throttle is too low for a single partition
  */
 export async function spread(
   cluster: Cluster,
@@ -121,16 +121,19 @@ export async function spread(
   const { retry } = options;
   const start = Date.now();
   const growth = { ...retry, deadline: Math.min(retry.deadline, start + GROWTH_MS) };
-  const moves = await retryUntil("room on brokers that joined", growth, async () => {
+  const batches = await retryUntil("room on brokers that joined", growth, async () => {
     const state = await observeCluster(cluster);
     const { brokers, volumes, partitions } = await observeLoad(cluster, state);
     const stay = withCordons(brokers, await cordonedBrokers(cluster, state.brokers)).filter(({ id }) => id < replicas);
     if (stay.length < replicas) throw new TransientError(`${stay.length}/${replicas} brokers are up`);
     const planned = planSpread(expanded(stay, joined), partitions, joined);
-    const tooSlow = new ThrottledWrites(partitions).problem(planned, options.throttle);
+    // The new brokers are running by now, so a refusal would leave the deployment half applied. Busy partitions move in turn instead.
+    const writes = new ThrottledWrites(partitions);
+    const inTurn = writes.batches(planned, options.throttle);
+    const [tooSlow] = inTurn.flatMap((batch) => writes.problem(batch, options.throttle) ?? []);
     if (tooSlow !== undefined) throw new ImpossibleError(tooSlow);
     const full = withoutRoom(volumes, planned, options.keepFree);
-    if (full.length === 0) return planned;
+    if (full.length === 0) return inTurn;
     const size = pendingSize(volumes, joined);
     if (size !== undefined) growth.deadline = Math.min(retry.deadline, start + EXPANSION_MS);
     const remedy =
@@ -142,8 +145,8 @@ export async function spread(
       `too little room for an even share: ${some(full)}; ${remedy}, or set kafka.rebalance.onScaleUp=leave`,
     );
   });
-  await executeMoves(cluster, moves, options);
-  return moves.length;
+  for (const batch of batches) await executeMoves(cluster, batch, options);
+  return sum(batches.map(({ length }) => length));
 }
 
 /** A new broker's volume starts with the size that the StatefulSet was created with, and may not have been expanded yet. */

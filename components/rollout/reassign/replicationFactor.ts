@@ -10,7 +10,7 @@ import { observeForMoves } from "./load.ts";
 import type { MoveOptions } from "./mover.ts";
 import { type DrainOptions, executeMoves } from "./reassign.ts";
 import { brokersDown } from "./registered.ts";
-import { observeCluster, partitionName } from "./state.ts";
+import { type ClusterState, observeCluster, partitionName } from "./state.ts";
 import { ThrottledWrites } from "./throttledWrites.ts";
 import { withoutRoom } from "./volumes.ts";
 
@@ -42,7 +42,7 @@ async function plan(cluster: Cluster, factors: ReplicationFactors, limits: Limit
     const names = impossible.map(
       ({ topic, partition }) => `${partitionName(topic, partition)} × ${factors.get(topic) ?? 0}`,
     );
-    const usable = `${count(brokers.length - cordoned.length, "broker")} that are up${cordoned.length > 0 ? " and not cordoned" : ""}`;
+    const usable = count(brokers.length - cordoned.length, "usable broker");
     const found = `${count(names.length, "partition")} with a higher replication factor than the ${usable}: ${some(names)}`;
     const remedy = "bring more brokers up, or set a lower replicationFactor";
     return { moves, unavailable: [found, remedy, ...cordoned.map(cordonNote)].join("; ") };
@@ -51,7 +51,7 @@ async function plan(cluster: Cluster, factors: ReplicationFactors, limits: Limit
   const full = withoutRoom(volumes, moves, limits.keepFree);
   return {
     moves,
-    unavailable: keptOnDownBrokers(moves, down),
+    unavailable: keptOnDownBrokers(moves, down) ?? withoutLeader(moves, state),
     misplaced: placedWithoutBrokers(moves, down),
     tooTight:
       full.length > 0
@@ -66,9 +66,21 @@ const areDown = (ids: readonly number[]): string =>
 function placedWithoutBrokers(moves: readonly Move[], down: readonly number[]): string | undefined {
   if (down.length === 0 || !moves.some((move) => added(move).length > 0)) return undefined;
   return (
-    `${areDown(down)}, so new replicas could permanently share a zone with others of their partition; ` +
+    `${areDown(down)}, so new replicas could permanently share a zone with others of their partition, or crowd the other brokers; ` +
     "bring all brokers up first, or allow the rule preflight to place the replicas on the brokers that are up"
   );
+}
+
+/** With eligible leader replicas (Kafka 4.1), an offline partition has an empty ISR, so the planner cannot tell which replica is complete. */
+function withoutLeader(moves: readonly Move[], { partitions }: ClusterState): string | undefined {
+  const offline = new Set(
+    partitions.filter(({ leader }) => leader < 0).map((one) => partitionName(one.topic, one.partition)),
+  );
+  const names = moves
+    .map(({ topic, partition }) => partitionName(topic, partition))
+    .filter((name) => offline.has(name));
+  if (names.length === 0) return undefined;
+  return `Kafka cannot reassign ${count(names.length, "partition")} without a leader: ${some(names)}; bring their brokers up first`;
 }
 
 /** Kafka completes a reassignment to fewer replicas only when all remaining replicas are in sync. */

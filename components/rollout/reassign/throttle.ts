@@ -6,7 +6,7 @@
  */
 import { IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
 import type { Cluster } from "../../../kafka/client/connection.ts";
-import { count, some } from "../../../kafka/values/words.ts";
+import { some } from "../../../kafka/values/words.ts";
 import type { Move } from "../planner/model.ts";
 import { alterBroker, type Change, configsOf, onBrokers } from "./configs.ts";
 import type { BrokerNode, ClusterState } from "./state.ts";
@@ -120,8 +120,7 @@ export async function unthrottle(cluster: Cluster, state: ClusterState, say?: Sa
   const topics = await removeLists(cluster, state);
   const removed = topics.length + new Set(rates.map(({ broker }) => broker)).size;
   const details = [describeRates(rates), topics.length > 0 ? `the throttled replicas of ${some(topics, 20)}` : ""];
-  if (removed > 0)
-    say?.(`throttles taken away from ${count(removed, "topic or broker")}: ${details.filter(Boolean).join("; ")}`);
+  if (removed > 0) say?.(`removed replication throttles: ${details.filter(Boolean).join("; ")}`);
   if (rates.length > 0) await removeRates(cluster, state.brokers);
   return removed;
 }

@@ -52,6 +52,18 @@ export class ThrottledWrites {
       .sort((a, b) => b.bytes - a.bytes);
   }
 
+  /** Splits the moves until each batch can catch up at this rate, or is a single move that cannot. */
+  batches(moves: readonly Move[], rate: number | null | undefined): (readonly Move[])[] {
+    if (rate === null || rate === undefined || moves.length <= 1 || this.reaching(moves, rate).length === 0)
+      return [moves];
+    return [0, 1].flatMap((half) =>
+      this.batches(
+        moves.filter((_, index) => index % 2 === half),
+        rate,
+      ),
+    );
+  }
+
   /**
    * Why these moves would never finish if they ran at the same time, with the remedy; undefined if they can finish.
    * @param rate bytes a second and broker; null or undefined for no limit
