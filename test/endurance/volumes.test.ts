@@ -1,6 +1,6 @@
 /** Brokers move to smaller volumes by the steps of docs/runbooks/volumes.md, with writes all along. */
 import assert from "node:assert/strict";
-import { AppsV1Api } from "@kubernetes/client-node";
+import { AppsV1Api, type V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { assertUnharmed } from "../support/judge.ts";
 import { untilInSync } from "../support/kafkaFacts.ts";
 import { until } from "../support/kube.ts";
@@ -8,6 +8,8 @@ import { startLoad } from "../support/load.ts";
 import { allowing } from "../support/overrides.ts";
 import { PlatformUnderTest } from "../support/platformUnderTest.ts";
 import { STAGING, TOPICS } from "../support/selfMonitor.ts";
+
+const requested = ({ spec }: V1PersistentVolumeClaim) => spec?.resources?.requests?.["storage"];
 
 describe("three brokers whose volumes are to be smaller", function () {
   this.timeout(1_800_000);
@@ -54,13 +56,25 @@ describe("three brokers whose volumes are to be smaller", function () {
   it("get the current size for a replaced volume, not that of the StatefulSet's claim template", async () => {
     const { core } = platform.pods;
     const claim = { name: "data-kafka-2", namespace: platform.stack.namespace };
-    await platform.up({ kafka: { storage: { data: "3Gi" } } });
+    // The local cluster's storage does not resize, so the test reports the capacity that the deployment waits for.
+    const resize = async (name: string) => {
+      const own = { ...claim, name };
+      await until(
+        `${name} requests 3Gi`,
+        300,
+        async () => requested(await core.readNamespacedPersistentVolumeClaim(own)) === "3Gi",
+      );
+      const body = [{ op: "replace", path: "/status/capacity/storage", value: "3Gi" }];
+      await core.patchNamespacedPersistentVolumeClaimStatus({ ...own, body });
+    };
+    const resizing = [0, 1, 2].map((ordinal) => resize(`data-kafka-${ordinal}`));
+    await Promise.all([platform.up({ kafka: { storage: { data: "3Gi" } } }), ...resizing]);
     const old = (await core.readNamespacedPersistentVolumeClaim(claim)).metadata?.uid;
     await core.deleteNamespacedPersistentVolumeClaim(claim);
     await platform.pods.remove("kafka-2");
-    await until("the new claim has 3Gi", 300, async () => {
-      const { metadata, status } = await core.readNamespacedPersistentVolumeClaim(claim);
-      return metadata?.uid !== old && status?.capacity?.["storage"] === "3Gi";
+    await until("the new claim requests 3Gi", 300, async () => {
+      const found = await core.readNamespacedPersistentVolumeClaim(claim);
+      return found.metadata?.uid !== old && requested(found) === "3Gi";
     });
   });
 });
