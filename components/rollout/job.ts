@@ -1,19 +1,38 @@
 /** The roles that run before and after a change of the nodes. */
 import type { VoterEndpoint } from "../../kafka/client/apis.ts";
 import { orderedRole } from "../shared/runtime/role.ts";
+import type { PlannedNodes } from "./preflight/nodeChecks.ts";
+import type { PlannedSet } from "./preflight/nodePods.ts";
 import type { PreflightOptions } from "./preflight/preflight.ts";
 import type { Timing, Wanted as WantedSet } from "./renewals/nodes.ts";
 import type { SettleOptions } from "./settle/settle.ts";
 import type { Wanted as WantedClaim } from "./volumes/claims.ts";
 
-export type PreflightOrder = Omit<PreflightOptions, "brokers" | "clusterId" | "deadline">;
+export interface PreflightOrder extends Omit<PreflightOptions, "brokers" | "clusterId" | "deadline" | "nodeChecks"> {
+  /** The StatefulSets and images of the deployment. Without them, the preflight does not ask the API server. */
+  readonly nodes?: PlannedNodes;
+}
 
 export const preflightRole = orderedRole<PreflightOrder>({
   name: "preflight",
   description: "Before brokers change: check that a rolling restart is safe, and drain brokers that are to be removed",
-  async run(order, { brokers, clusterId = null, deadline, connected, out }) {
+  async run({ nodes, ...order }, { brokers, clusterId = null, deadline, connected, env, out }) {
     const { preflight } = await import("./preflight/preflight.ts");
-    return connected((cluster) => preflight(cluster, { ...order, brokers, clusterId, deadline }, out));
+    const { nodeChecks } = await import("./preflight/nodeChecks.ts");
+    const { ownApi } = await import("../shared/runtime/apiServer.ts");
+    const checks = nodes && order.checks ? nodeChecks(ownApi(env), nodes, out) : undefined;
+    const options = { ...order, brokers, clusterId, deadline, nodeChecks: checks };
+    return connected((cluster) => preflight(cluster, options, out));
+  },
+});
+
+export const repairRole = orderedRole<{ readonly sets: readonly PlannedSet[] }>({
+  name: "repair",
+  description: "While nodes change: replace pods that are down with a previous template, with the pod's own token",
+  async run({ sets }, { env, deadline, out }) {
+    const { repair } = await import("./preflight/repair.ts");
+    const { ownApi } = await import("../shared/runtime/apiServer.ts");
+    return repair(ownApi(env), { sets, deadline }, out);
   },
 });
 

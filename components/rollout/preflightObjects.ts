@@ -14,9 +14,10 @@ import { brokerAddresses } from "../brokers/nodeSets.ts";
 import { type AgentRuntime, OWN_CLUSTER } from "../shared/jobs/agentPod.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";
 import { JOB_OVERHEAD_MS, movingTimeout, type Rebalance, throttleOf } from "../shared/jobs/rebalance.ts";
-import type { PlatformObject } from "../shared/objects.ts";
+import { idsOf, type PlatformObject } from "../shared/objects.ts";
 import { members, ZOOKEEPER_PORTS } from "../zookeeper/zookeeper.ts";
 import { type PreflightOrder, preflightRole } from "./job.ts";
+import { type NodeSetTemplate, nodeCheckObjects } from "./nodeCheckObjects.ts";
 
 export interface KafkaPreflightArgs {
   readonly namespace: pulumi.Input<string>;
@@ -36,6 +37,13 @@ export interface KafkaPreflightArgs {
   /** False lets an ill cluster pass; brokers that go are emptied all the same. */
   readonly checks: boolean;
   readonly agent: AgentRuntime;
+  /**
+   * The StatefulSets of the nodes, in the order in which they are updated. If they are given, the preflight checks their images and
+   * lets a deployment pass that repairs the nodes that are down.
+   */
+  readonly sets?: readonly NodeSetTemplate[] | undefined;
+  /** Secrets with which the pods pull their images. The default is none. */
+  readonly imagePullSecrets?: readonly string[] | undefined;
 }
 
 /** For nodes that an autoscaler has to bring, and images that come slowly. */
@@ -65,11 +73,19 @@ function coordinationOrder(cluster: ClusterShape) {
 }
 
 export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "clusterId">): PlatformObject[] {
-  const { cluster, isNew, formerBrokers, checks, agent, labels, name, roll } = args;
+  const { cluster, isNew, formerBrokers, checks, agent, labels, name, roll, sets, imagePullSecrets } = args;
   const { kafka, names, namespace } = cluster;
   const { replicas } = kafka;
   // The first pod of all shows whether any can start here, which the engine does not say before the Job's time is up.
   const rebalance = isNew ? { ...args.rebalance, timeout: Math.min(args.rebalance.timeout, FIRST_MS) } : args.rebalance;
+  const brokers = brokerAddresses(cluster);
+  const deadline = rebalance.timeout + JOB_OVERHEAD_MS;
+  const nodes =
+    sets &&
+    nodeCheckObjects(
+      { name, labels, agent, sets, imagePullSecrets, brokers, checks, isNew: isNew ?? false, deadline },
+      "check",
+    );
   const order: PreflightOrder = {
     replicas,
     // Nobody looks these names up later: a name server may remember for a while that there was no such name.
@@ -81,21 +97,26 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
     wait: 300_000,
     grace: 20_000,
     ...coordinationOrder(cluster),
+    ...(nodes && { nodes: nodes.planned }),
   };
   return [
+    ...(nodes?.before ?? []),
     agentJobObject({
       id: "check",
       labels,
       name,
-      agent,
+      agent: nodes ? { ...agent, serviceAccount: name } : agent,
       run: {
         ...preflightRole.order(order, movingTimeout(rebalance)),
-        brokers: brokerAddresses(cluster),
+        brokers,
         inputs: {},
+        apiToken: nodes !== undefined,
         variables: OWN_CLUSTER,
       },
       subject: roll,
-      deadline: rebalance.timeout + JOB_OVERHEAD_MS,
+      deadline,
+      ...(nodes && { after: idsOf(nodes.before) }),
     }),
+    ...(nodes?.after ?? []),
   ];
 }

@@ -3,16 +3,20 @@
  * StatefulSet without a word of it: it passes on warnings and errors of pods, and counts this as neither.
  */
 import type { CoreV1Api, V1ContainerStatus } from "@kubernetes/client-node";
+import { IMAGE_CHECK_LABEL } from "../../components/rollout/preflight/images.ts";
 import { ownPods } from "../../components/shared/labels.ts";
 import { reconcileRole } from "../../components/topics/job.ts";
 import { apiServer } from "../../stacks/apiServer/client.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { remediesFor } from "../engine/remedies.ts";
+import { failingContainers } from "./failingContainers.ts";
 import { waitingNodes } from "./waitingNodes.ts";
 
 export interface PodLook {
-  /** A line for each dead node with pods, for each pod that no node takes, and for each server that waits for room, with what to do. */
+  /** A line with a remedy for each dead node with pods, each unscheduled pod, each failing container and each server that waits for room. */
   readonly stuck: readonly string[];
+  /** The lines of `stuck` that are reported at once, because waiting rarely helps. */
+  readonly urgent?: readonly string[];
   /** The platform's pods that are not ready, as `namespace/name`. */
   readonly unready: readonly string[];
   /** How far the Job is that creates topics and users, while it runs. */
@@ -48,7 +52,8 @@ interface Node {
 export async function lookAtPods(access: ClusterAccess, namespaces: readonly string[]): Promise<PodLook> {
   const { core } = apiServer(access);
   const lists = await Promise.all(namespaces.map((namespace) => core.listNamespacedPod({ namespace })));
-  const pods = lists.flatMap(({ items }) => items);
+  // The pod of the image check is never meant to start, and the preflight reports its result.
+  const pods = lists.flatMap(({ items }) => items).filter(({ metadata }) => !metadata?.labels?.[IMAGE_CHECK_LABEL]);
   const unready = pods.filter((pod) => !isReady(pod));
   const names = new Set(unready.map(({ spec }) => spec?.nodeName).filter((name) => name !== undefined));
   // An account of the namespace alone may not read nodes.
@@ -56,8 +61,15 @@ export async function lookAtPods(access: ClusterAccess, namespaces: readonly str
   const nodes = (await Promise.all(read)).filter((node) => node !== undefined);
   // Not everybody may read logs.
   const waiting = await waitingNodes(access, namespaces).catch(() => []);
+  const failing = unready.filter(isOwn).flatMap(failingContainers);
   return {
-    stuck: [...deadNodes(unready, nodes), ...unready.flatMap(whyUnscheduled), ...waiting],
+    stuck: [
+      ...deadNodes(unready, nodes),
+      ...unready.flatMap(whyUnscheduled),
+      ...waiting,
+      ...failing.map(({ text }) => text),
+    ],
+    urgent: failing.filter(({ isUrgent }) => isUrgent).map(({ text }) => text),
     unready: unready.filter(isOwn).map(nameOf),
     progress: await topicsProgress(core, pods).catch(() => undefined),
   };

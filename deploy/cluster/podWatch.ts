@@ -16,7 +16,7 @@ export interface PodWatch {
 /**
  * @param look looks at the pods in these namespaces
  * @param tell gets as a warning each pod that is stuck, once, when a second look has found it too: an autoscaler's new node takes a
- * while. And as information, whenever it changes, how far topics are and which pods are not ready: the provider's last word may be of one
+ * while. A failed pull and a container that ran out of memory are reported at the first look. And as information, whenever it changes, how far topics are and which pods are not ready: the provider's last word may be of one
  * that is by now.
  */
 export function podWatch(
@@ -35,9 +35,9 @@ export function podWatch(
     // It helps the reader, so that a cluster that does not tell is no failure.
     const found = namespaces.length > 0 ? await look(namespaces).catch(() => undefined) : undefined;
     if (isStopped) return;
-    const { stuck, unready, progress }: PodLook = found ?? { stuck: [], unready: [] };
+    const { stuck, urgent = [], unready, progress }: PodLook = found ?? { stuck: [], unready: [] };
     for (const text of stuck) {
-      if (!last.includes(text) || told.has(text)) continue;
+      if (!(last.includes(text) || urgent.includes(text)) || told.has(text)) continue;
       told.add(text);
       tell({ severity: "warning", text });
     }

@@ -45,8 +45,10 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
       "backup.bucket and backup.secret, with which nothing is made there.",
   ],
   [
-    /ImagePullBackOff|ErrImagePull/,
-    "The node cannot fetch the image: check kafka.image or agent.image, and the registry; where it asks for a login, namespace.imagePullSecrets.",
+    // The preflight quotes the kubelet, and has already given the remedy with the exact setting.
+    /^(?![^]*the image check failed)[^]*(?:ImagePullBackOff|ErrImagePull|InvalidImageName)/,
+    "Kubernetes cannot pull the image. Correct its setting, such as kafka.image or agent.image, and deploy again. If the registry requires a " +
+      "login, list its Secret in namespace.imagePullSecrets.",
   ],
   [
     /DeadlineExceeded/,
@@ -78,14 +80,16 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /OOMKilled/,
-    "The container needed more than its memory limit: raise kafka.resources.limits.memory, or lower kafka.heap.",
+    "The container needed more than its memory limit. For a broker, raise kafka.resources.limits.memory or lower kafka.heap, and deploy again. " +
+      "Controllers and ZooKeeper have the same settings under controllers and zookeeper.",
   ],
   [
     /apply conflict|field conflict/,
     "Something else has changed this field: put it back as it was, and stop what changes it. `kubectl get -o yaml --show-managed-fields` says who.",
   ],
   [
-    /connection refused|i\/o timeout|no such host/i,
+    // A registry that does not answer fails with the same words.
+    /^(?![^]*(?:pull(?:ing)? (?:and unpack )?image|ErrImagePull))[^]*(?:connection refused|i\/o timeout|no such host)/i,
     "The cluster's API server does not answer: check the kubeconfig, its context and the network.",
   ],
   [

@@ -24,7 +24,7 @@ describe("a stack with the additions of their page", () => {
         .filter(({ type, inputs }) => type.startsWith("kubernetes:") && JSON.stringify(inputs).includes(text))
         .map(({ type }) => type.split(":").at(-1))
         .sort();
-    assert.deepEqual(having("log-shipper"), ["StatefulSet"]);
+    assert.deepEqual(having('"name":"log-shipper"'), ["StatefulSet"]);
     assert.deepEqual([...new Set(having("/etc/own-ca/ca.crt"))], ["CronJob", "Job"]);
   });
 });

@@ -83,7 +83,8 @@ describe("pods that run the agent", () => {
 
   it("are all among those that are tried here", () => {
     const tried = new Set(containers.map(({ command }) => command[2]));
-    const ordered = "preflight settle grow renew reconcile verify connectors schemas registry-proxy export requests";
+    const ordered =
+      "preflight repair settle grow renew reconcile verify connectors schemas registry-proxy export requests";
     const withFlags = "backup restore archive drill dr-status dr-switch";
     for (const name of `${ordered} ${withFlags}`.split(" ")) assert.ok(tried.has(name), name);
   });

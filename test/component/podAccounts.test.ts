@@ -29,7 +29,15 @@ describe("accounts of pods", function () {
     it(`bring every pod the Secrets for its images, and clients none, on ${title}`, async () => {
       const { secrets, used } = await accounts(stack, { imagePullSecrets: ["registry-login", "mirror"] });
       const special = title === "KRaft" ? ["kafka-renewals"] : ["kafka-migration", "zookeeper"];
-      const expected = ["kafka", "kafka-agent", "kafka-balance", "kafka-controller", "kafka-volumes", ...special];
+      const expected = [
+        "kafka",
+        "kafka-agent",
+        "kafka-balance",
+        "kafka-controller",
+        "kafka-preflight",
+        "kafka-volumes",
+        ...special,
+      ];
       assert.deepEqual([...used].sort(), expected.sort());
       for (const name of used) {
         assert.deepEqual(secrets.get(name), [{ name: "registry-login" }, { name: "mirror" }], name);

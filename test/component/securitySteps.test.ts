@@ -96,11 +96,18 @@ describe("a stack that goes from plaintext to TLS", function () {
         step(index)
           .all("Job")
           .map((job) => {
-            const volumes = at(job, "spec.template.spec.volumes") as { secret?: { secretName: string } }[];
+            const volumes = (at(job, "spec.template.spec.volumes") ?? []) as { secret?: { secretName: string } }[];
             return [job.name, volumes.flatMap(({ secret }) => secret?.secretName ?? [])];
           }),
       );
-    const none = { "preflight-check": [], "settle-run": [], "verify-check": [], "volumes-grow": [] };
+    const none = {
+      "preflight-agent-image": [],
+      "preflight-check": [],
+      "preflight-repair": [],
+      "settle-run": [],
+      "verify-check": [],
+      "volumes-grow": [],
+    };
     const admin = ["kafka-admin"];
     const logins = { ...none, "preflight-check": admin, "settle-run": admin, "verify-check": ["kafka-verify"] };
     const users = "kafka-user-passwords";

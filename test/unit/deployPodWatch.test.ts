@@ -46,6 +46,12 @@ describe("deploy: pods that are waited for", () => {
     assert.deepEqual((await told([stuck("a", "b"), stuck("a"), stuck("a")])).warnings, ["a"]);
   });
 
+  it("are warned of at the first look, and only once, if their image is missing or their memory ran out", async () => {
+    const failing = { ...stuck("a", "b"), urgent: ["a"] };
+    assert.deepEqual((await told([failing])).warnings, ["a"]);
+    assert.deepEqual((await told([failing, failing])).warnings, ["a", "b"]);
+  });
+
   it("are named while they are not ready, each time that these are others", async () => {
     const looks = [["kafka/kafka-0"], ["kafka/kafka-0"], ["kafka/kafka-2"], []].map((unready) => ({
       stuck: [],

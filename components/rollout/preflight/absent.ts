@@ -1,5 +1,5 @@
 /**
- * Brokers that the preflight need not wait for. It may not ask the API server, but the network tells a broker that starts, whose host
+ * Brokers that the preflight need not wait for. The network tells a broker that starts, whose host
  * refuses connections, from one that no node has taken, whose pod has no address, and from one whose host is dead, which is silent.
  */
 import { type Answer, answerOf } from "./reach.ts";

@@ -32,12 +32,19 @@ export interface Health {
   readonly up: string;
 }
 
-/** @throws the library's errors where the cluster gives no answer */
-export async function healthOf(cluster: Cluster, options: HealthOptions): Promise<Health> {
+/**
+ * @param repaired ids of the nodes that the deployment replaces before it stops any other node, see repairPlan.ts
+ * @throws the library's errors where the cluster gives no answer
+ */
+export async function healthOf(
+  cluster: Cluster,
+  options: HealthOptions,
+  repaired: readonly number[] = [],
+): Promise<Health> {
   const state = await observeCluster(cluster);
-  const others = withoutLast(state, options);
+  const others = withoutFirstToRestart(state, options, repaired);
   const problems = [
-    ...(await quorumProblems(cluster, state)),
+    ...(await quorumProblems(cluster, state, repaired)),
     ...offline(others),
     ...(await belowMinimum(cluster, others)),
     ...behind(others, options),
@@ -56,12 +63,19 @@ export async function healthOf(cluster: Cluster, options: HealthOptions): Promis
   };
 }
 
-/** Leaves out partitions that lack nothing but the last broker, where that one is down and none after it is to be emptied. */
-function withoutLast(state: ClusterState, { replicas }: HealthOptions): ClusterState {
+/**
+ * Leaves out partitions that lack only brokers which restart first: the repaired brokers, and the last broker if it is down and no
+ * broker after it has to be drained.
+ */
+function withoutFirstToRestart(
+  state: ClusterState,
+  { replicas }: HealthOptions,
+  repaired: readonly number[],
+): ClusterState {
   const last = replicas - 1;
-  if (state.brokers.some(({ id }) => id >= last)) return state;
+  const first = state.brokers.some(({ id }) => id >= last) ? repaired : [...repaired, last];
   const lacksNoOther = ({ target, isr }: PartitionState) =>
-    target.includes(last) && target.every((id) => id === last || isr.includes(id));
+    target.some((id) => first.includes(id)) && target.every((id) => first.includes(id) || isr.includes(id));
   return { ...state, partitions: state.partitions.filter((one) => !lacksNoOther(one)) };
 }
 
@@ -77,7 +91,7 @@ export async function underWay(cluster: Cluster, { replicas: stay }: HealthOptio
     .map(({ topic, partition }) => partitionName(topic, partition));
 }
 
-async function quorumProblems(cluster: Cluster, state: ClusterState): Promise<string[]> {
+async function quorumProblems(cluster: Cluster, state: ClusterState, repaired: readonly number[]): Promise<string[]> {
   try {
     const { errorCode, errorMessage, quorum } = await describeQuorum(cluster);
     if (errorCode !== 0) return [`the quorum does not answer: ${explainCode(errorCode, errorMessage)}`];
@@ -85,7 +99,8 @@ async function quorumProblems(cluster: Cluster, state: ClusterState): Promise<st
     const ids = quorum.currentVoters.map(({ replicaId }) => replicaId);
     const late = lateVoters(quorum.currentVoters, QUORUM_LAG);
     const canSpareOne = ids.length - late.length > majority(ids.length);
-    if (late.length === 0 || canSpareOne || late.join() === String(Math.max(...ids))) return [];
+    const areRepaired = late.every((id) => repaired.includes(id));
+    if (areRepaired || canSpareOne || late.join() === String(Math.max(...ids))) return [];
     return [`controllers ${list(late)} of ${list(ids)} lag behind, and without one more there is no majority`];
   } catch (error) {
     // With ZooKeeper there is no such request. What runs counts, not what it is about to become.

@@ -21,8 +21,10 @@ import { needsAnswer, wrongStart } from "./coordination.ts";
 import { exists, foreignName, resolverConfig } from "./domain.ts";
 import { ensembleProblems, growthBlocker, isServed } from "./ensemble.ts";
 import { type HealthOptions, healthOf, underWay } from "./health.ts";
+import type { NodeChecks } from "./nodeChecks.ts";
 import { reachable } from "./reach.ts";
 import { unreadable } from "./release.ts";
+import { NO_REPAIR, type RepairPlan } from "./repairPlan.ts";
 
 export interface PreflightOptions extends HealthOptions, ClusterIdentity {
   readonly brokers: readonly string[];
@@ -53,6 +55,8 @@ export interface PreflightOptions extends HealthOptions, ClusterIdentity {
   /** Bytes a second and broker; null for no limit. */
   readonly throttle: number | null;
   readonly deadline: number;
+  /** Without them, images are not checked and no deployment counts as a repair. */
+  readonly nodeChecks?: NodeChecks | undefined;
 }
 
 /** The document of `--json`. */
@@ -66,7 +70,16 @@ export interface PreflightReport {
 const LET_PASS = "let it pass by allowUnsafe: [{ rule: preflight, reason: …, until: … }]";
 const OVERRIDE = `mend this first, or ${LET_PASS}`;
 
-export async function preflight(cluster: Cluster, options: PreflightOptions, out: Output): Promise<ExitCode> {
+/** A pod that keeps failing rarely recovers by itself, so its refusal comes sooner. In milliseconds. */
+const WAIT_FOR_FAILING_PODS = 60_000;
+
+const repairPlanOf = async ({ nodeChecks }: PreflightOptions): Promise<RepairPlan> =>
+  (await nodeChecks?.repairPlan()) ?? NO_REPAIR;
+
+export async function preflight(cluster: Cluster, stated: PreflightOptions, out: Output): Promise<ExitCode> {
+  const repair = await repairPlanOf(stated);
+  const wait = repair.obstacles.length > 0 ? Math.min(stated.wait, WAIT_FOR_FAILING_PODS) : stated.wait;
+  const options = { ...stated, wait };
   const { leavingVoter = null } = options;
   const end = (outcome: PreflightReport["outcome"], line: string, problems: readonly string[] = [], moved = 0) => {
     const refused = outcome === "refused";
@@ -87,6 +100,9 @@ export async function preflight(cluster: Cluster, options: PreflightOptions, out
 
   const foreign = options.discovery === null ? undefined : foreignName(options.discovery, await resolverConfig());
   if (foreign !== undefined) return end("refused", `refused: ${foreign}`);
+  const images = (await options.nodeChecks?.imageProblems()) ?? [];
+  if (images.length > 0) return end("refused", "refused: the image check failed, and no node was stopped", images);
+  if (repair.pods.length > 0) out.line(`This deployment replaces pods that are down: ${repair.pods.join(", ")}.`);
   if (options.discovery !== null && !(await exists(options.discovery))) {
     const { discovery, former, replicas, checks } = options;
     if (former !== null && checks) {
@@ -110,8 +126,13 @@ export async function preflight(cluster: Cluster, options: PreflightOptions, out
   /** Without anybody who leads nothing moves away, and nothing can be asked but whether this very change mends it. */
   const leaderless = async (line: string, mends: boolean) => {
     const goes = options.leaving !== null && (await exists(options.leaving));
-    return goes || !mends
-      ? end("refused", `refused: ${line}; ${goes ? `${options.leaving} can't go before that is mended` : OVERRIDE}`)
+    const { restoresQuorum, obstacles } = await repairPlanOf(options);
+    return goes || !(mends || restoresQuorum)
+      ? end(
+          "refused",
+          `refused: ${line}; ${goes ? `${options.leaving} can't go before that is mended` : OVERRIDE}`,
+          obstacles,
+        )
       : endUnasked("not running", `let pass: ${line}`);
   };
   // Brokers on ZooKeeper ask it for configs, and would keep whoever wants to know them waiting.
@@ -120,7 +141,7 @@ export async function preflight(cluster: Cluster, options: PreflightOptions, out
   }
   // The way back to ZooKeeper goes through a time without a controller, which an `up` may have left it in.
   const mends = !options.checks || options.phase === "rollback";
-  const unled = await withoutController(cluster, mends ? options.grace : options.wait, retry);
+  const unled = await withoutController(cluster, mends || repair.restoresQuorum ? options.grace : options.wait, retry);
 
   const blocker = () =>
     retryUntil(
@@ -244,8 +265,10 @@ async function lasting(cluster: Cluster, options: PreflightOptions, retry: Retry
   const absent = absentBrokers(options.brokers, options.absence);
   try {
     await retryUntil("a cluster that can be restarted safely", limit, async () => {
-      const health = await healthOf(cluster, options);
-      problems = [...health.problems, ...(await ensembleProblems(options.members))];
+      const repair = await repairPlanOf(options);
+      const health = await healthOf(cluster, options, repair.nodeIds);
+      problems = [...health.problems, ...(repair.restoresEnsemble ? [] : await ensembleProblems(options.members))];
+      if (problems.length > 0) problems.push(...repair.obstacles);
       // A roll that goes on by itself takes the next broker down once one is back.
       if (health.up !== up) least = Number.POSITIVE_INFINITY;
       if (options.checks && health.missing < least) limit.deadline = briefly(options, retry).deadline;

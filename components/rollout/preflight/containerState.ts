@@ -1,0 +1,71 @@
+/** Interprets the status that the kubelet reports for a container, and finds the settings that are responsible for a failure. */
+
+export interface ContainerStatus {
+  readonly name: string;
+  readonly image?: string;
+  readonly imageID?: string;
+  /** True once the startup probe has passed, which for a server means that its port is open. */
+  readonly started?: boolean;
+  readonly restartCount?: number;
+  readonly state?: ContainerState;
+  readonly lastState?: ContainerState;
+}
+
+interface ContainerState {
+  readonly waiting?: { readonly reason?: string; readonly message?: string };
+  readonly running?: object;
+  readonly terminated?: { readonly reason?: string; readonly exitCode?: number };
+}
+
+/** Source: the kubelet's pkg/kubelet/images. */
+const PULL_FAILURES = [
+  "ErrImagePull",
+  "ImagePullBackOff",
+  "InvalidImageName",
+  "ErrImageNeverPull",
+  "ImageInspectError",
+  "RegistryUnavailable",
+  "SignatureValidationFailed",
+];
+/** The kubelet reports these reasons only after it has the image. */
+const AFTER_PULL = ["CreateContainerConfigError", "CreateContainerError", "RunContainerError", "CrashLoopBackOff"];
+/** A single crash can have an outside cause, such as a restart of the Kubernetes node. */
+const REPEATED_CRASHES = 2;
+
+export const cannotPull = ({ state }: ContainerStatus): boolean => PULL_FAILURES.includes(state?.waiting?.reason ?? "");
+
+export const hasImage = (status: ContainerStatus): boolean =>
+  !cannotPull(status) && (Boolean(status.imageID) || AFTER_PULL.includes(status.state?.waiting?.reason ?? ""));
+
+const lastExit = ({ state, lastState }: ContainerStatus) => state?.terminated ?? lastState?.terminated;
+
+export const ranOutOfMemory = (status: ContainerStatus): boolean =>
+  status.started !== true && lastExit(status)?.reason === "OOMKilled";
+
+export const keepsCrashing = (status: ContainerStatus): boolean =>
+  status.started !== true && (status.restartCount ?? 0) >= REPEATED_CRASHES && (lastExit(status)?.exitCode ?? 0) !== 0;
+
+/** The section of the stack file that configures a server, by the `app` label of its pods. */
+export const SERVER_SECTIONS: Readonly<Partial<Record<string, string>>> = {
+  kafka: "kafka",
+  "kafka-controller": "controllers",
+  zookeeper: "zookeeper",
+};
+
+const IMAGE_SETTINGS: Readonly<Partial<Record<string, string>>> = {
+  kafka: "kafka.image",
+  zookeeper: "zookeeper.image",
+  prepare: "zookeeper.image",
+  sidecar: "agent.image",
+  zone: "agent.image",
+  "fetch-tiered-plugin": "agent.image",
+  "tiered-plugin": "tieredStorage.plugin.image",
+  "jmx-exporter": "monitoring.nodes.jmx.image",
+};
+
+/** The setting that specifies the image of a container in the pod of a broker, a controller or a ZooKeeper member. */
+export const imageSetting = (app: string, container: string): string =>
+  IMAGE_SETTINGS[container] ?? `the image of "${container}" in additions.${app}.containers`;
+
+export const imageRemedy = (setting: string): string =>
+  `Correct ${setting} and deploy again. If the registry requires a login, list its Secret in namespace.imagePullSecrets.`;

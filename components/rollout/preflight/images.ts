@@ -1,0 +1,142 @@
+/**
+ * Checks that Kubernetes can pull the images of the node pods before any node stops.
+ *
+ * The program declares a Deployment without replicas that has one container for each image. The check scales it to one pod, reads the
+ * kubelet's verdict from the pod's status, and scales it back. The preflight therefore needs no permission to create pods, which would
+ * give it access to every Secret of the namespace.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
+import { retryUntil } from "../../../kafka/client/retry.ts";
+import { type ApiServer, accepted } from "../../shared/runtime/apiServer.ts";
+import type { Output } from "../../shared/runtime/output.ts";
+import { cannotPull, hasImage, imageRemedy } from "./containerState.ts";
+import { APPS_API, type ApiPod, type ObservedSet } from "./nodePods.ts";
+
+/** The name of the Deployment. */
+export const IMAGE_CHECK = "kafka-image-check";
+/** The label of its pods. The value is a digest, so that the pod of an earlier check is never mistaken for the current one. */
+export const IMAGE_CHECK_LABEL = "kafka-platform/image-check";
+
+export interface CheckedImage {
+  readonly container: string;
+  readonly image: string;
+  readonly setting: string;
+}
+
+export interface ImageCheck {
+  readonly digest: string;
+  readonly images: readonly CheckedImage[];
+  readonly nodeSelector: Readonly<Record<string, string>>;
+}
+
+/** All times are in milliseconds. */
+export interface ImageCheckTimes {
+  readonly period: number;
+  /** How long a failure must last. The kubelet tries again after 10 s, so a registry may fail once. */
+  readonly failure: number;
+  /** How long to wait if no node exists yet. A wrong name fails within this time, and a slow download does not delay the deployment. */
+  readonly firstDeployment: number;
+  /** How long an autoscaler and the downloads may take. */
+  readonly longest: number;
+}
+
+const TIMES: ImageCheckTimes = { period: 250, failure: 15_000, firstDeployment: 10_000, longest: 600_000 };
+const API_WAIT_MS = 30_000;
+
+/** Limits of the namespace that reject the pod of the check say nothing about the images. */
+const NAMESPACE_LIMITS = /exceeded quota|failed quota|usage per (?:Container|Pod)|limit to request ratio/;
+
+interface Verdict {
+  readonly state: "pulled" | "pending" | "failed" | "skipped";
+  readonly lines: readonly string[];
+}
+
+/** Images that a node already uses need no check, so a registry outage does not block other changes. */
+function newImages(check: ImageCheck, sets: readonly ObservedSet[]): CheckedImage[] {
+  const pods = sets.flatMap((set) => set.pods).filter((pod) => isDeepStrictEqual(pod.nodeSelector, check.nodeSelector));
+  return check.images.filter(({ image }) => !pods.some(({ images }) => images.includes(image)));
+}
+
+/** @returns one line for each problem, or none if the deployment may continue */
+export async function imageProblems(
+  api: ApiServer,
+  check: ImageCheck,
+  sets: readonly ObservedSet[],
+  out: Output,
+  times: ImageCheckTimes = TIMES,
+): Promise<readonly string[]> {
+  const images = newImages(check, sets);
+  const ask = <T>(request: () => Promise<T>): Promise<T> =>
+    retryUntil("the image check", { deadline: Date.now() + API_WAIT_MS, say: out.progress }, request);
+  try {
+    if (images.length === 0) return [];
+    out.progress(`Checking that ${images.map(({ image }) => image).join(", ")} can be pulled.`);
+    await ask(() => scale(api, 1));
+    const hasNodes = sets.some(({ pods }) => pods.length > 0);
+    const limit = Date.now() + (hasNodes ? times.longest : times.firstDeployment);
+    let failingSince: number | undefined;
+    for (;;) {
+      const { state, lines } = await ask(() => verdict(api, check.digest, images));
+      if (state === "pulled") return [];
+      failingSince = state === "failed" ? (failingSince ?? Date.now()) : undefined;
+      if (failingSince !== undefined && Date.now() - failingSince >= times.failure) return lines;
+      const isOverdue = Date.now() >= limit;
+      if (isOverdue && hasNodes && state !== "skipped") return lines;
+      if (state === "skipped" || (isOverdue && state === "pending")) {
+        out.line(`Continuing without the result of the image check. ${lines.join(" ")}`);
+        return [];
+      }
+      await sleep(times.period);
+    }
+  } finally {
+    // This also removes the pod of an earlier check that was killed.
+    await ask(() => scale(api, 0));
+  }
+}
+
+async function scale(api: ApiServer, replicas: number): Promise<void> {
+  const place = { api: APPS_API, plural: "deployments", name: IMAGE_CHECK, subresource: "scale" };
+  const answer = await api.send("PATCH", place, { spec: { replicas } });
+  if (answer.code === 404 && replicas === 0) return;
+  accepted(answer, `Deployment ${IMAGE_CHECK}`);
+}
+
+async function verdict(api: ApiServer, digest: string, images: readonly CheckedImage[]): Promise<Verdict> {
+  const query = { labelSelector: `${IMAGE_CHECK_LABEL}=${digest}` };
+  const { items } = accepted(
+    await api.send<{ items: ApiPod[] }>("GET", { api: "api/v1", plural: "pods", query }),
+    "pods",
+  );
+  const pod = items.find(({ metadata }) => metadata.deletionTimestamp === undefined);
+  if (pod === undefined) return withoutPod(api);
+  const scheduled = pod.status?.conditions?.find(({ type }) => type === "PodScheduled");
+  if (scheduled?.status === "False") {
+    const remedy = "Check scheduling.nodeSelector and scheduling.tolerations, or add a Kubernetes node.";
+    return { state: "pending", lines: [`No Kubernetes node accepts the pod: ${scheduled.message ?? ""} ${remedy}`] };
+  }
+  const statusOf = ({ container }: CheckedImage) =>
+    pod.status?.containerStatuses?.find(({ name }) => name === container) ?? { name: container };
+  const failed = images.filter((one) => cannotPull(statusOf(one)));
+  if (failed.length > 0) {
+    const lines = failed.map((one) => {
+      const { reason = "", message = reason } = statusOf(one).state?.waiting ?? {};
+      return `${one.setting}: found "${one.image}", expected an image that can be pulled (${message}). ${imageRemedy(one.setting)}`;
+    });
+    return { state: "failed", lines };
+  }
+  const lines = images
+    .filter((one) => !hasImage(statusOf(one)))
+    .map(({ setting, image }) => `${setting}: the download of "${image}" has not finished.`);
+  return { state: lines.length === 0 ? "pulled" : "pending", lines };
+}
+
+async function withoutPod(api: ApiServer): Promise<Verdict> {
+  const answer = await api.send<ApiPod>("GET", { api: APPS_API, plural: "deployments", name: IMAGE_CHECK });
+  const { conditions = [] } = accepted(answer, `Deployment ${IMAGE_CHECK}`).status ?? {};
+  const rejection = conditions.find(({ type, status }) => type === "ReplicaFailure" && status === "True")?.message;
+  if (rejection === undefined) return { state: "pending", lines: [`Deployment ${IMAGE_CHECK} has no pod yet.`] };
+  // An admission policy that rejects an image here would reject the pods of the nodes too.
+  const lines = [`Kubernetes rejects a pod with the images of the nodes: ${rejection}`];
+  return { state: NAMESPACE_LIMITS.test(rejection) ? "skipped" : "failed", lines };
+}

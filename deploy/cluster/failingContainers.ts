@@ -1,0 +1,58 @@
+/** Explains containers that cannot be pulled, run out of memory or keep crashing. Pulumi keeps waiting for their pods without a remedy. */
+import type { V1Pod } from "@kubernetes/client-node";
+import {
+  type ContainerStatus,
+  cannotPull,
+  imageRemedy,
+  imageSetting,
+  keepsCrashing,
+  ranOutOfMemory,
+  SERVER_SECTIONS,
+} from "../../components/rollout/preflight/containerState.ts";
+
+export interface ContainerFailure {
+  /** The text contains no counts or times, so that it stays the same and is printed only once. */
+  readonly text: string;
+  /** False for a crash, which may end when another pod comes up. */
+  readonly isUrgent: boolean;
+}
+
+const STOP_FIRST = "If a deployment is waiting for this pod, stop it first.";
+
+export function failingContainers({ metadata, spec, status }: V1Pod): ContainerFailure[] {
+  if (metadata?.deletionTimestamp !== undefined) return [];
+  const { name = "", namespace = "", labels = {} } = metadata ?? {};
+  const app = labels["app"] ?? "";
+  const section = SERVER_SECTIONS[app];
+  const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
+  const statuses: ContainerStatus[] = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  return statuses.flatMap((one): ContainerFailure[] => {
+    const container = containers.find((other) => other.name === one.name);
+    const subject = `Container ${one.name} of pod ${namespace}/${name}`;
+    if (cannotPull(one)) {
+      const other = app === "kafka-agent" ? "agent.image" : "the setting of this image";
+      const remedy = imageRemedy(section === undefined ? other : imageSetting(app, one.name));
+      return [{ text: `${subject} cannot pull "${container?.image ?? ""}". ${remedy} ${STOP_FIRST}`, isUrgent: true }];
+    }
+    if (ranOutOfMemory(one)) {
+      const limit = container?.resources?.limits?.["memory"] ?? "none";
+      const remedy = `${memoryRemedy(section, one.name)}, and deploy again.`;
+      return [{ text: `${subject} was OOMKilled (memory limit: ${limit}). ${remedy} ${STOP_FIRST}`, isUrgent: true }];
+    }
+    // Other components may crash until the brokers are up.
+    if (section === undefined || !keepsCrashing(one)) return [];
+    const logs = `\`kubectl -n ${namespace} logs ${name} -c ${one.name} --previous\` shows why.`;
+    const flags = one.name === "kafka" ? `, such as ${section}.jvmOptions,` : "";
+    const remedy = `If a setting${flags} is the cause, correct it and deploy again.`;
+    return [{ text: `${subject} keeps crashing. ${logs} ${remedy} ${STOP_FIRST}`, isUrgent: false }];
+  });
+}
+
+function memoryRemedy(section: string | undefined, container: string): string {
+  if (section !== undefined && ["kafka", "zookeeper", "prepare"].includes(container)) {
+    return `Raise ${section}.resources.limits.memory or lower ${section}.heap`;
+  }
+  return container === "sidecar"
+    ? "Raise agent.sidecarResources.limits.memory"
+    : "Raise its memory limit in the stack file";
+}

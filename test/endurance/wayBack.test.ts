@@ -1,0 +1,106 @@
+/** A wrong image stops no node, and correcting the stack file is enough to recover from a setting that makes nodes crash. */
+import assert from "node:assert/strict";
+import type { SettingsInput } from "../../components/schema.ts";
+import { CancelledError, ResourceFailedError } from "../../deploy/index.ts";
+import { until } from "../support/kube.ts";
+import { allowing } from "../support/overrides.ts";
+import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { STAGING } from "../support/selfMonitor.ts";
+
+/** The registry is a closed port on loopback. */
+const MISSPELT = "127.0.0.1:1/apache/kafak:4.3.2";
+
+const BARE: SettingsInput = {
+  preset: "none",
+  deletionProtection: false,
+  namespace: { podSecurity: "restricted" },
+  kafka: { replicas: 1, diskGuard: null },
+  verify: { enabled: false },
+};
+
+/** The JVM touches its whole heap at the start, and has no room for anything else. */
+const tooLittleMemory = (section: "kafka" | "controllers", heap: number): SettingsInput => ({
+  [section]: {
+    jvmOptions: ["-XX:+AlwaysPreTouch"],
+    resources: { requests: { memory: `${heap + 1}Mi` }, limits: { memory: `${heap + 1}Mi` } },
+  },
+  ...allowing("the crash is what is tested", "heap-over-limit"),
+});
+
+/** Deploys until the expected remedy is printed, and then interrupts the deployment as a user would. */
+async function interruptAt(platform: PlatformUnderTest, change: SettingsInput, remedy: RegExp): Promise<void> {
+  const stop = new AbortController();
+  const deployment = platform.up(change, {
+    signal: stop.signal,
+    onEvent: (event) => {
+      if (event.kind === "message" && remedy.test(event.message.text)) stop.abort();
+    },
+  });
+  await assert.rejects(deployment, CancelledError);
+}
+
+describe("the way back with one controller", function () {
+  this.timeout(600_000);
+  let platform: PlatformUnderTest;
+  const uidOf = async (pod: string) => (await platform.pods.get(pod)).metadata?.uid;
+  const nodes = () => Promise.all(["kafka-controller-0", "kafka-0"].map(uidOf));
+
+  before(async () => {
+    const controllers = { ...STAGING.controllers, mode: "dedicated", replicas: 1 } as const;
+    platform = await PlatformUnderTest.open("way-back", { ...BARE, controllers });
+    await platform.up();
+  });
+  after(() => platform.close());
+
+  it("a misspelt image stops no node, and the corrected deployment passes", async () => {
+    const before = await nodes();
+    await assert.rejects(platform.up({ kafka: { image: MISSPELT } }), (error) => {
+      assert.ok(error instanceof ResourceFailedError, String(error));
+      assert.ok(error.message.includes(`kafka.image: found "${MISSPELT}"`), error.message);
+      assert.match(error.message, /Correct kafka\.image and deploy again/);
+      assert.doesNotMatch(error.message, /API server does not answer/);
+      return true;
+    });
+    await until(
+      "the pod of the image check is gone",
+      30,
+      async () => (await platform.pods.list("kafka-image-check")).length === 0,
+    );
+    await platform.up();
+    assert.deepEqual(await nodes(), before);
+    await platform.preview({}, { refresh: true, expectNoChanges: true });
+  });
+
+  it("a memory limit that kills the controller is reported, and the previous limit repairs the controller", async () => {
+    const broker = await uidOf("kafka-0");
+    await interruptAt(
+      platform,
+      tooLittleMemory("controllers", 128),
+      /OOMKilled.*controllers\.resources\.limits\.memory/,
+    );
+    await platform.up();
+    const { log } = await platform.pods.jobLog("kafka-preflight");
+    assert.match(log, /replaces pods that are down: kafka-controller-0\./);
+    await platform.pods.untilReady("kafka-controller", 1, 10);
+    assert.equal(await uidOf("kafka-0"), broker);
+  });
+});
+
+describe("the way back with three combined nodes", function () {
+  this.timeout(600_000);
+  let platform: PlatformUnderTest;
+
+  before(async () => {
+    const kafka = { ...BARE.kafka, replicas: 3 };
+    platform = await PlatformUnderTest.open("way-back-three", { ...BARE, kafka, controllers: { mode: "combined" } });
+  });
+  after(() => platform.close());
+
+  // Kubernetes alone replaces one pod, and then waits for ever because that node finds no quorum.
+  it("a memory limit that kills every broker is reported, and a higher limit replaces all of them", async () => {
+    await interruptAt(platform, tooLittleMemory("kafka", 256), /OOMKilled.*kafka\.resources\.limits\.memory/);
+    await platform.up();
+    await platform.pods.untilReady("kafka", 3, 10);
+    assert.match((await platform.pods.jobLog("kafka-repair")).log, /Deleted kafka-0/);
+  });
+});

@@ -1,0 +1,118 @@
+/** An in-memory API server with the StatefulSets of the nodes and the Deployment of the image check. */
+import type { ContainerStatus } from "../../components/rollout/preflight/containerState.ts";
+import type { PlannedSet } from "../../components/rollout/preflight/nodePods.ts";
+import { type NodeTemplate, templateFingerprint } from "../../components/rollout/preflight/podTemplate.ts";
+import type { Answer, ApiServer, ObjectRef } from "../../components/shared/runtime/apiServer.ts";
+
+const template = (memory: string): NodeTemplate => ({
+  spec: { containers: [{ name: "kafka", image: "kafka:1", resources: { limits: { memory } } }] },
+});
+
+/** The deployment under test always leads to the revision `good`. */
+export const REVISIONS = { good: template("1Gi"), bad: template("100Mi") };
+type Revision = keyof typeof REVISIONS;
+
+const CRASH = {
+  restartCount: 3,
+  state: { waiting: { reason: "CrashLoopBackOff" } },
+  lastState: { terminated: { reason: "OOMKilled", exitCode: 137 } },
+};
+const STATES = {
+  ready: [{ name: "kafka", started: true }],
+  /** The server runs, but is not in sync or has no quorum. */
+  unready: [{ name: "kafka", started: true }],
+  starting: [{ name: "kafka", started: false }],
+  crashing: [{ name: "kafka", started: false, ...CRASH }],
+  "sidecar-crashing": [
+    { name: "kafka", started: true },
+    { name: "sidecar", started: false, ...CRASH },
+  ],
+} satisfies Record<string, ContainerStatus[]>;
+
+/** A pod's revision and state, such as "bad crashing". */
+export type FakePod = `${Revision} ${keyof typeof STATES}`;
+export type FakeSets = Partial<Record<PlannedSet["role"], readonly FakePod[]>>;
+
+export interface FakeNodePods {
+  readonly api: ApiServer;
+  readonly planned: PlannedSet[];
+  /** The revision that the StatefulSets have now. */
+  applied: Revision;
+  readonly deleted: string[];
+  /** Each number of replicas that the image check has asked for. */
+  readonly scaled: number[];
+  /** The status of the image check's pod while it is scaled up, or undefined if it has no pod. */
+  checkStatus: () => object | undefined;
+  /** Why the API server rejects that pod. */
+  rejection: string | undefined;
+}
+
+/** Each StatefulSet is named after its role. */
+export function fakeNodePods(sets: FakeSets): FakeNodePods {
+  const roles = (["zookeeper", "controllers", "brokers"] as const).filter((role) => sets[role] !== undefined);
+  const pods = new Map<string, FakePod>(
+    roles.flatMap((role) => (sets[role] ?? []).map((pod, index) => [`${role}-${index}`, pod] as const)),
+  );
+
+  function podOf(name: string): object | undefined {
+    const pod = pods.get(name);
+    if (pod === undefined) return undefined;
+    const [revision, state] = pod.split(" ") as [Revision, keyof typeof STATES];
+    return {
+      metadata: { name, uid: `uid-${name}`, labels: { "controller-revision-hash": revision } },
+      status: {
+        conditions: [{ type: "Ready", status: state === "ready" ? "True" : "False" }],
+        containerStatuses: STATES[state].map((status) => ({ ...status, imageID: "sha256:1" })),
+      },
+    };
+  }
+
+  function read({ plural, name = "" }: ObjectRef): object | undefined {
+    if (plural === "controllerrevisions") return { data: { spec: { template: REVISIONS[name as Revision] } } };
+    if (plural === "deployments") {
+      const conditions = fake.rejection ? [{ type: "ReplicaFailure", status: "True", message: fake.rejection }] : [];
+      return { status: { conditions } };
+    }
+    if (plural === "statefulsets") {
+      const replicas = sets[name as PlannedSet["role"]]?.length;
+      const status = { observedGeneration: 1, updateRevision: fake.applied };
+      return { metadata: { generation: 1 }, spec: { replicas, template: REVISIONS[fake.applied] }, status };
+    }
+    if (name !== "") return podOf(name);
+    const status = fake.scaled.at(-1) === 1 ? fake.checkStatus() : undefined;
+    return { items: status ? [{ metadata: { name: "check", uid: "check" }, status }] : [] };
+  }
+
+  function answer(method: string, place: ObjectRef, body: unknown): object | undefined {
+    if (method === "GET") return read(place);
+    if (method === "PATCH") fake.scaled.push((body as { spec: { replicas: number } }).spec.replicas);
+    if (method === "DELETE" && place.name !== undefined) {
+      fake.deleted.push(place.name);
+      pods.set(place.name, `${fake.applied} starting`);
+    }
+    return {};
+  }
+
+  const fake: FakeNodePods = {
+    api: {
+      namespace: "kafka",
+      send: <T>(method: string, place: ObjectRef, body?: unknown) => {
+        const found = answer(method, place, body);
+        return Promise.resolve({ code: found ? 200 : 404, body: found ?? {} } as Answer<T>);
+      },
+    },
+    planned: roles.map((role) => ({
+      name: role,
+      role,
+      replicas: sets[role]?.length ?? 0,
+      votes: role !== "brokers" || roles.length === 1,
+      template: templateFingerprint(REVISIONS.good),
+    })),
+    applied: "bad",
+    deleted: [],
+    scaled: [],
+    checkStatus: () => undefined,
+    rejection: undefined,
+  };
+  return fake;
+}

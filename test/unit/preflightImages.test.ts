@@ -1,0 +1,164 @@
+/** The check that the images of the nodes can be pulled, and what `deploy up` prints about containers that fail. */
+import assert from "node:assert/strict";
+import { type PreflightOrder } from "../../components/rollout/job.ts";
+import { type ImageCheck, imageProblems } from "../../components/rollout/preflight/images.ts";
+import { observeSets } from "../../components/rollout/preflight/nodePods.ts";
+import { NO_REPAIR } from "../../components/rollout/preflight/repairPlan.ts";
+import { podsOf } from "../../components/shared/objects.ts";
+import { valueAt } from "../../components/shared/settings/path.ts";
+import { failingContainers } from "../../deploy/cluster/failingContainers.ts";
+import { remediesFor } from "../../deploy/engine/remedies.ts";
+import { objectsOf } from "../../stacks/contents.ts";
+import { runRole } from "../support/agentRole.ts";
+import { fakeBrokers } from "../support/fakeBrokers.ts";
+import { type FakeNodePods, fakeNodePods } from "../support/fakeNodePods.ts";
+import { flights } from "../support/flights.ts";
+import { load } from "../support/settings.ts";
+
+const TIMES = { period: 2, failure: 30, firstDeployment: 20, longest: 150 };
+const checkOf = (image: string): ImageCheck => ({
+  digest: "0123abcd",
+  images: [{ container: "image-0", image, setting: "kafka.image" }],
+  nodeSelector: {},
+});
+const waiting = (reason: string, message?: string) => ({
+  containerStatuses: [{ name: "image-0", state: { waiting: { reason, message } } }],
+});
+
+describe("the image check", () => {
+  const flight = flights();
+
+  /** The running brokers use the image kafka:1. */
+  async function check(change: Partial<FakeNodePods>, image = "kafka:2", hasNodes = true) {
+    const fake = Object.assign(fakeNodePods(hasNodes ? { brokers: ["bad ready"] } : {}), change);
+    const { report, lines } = await runRole(async (out) => {
+      const sets = await observeSets(fake.api, fake.planned);
+      out.document({ problems: await imageProblems(fake.api, checkOf(image), sets, out, TIMES) });
+      return 0;
+    });
+    return { problems: (report["problems"] as string[]).join("\n"), lines: lines.join("\n"), scaled: fake.scaled };
+  }
+
+  it("reports the setting, the image, the registry's answer and the remedy, and removes its pod", async () => {
+    for (const reason of ["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"]) {
+      const { problems, scaled } = await check({ checkStatus: () => waiting(reason, "not found") });
+      assert.match(problems, /^kafka\.image: found "kafka:2", .*\(not found\)\. Correct kafka\.image and deploy again/);
+      assert.deepEqual(scaled, [1, 0]);
+    }
+  });
+
+  it("accepts an image in which no command can start", async () => {
+    const { problems, scaled } = await check({ checkStatus: () => waiting("RunContainerError") });
+    assert.deepEqual([problems, scaled], ["", [1, 0]]);
+  });
+
+  it("tolerates a registry that fails once", async () => {
+    const states = ["ContainerCreating", "ErrImagePull"];
+    assert.equal((await check({ checkStatus: () => waiting(states.shift() ?? "CrashLoopBackOff") })).problems, "");
+  });
+
+  it("starts no pod for an image that the nodes already use", async () => {
+    const { problems, scaled } = await check({ checkStatus: () => waiting("ErrImagePull") }, "kafka:1");
+    assert.deepEqual([problems, scaled], ["", [0]]);
+  });
+
+  it("does not let running nodes stop for an unfinished download, but does not delay a first deployment", async () => {
+    const slow = { checkStatus: () => waiting("ContainerCreating") };
+    assert.match((await check(slow)).problems, /the download of "kafka:2" has not finished/);
+    assert.equal((await check(slow, "kafka:2", false)).problems, "");
+    assert.match((await check({ checkStatus: () => waiting("ErrImagePull") }, "kafka:2", false)).problems, /found/);
+  });
+
+  it("reports a node selector that no Kubernetes node matches", async () => {
+    const conditions = [{ type: "PodScheduled", status: "False", message: "1 node(s) didn't match the selector." }];
+    assert.match((await check({ checkStatus: () => ({ conditions }) })).problems, /scheduling\.nodeSelector/);
+  });
+
+  it("fails if an admission policy rejects the pod, and continues if a quota does", async () => {
+    assert.match((await check({ rejection: "the image is not signed" })).problems, /the image is not signed/);
+    const { problems, lines } = await check({ rejection: "exceeded quota: pods" });
+    assert.equal(problems, "");
+    assert.match(lines, /Continuing without the result of the image check/);
+  });
+
+  it("makes the preflight refuse before it asks or changes anything in Kafka", async () => {
+    const kafka = fakeBrokers(3, { "a-0": [0, 1, 2] });
+    const nodeChecks = {
+      imageProblems: () => Promise.resolve(["wrong"]),
+      repairPlan: () => Promise.resolve(NO_REPAIR),
+    };
+    const { code, report } = await flight(kafka, { replicas: 2, nodeChecks });
+    assert.deepEqual([code, report["problems"], kafka.calls], [3, ["wrong"], []]);
+  });
+
+  it("covers every container of the nodes, with their node selector and without resource requests", () => {
+    const resources = { requests: { cpu: "10m", memory: "32Mi" }, limits: {} };
+    const { settings } = load({
+      coordination: { mode: "zookeeper" },
+      kafka: { version: "3.9.2" },
+      scheduling: { nodeSelector: { pool: "kafka" } },
+      monitoring: { enabled: true, nodes: { exporter: "jmx", jmx: { image: "example.com/jmx:1.0" } } },
+      additions: { kafka: { containers: [{ name: "shipper", image: "example.com/shipper:1.0", resources }] } },
+    });
+    const workloads = podsOf(objectsOf(settings), "Deployment", "Job");
+    const specOf = (prefix: string) => workloads.find(({ name }) => name.startsWith(prefix))?.template.spec;
+    const [, , , json = ""] = valueAt(specOf("kafka-preflight")?.containers[0], ["command"]) as string[];
+    const images = (JSON.parse(json) as PreflightOrder).nodes?.imageCheck.images ?? [];
+    assert.deepEqual(Object.fromEntries(images.map(({ setting, image }) => [setting, image])), {
+      "zookeeper.image": settings.zookeeper.image,
+      "kafka.image": settings.kafka.image,
+      "agent.image": settings.agent.image,
+      "monitoring.nodes.jmx.image": "example.com/jmx:1.0",
+      'the image of "shipper" in additions.kafka.containers': "example.com/shipper:1.0",
+    });
+    const pod = specOf("kafka-image-check");
+    assert.deepEqual(valueAt(pod, ["nodeSelector"]), { pool: "kafka" });
+    assert.deepEqual(
+      pod?.containers.map(({ image, resources: { requests } }) => [image, requests.cpu, requests.memory]),
+      images.map(({ image }) => [image, "0", "0"]),
+    );
+  });
+});
+
+describe("deploy: containers that fail", () => {
+  const failures = (app: string, name: string, status: object) =>
+    failingContainers({
+      metadata: { namespace: "kafka", name: "node-0", labels: { app } },
+      spec: { containers: [{ name, image: "kafak:1", resources: { limits: { memory: "160Mi" } } }] },
+      status: { containerStatuses: [{ name, image: "", imageID: "", ready: false, restartCount: 0, ...status }] },
+    });
+  const crashed = (reason: string, restartCount: number) => ({
+    restartCount,
+    lastState: { terminated: { reason, exitCode: 1 } },
+  });
+
+  it("get the same line for a failed pull and for its back-off, so that it is printed once", () => {
+    const pulling = (reason: string) => failures("kafka-agent", "preflight", { state: { waiting: { reason } } });
+    const [first] = pulling("ErrImagePull");
+    assert.match(first?.text ?? "", /cannot pull "kafak:1"\. Correct agent\.image/);
+    assert.deepEqual(pulling("ImagePullBackOff"), [{ text: first?.text, isUrgent: true }]);
+  });
+
+  it("get the memory settings of their own role at the first OOMKilled", () => {
+    const killed = (app: string, name: string) => failures(app, name, crashed("OOMKilled", 0))[0];
+    assert.match(
+      killed("kafka-controller", "kafka")?.text ?? "",
+      /160Mi.*Raise controllers\.resources\.limits\.memory/,
+    );
+    assert.match(killed("kafka", "sidecar")?.text ?? "", /agent\.sidecarResources/);
+    assert.equal(killed("zookeeper", "zookeeper")?.isUrgent, true);
+    assert.deepEqual(failures("kafka", "kafka", { ...crashed("OOMKilled", 1), started: true }), []);
+  });
+
+  it("are reported for other crashes only if a node crashes repeatedly", () => {
+    assert.match(failures("kafka", "kafka", crashed("Error", 2))[0]?.text ?? "", /--previous.*kafka\.jvmOptions/);
+    assert.deepEqual(failures("kafka", "kafka", crashed("Error", 1)), []);
+    assert.deepEqual(failures("kafka-connect", "connect", crashed("Error", 2)), []);
+  });
+
+  it("are not blamed on the API server if a registry refuses the connection", () => {
+    const refused = "dial tcp 127.0.0.1:1: connect: connection refused";
+    assert.match(remediesFor(refused).join(), /API server/);
+    assert.doesNotMatch(remediesFor(`[ErrImagePull] failed to pull image: ${refused}`).join(), /API server/);
+  });
+});

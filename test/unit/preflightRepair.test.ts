@@ -1,0 +1,252 @@
+/** Which deployments the preflight lets through while nodes are down, and which pods the repair Job then replaces. */
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { observeSets } from "../../components/rollout/preflight/nodePods.ts";
+import { type NodeTemplate, templateFingerprint } from "../../components/rollout/preflight/podTemplate.ts";
+import { repair } from "../../components/rollout/preflight/repair.ts";
+import { planRepair } from "../../components/rollout/preflight/repairPlan.ts";
+import { TransientError } from "../../kafka/client/retry.ts";
+import { appliedValues } from "../../stacks/lastUp/appliedSettings.ts";
+import { rolloutTo, unfinishedSettings } from "../../stacks/lastUp/interrupted.ts";
+import { checkChange } from "../../stacks/lastUp/rules/check.ts";
+import { runRole } from "../support/agentRole.ts";
+import { type FakeBrokers, fakeBrokers } from "../support/fakeBrokers.ts";
+import { type FakeNodePods, type FakePod, type FakeSets, fakeNodePods } from "../support/fakeNodePods.ts";
+import { flights } from "../support/flights.ts";
+import { load } from "../support/settings.ts";
+
+const GOOD: readonly FakePod[] = ["good ready", "good ready", "good ready"];
+const OUTDATED: readonly FakePod[] = ["bad ready", "bad ready", "bad ready"];
+
+/** Three brokers with min.insync.replicas=2, of which these are down. */
+function brokersWithout(...down: number[]): FakeBrokers {
+  const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
+  fake.minIsr = 2;
+  for (const id of down) fake.up.delete(id);
+  Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [...fake.up], leader: [...fake.up][0] });
+  return fake;
+}
+
+function withoutController(): FakeBrokers {
+  const fake = brokersWithout();
+  fake.before = (call) => {
+    if (call === "ListPartitionReassignments") throw new TransientError("Request timed out");
+  };
+  return fake;
+}
+
+function withLateVoters(...late: number[]): FakeBrokers {
+  const fake = brokersWithout();
+  for (const id of late) fake.lateVoters.add(id);
+  return fake;
+}
+
+describe("the preflight while nodes are down", function () {
+  this.timeout(60_000);
+  const flight = flights();
+  const run = (kafka: FakeBrokers, sets: FakeSets, members: string[] = []) => {
+    const { api, planned } = fakeNodePods(sets);
+    const nodeChecks = {
+      imageProblems: () => Promise.resolve([]),
+      repairPlan: async () => planRepair(await observeSets(api, planned)),
+    };
+    return flight(kafka, { replicas: 3, members, nodeChecks });
+  };
+
+  const REPAIRS: readonly (readonly [string, () => FakeBrokers, FakeSets])[] = [
+    ["the only controller", withoutController, { controllers: ["bad crashing"], brokers: GOOD }],
+    [
+      "the only controller, before the brokers restart",
+      withoutController,
+      { controllers: ["bad crashing"], brokers: OUTDATED },
+    ],
+    [
+      "the only controller, while a broker that stays unchanged waits for it",
+      withoutController,
+      { controllers: ["bad crashing"], brokers: ["good starting", "good ready", "good ready"] },
+    ],
+    [
+      "the majority of three controllers",
+      withoutController,
+      { controllers: ["bad crashing", "bad crashing", "bad unready"], brokers: GOOD },
+    ],
+    [
+      "the last two controllers",
+      () => withLateVoters(101, 102),
+      { controllers: ["good ready", "bad crashing", "bad crashing"], brokers: GOOD },
+    ],
+    [
+      "the last two brokers",
+      () => brokersWithout(1, 2),
+      { controllers: GOOD, brokers: ["good ready", "bad crashing", "bad crashing"] },
+    ],
+    ["two of three combined nodes", withoutController, { brokers: ["good unready", "bad crashing", "bad crashing"] }],
+  ];
+  for (const [what, kafka, sets] of REPAIRS) {
+    it(`lets a deployment through that repairs ${what}`, async () => {
+      assert.equal((await flight(kafka(), { replicas: 3 })).code, 3, "Kafka's own state must be a reason to refuse");
+      const { code, lines } = await run(kafka(), sets);
+      assert.equal(code, 0, lines.join("\n"));
+      assert.match(lines.join("\n"), /This deployment replaces pods that are down: /);
+    });
+  }
+
+  it("lets a deployment through that repairs the only ZooKeeper member, and no other deployment", async () => {
+    const withMember = (pod: FakePod) => run(brokersWithout(), { zookeeper: [pod], brokers: GOOD }, ["127.0.0.1:1"]);
+    assert.equal((await withMember("bad crashing")).code, 0);
+    assert.equal((await withMember("good crashing")).code, 3);
+  });
+
+  const REFUSALS: readonly (readonly [string, () => FakeBrokers, FakeSets, RegExp])[] = [
+    [
+      "leaves the crashing controller as it is",
+      withoutController,
+      { controllers: ["good crashing"], brokers: OUTDATED },
+      /does not change controllers-0, and would restart the brokers/,
+    ],
+    [
+      "would stop a healthy broker before it replaces the broker that is down",
+      () => brokersWithout(1),
+      { controllers: GOOD, brokers: ["good ready", "bad crashing", "bad ready"] },
+      /Kubernetes would stop brokers-2 before it replaces brokers-1/,
+    ],
+    [
+      "would stop a broker that serves although its pod is not ready",
+      () => brokersWithout(1),
+      { controllers: GOOD, brokers: ["good ready", "bad crashing", "bad sidecar-crashing"] },
+      /Kubernetes would stop brokers-2 before it replaces brokers-1/,
+    ],
+    [
+      "would stop one of the two controllers that are left",
+      () => withLateVoters(101),
+      { controllers: ["good ready", "bad crashing", "bad ready"], brokers: GOOD },
+      /Kubernetes would stop controllers-2 before it replaces controllers-1/,
+    ],
+    [
+      "repairs the controller, but would then stop a second broker",
+      withoutController,
+      { controllers: ["bad crashing"], brokers: ["bad crashing", "bad ready", "bad ready"] },
+      /Kubernetes would stop brokers-1, brokers-2 before it replaces brokers-0/,
+    ],
+    [
+      "repairs a broker, while no controller leads for another reason",
+      withoutController,
+      { controllers: GOOD, brokers: ["good ready", "good ready", "bad crashing"] },
+      /no controller leads the brokers/,
+    ],
+  ];
+  for (const [what, kafka, sets, reason] of REFUSALS) {
+    it(`refuses a deployment that ${what}`, async () => {
+      const { code, lines } = await run(kafka(), sets);
+      assert.equal(code, 3);
+      assert.match(lines.join("\n"), reason);
+    });
+  }
+
+  it("does not count a deployment as a repair if it also removes a running node", async () => {
+    const { api, planned } = fakeNodePods({ controllers: ["bad crashing"], brokers: GOOD });
+    const fewer = planned.map((set) => (set.role === "brokers" ? { ...set, replicas: 2 } : set));
+    const { pods, obstacles } = planRepair(await observeSets(api, fewer));
+    assert.deepEqual(pods, []);
+    assert.match(obstacles.join(), /also removes brokers-2/);
+  });
+});
+
+describe("the repair Job", () => {
+  const run = ({ api, planned }: FakeNodePods, milliseconds = 5_000) =>
+    runRole((out) => repair(api, { sets: planned, deadline: Date.now() + milliseconds, period: 5 }, out));
+  const deletedOf = async (sets: FakeSets): Promise<string[]> => {
+    const fake = fakeNodePods(sets);
+    fake.applied = "good";
+    await run(fake, 50);
+    return fake.deleted;
+  };
+
+  it("exits at once if every pod is ready", async () => {
+    const { code, report } = await run(fakeNodePods({ brokers: OUTDATED }));
+    assert.deepEqual([code, report], [0, { deleted: [], waiting: [] }]);
+  });
+
+  it("deletes crashing pods only after their StatefulSet has the corrected template", async () => {
+    const fake = fakeNodePods({ controllers: ["bad crashing", "bad crashing", "bad crashing"] });
+    const running = run(fake);
+    await sleep(50);
+    assert.equal(fake.deleted.length, 0);
+    fake.applied = "good";
+    assert.equal((await running).code, 0);
+    assert.deepEqual(fake.deleted, ["controllers-0", "controllers-1", "controllers-2"]);
+  });
+
+  it("leaves healthy pods, serving pods and pods with the corrected template alone", async () => {
+    assert.deepEqual(await deletedOf({ brokers: ["bad ready", "bad unready", "good crashing"] }), []);
+  });
+
+  it("deletes a serving pod with a crashing sidecar only if all its peers are ready", async () => {
+    assert.deepEqual(await deletedOf({ brokers: ["good ready", "good ready", "bad sidecar-crashing"] }), ["brokers-2"]);
+    assert.deepEqual(await deletedOf({ brokers: ["good ready", "bad sidecar-crashing", "bad sidecar-crashing"] }), []);
+  });
+
+  it("gives up without deleting anything if the deployment never reaches the StatefulSet", async () => {
+    const { code, report } = await run(fakeNodePods({ brokers: ["bad crashing"] }), 50);
+    assert.deepEqual([code, report], [0, { deleted: [], waiting: ["brokers"] }]);
+  });
+});
+
+describe("the fingerprint of a pod template", () => {
+  const stated = {
+    name: "kafka",
+    image: "kafka:1",
+    command: ["env", "KAFKA_OPTS=-Xss1m"],
+    env: [
+      { name: "NODE", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } },
+      { name: "EMPTY", value: "" },
+    ],
+    resources: { requests: { cpu: "0.5", memory: "1024Mi" }, limits: { memory: "1.1Gi" } },
+  };
+  const volume = { name: "config", configMap: { name: "kafka-config" } };
+  const of = (container: NodeTemplate["spec"]["containers"][number], spec: object = {}) =>
+    templateFingerprint({ spec: { containers: [container], initContainers: [], volumes: [volume], ...spec } });
+
+  it("is the same after the API server has filled in defaults and rewritten quantities", () => {
+    const stored = {
+      ...stated,
+      imagePullPolicy: "IfNotPresent",
+      env: [
+        { name: "NODE", valueFrom: { fieldRef: { apiVersion: "v1", fieldPath: "spec.nodeName" } } },
+        { name: "EMPTY" },
+      ],
+      resources: { requests: { cpu: "500m", memory: "1Gi" }, limits: { memory: "1181116006400m" } },
+    };
+    const volumes = [{ name: "config", configMap: { name: "kafka-config", defaultMode: 420 } }];
+    assert.equal(of(stored, { volumes, dnsPolicy: "ClusterFirst" }), of(stated));
+  });
+
+  it("changes with the image, a JVM flag, a memory limit, a volume and the node selector", () => {
+    const all = [
+      of(stated),
+      of({ ...stated, image: "kafka:2" }),
+      of({ ...stated, command: ["env"] }),
+      of({ ...stated, resources: { ...stated.resources, limits: { memory: "2Gi" } } }),
+      of(stated, { volumes: [] }),
+      of(stated, { nodeSelector: { pool: "kafka" } }),
+    ];
+    assert.equal(new Set(all).size, all.length);
+  });
+});
+
+describe("the rules for changes after a failed deployment", () => {
+  it("allow the way back from another image, heap, memory limit and JVM flag", () => {
+    const { settings } = load({});
+    const kafka = {
+      image: "127.0.0.1:1/kafak:4.3.1",
+      heap: "512m",
+      resources: { limits: { memory: "3Gi" } },
+      jvmOptions: ["-Xss1k"],
+    };
+    const applied = appliedValues(settings);
+    const finished = { applied, record: rolloutTo(settings), stepsFinished: 1 };
+    const failed = { ...finished, record: rolloutTo(load({ kafka }).settings, finished) };
+    assert.notDeepEqual(unfinishedSettings(failed), []);
+    assert.deepEqual(checkChange(applied, settings, unfinishedSettings(failed)), []);
+  });
+});
