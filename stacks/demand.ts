@@ -1,6 +1,7 @@
 /** What a stack requests of its cluster: the sums that a quota has to admit, and that a cloud charges for. */
 import { bytes } from "../components/rule.ts";
 import type { Settings } from "../components/settings.ts";
+import { IMAGE_CHECK } from "../components/shared/labels.ts";
 import { type Pods, podsOf } from "../components/shared/objects.ts";
 import { cpuCores } from "../kafka/values/units.ts";
 import { objectsOf } from "./contents.ts";
@@ -32,7 +33,9 @@ function demandOf(sets: readonly Pods[]): Demand {
 export function demand(settings: Settings): { readonly total: Demand; readonly byApp: ReadonlyMap<string, Demand> } {
   const groups = objectsOf(settings);
   const jobs = new Map(podsOf(groups, "Job").map((pods) => [pods.app, pods]));
-  const all = [...podsOf(groups, "StatefulSet", "Deployment"), ...jobs.values()];
+  // The image check requests nothing, and has a pod only for a few seconds.
+  const lasting = podsOf(groups, "StatefulSet", "Deployment").filter(({ app }) => app !== IMAGE_CHECK);
+  const all = [...lasting, ...jobs.values()];
   const byApp = new Map(all.map(({ app }) => [app, demandOf(all.filter((one) => one.app === app))]));
   return { total: demandOf(all), byApp };
 }

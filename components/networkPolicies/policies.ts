@@ -5,7 +5,7 @@
  * it, so probes need no row, nor does a Kafka node's hook before a stop, which asks inside its pod.
  */
 
-import { type Labels, ownPods, selector } from "../shared/labels.ts";
+import { IMAGE_CHECK, type Labels, ownPods, selector } from "../shared/labels.ts";
 import type { PartPods } from "../shared/part.ts";
 import { accessTo, activeFlows, appsOf, PLATFORM_ACCESS, type PortsInput, partFlows } from "./flows.ts";
 
@@ -103,7 +103,7 @@ export function networkPolicies(input: PoliciesInput): NetworkPolicy[] {
   const allowing = [...policies].map(([name, one]) => policy(name, to(one.to), one.ingress));
   if (!sharesNamespace(input)) return [...allowing, policy(DEFAULT_DENY, {})];
   const open = new Set([...policies.values()].map((one) => one.to));
-  const closed = appsOf(input.parts ?? [], input).filter((app) => !open.has(app));
+  const closed = [...appsOf(input.parts ?? [], input), IMAGE_CHECK].filter((app) => !open.has(app));
   return [...allowing, ...closed.map((app) => policy(accessTo(app), to(app)))];
 }
 

@@ -12,6 +12,9 @@ export type App = "kafka" | "kafka-controller" | "kafka-agent" | "zookeeper";
 /** ServiceAccount of the agent's Jobs. */
 export const AGENT_ACCOUNT = "kafka-agent";
 
+/** The name and the `app` label of the Deployment with which the preflight checks images. */
+export const IMAGE_CHECK = "kafka-image-check";
+
 export type Labels = Readonly<Record<string, string>>;
 
 const PLATFORM = { "app.kubernetes.io/part-of": "kafka-platform" } as const;

@@ -1,5 +1,6 @@
 /** An in-memory API server with the StatefulSets of the nodes and the Deployment of the image check. */
 import type { ContainerStatus } from "../../components/rollout/preflight/containerState.ts";
+import { IMAGE_CHECK_LABEL } from "../../components/rollout/preflight/images.ts";
 import type { PlannedSet } from "../../components/rollout/preflight/nodePods.ts";
 import { type NodeTemplate, templateFingerprint } from "../../components/rollout/preflight/podTemplate.ts";
 import type { Answer, ApiServer, ObjectRef } from "../../components/shared/runtime/apiServer.ts";
@@ -43,6 +44,8 @@ export interface FakeNodePods {
   readonly scaled: number[];
   /** The status of the image check's pod while it is scaled up, or undefined if it has no pod. */
   checkStatus: () => object | undefined;
+  /** The digest in the template of that pod. */
+  checkDigest: string;
   /** Why the API server rejects that pod. */
   rejection: string | undefined;
 }
@@ -71,7 +74,8 @@ export function fakeNodePods(sets: FakeSets): FakeNodePods {
     if (plural === "controllerrevisions") return { data: { spec: { template: REVISIONS[name as Revision] } } };
     if (plural === "deployments") {
       const conditions = fake.rejection ? [{ type: "ReplicaFailure", status: "True", message: fake.rejection }] : [];
-      return { status: { conditions } };
+      const metadata = { labels: { [IMAGE_CHECK_LABEL]: fake.checkDigest } };
+      return { spec: { replicas: fake.scaled.at(-1) ?? 0, template: { metadata } }, status: { conditions } };
     }
     if (plural === "statefulsets") {
       const replicas = sets[name as PlannedSet["role"]]?.length;
@@ -112,6 +116,7 @@ export function fakeNodePods(sets: FakeSets): FakeNodePods {
     deleted: [],
     scaled: [],
     checkStatus: () => undefined,
+    checkDigest: "0123abcd",
     rejection: undefined,
   };
   return fake;

@@ -175,7 +175,11 @@ export const CASES: readonly FlowCase[] = [
     rows: "R-NET-07",
     input: { preset: "amazon-api", environment: "prod", ...on },
     // Every pod of that namespace is a client.
-    reach: { ...ENSEMBLE, ...BROKERS, "kafka:9092": ["kafka", "kafka-disk-guard", "zookeeper", "jobs", "neighbour"] },
+    reach: {
+      ...ENSEMBLE,
+      ...BROKERS,
+      "kafka:9092": ["kafka", "kafka-disk-guard", "kafka-image-check", "zookeeper", "jobs", "neighbour"],
+    },
     shared: true,
   },
 ];

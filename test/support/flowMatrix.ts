@@ -59,10 +59,7 @@ export async function flowWorld(settings: Settings): Promise<FlowWorld> {
     ip: `10.1.0.${++address}`,
   });
   const own = settings.namespace.name;
-  // No process ever runs in the pod of the image check, so it neither opens nor accepts connections.
-  const served = objects<SetObject>("StatefulSet", "Deployment").filter(
-    ({ spec }) => spec.template.metadata.labels["app"] !== "kafka-image-check",
-  );
+  const served = objects<SetObject>("StatefulSet", "Deployment");
   const sets = served.map(
     ({ spec: { template } }) => [template.metadata.labels["app"] ?? "", pod(own, template.metadata.labels)] as const,
   );

@@ -52,11 +52,14 @@ describe("additions to pods", () => {
       };
     });
     const found = workloads({ ...ALL_PARTS, additions }).map(({ template }) => template);
-    assert.deepEqual(JSON.parse(JSON.stringify(found)), JSON.parse(JSON.stringify(expected)));
+    // The preflight and the repair Job carry fingerprints of the nodes' templates, which the additions change.
+    const comparable = (templates: object): unknown =>
+      JSON.parse(JSON.stringify(templates).replaceAll(/(?<=\\"template\\":\\")[0-9a-f]{8}/g, ""));
+    assert.deepEqual(comparable(found), comparable(expected));
   });
 
   it("leave the pods of other apps alone, and all pods where they are empty", () => {
-    const lasting = (input: SettingsInput) => workloads(input).filter(({ isJob }) => !isJob);
+    const lasting = (input: SettingsInput) => workloads(input).filter(({ claims }) => claims.length > 0);
     const [controllers, brokers] = lasting({});
     const [sameControllers, otherBrokers] = lasting({ additions: { kafka: OWN } });
     assert.equal(JSON.stringify(sameControllers), JSON.stringify(controllers));

@@ -81,6 +81,21 @@ describe("the image check", () => {
     assert.match(lines, /Continuing without the result of the image check/);
   });
 
+  it("starts its pod again if the check of an interrupted deployment has removed it", async () => {
+    const scaled: number[] = [];
+    const checkStatus = () => {
+      if (scaled.length > 1) return waiting("RunContainerError");
+      scaled.push(0);
+      return undefined;
+    };
+    assert.equal((await check({ scaled, checkStatus })).problems, "");
+    assert.deepEqual(scaled, [1, 0, 1, 0]);
+  });
+
+  it("gives up if a later deployment has changed the images", async () => {
+    assert.match((await check({ checkDigest: "ffffffff" })).problems, /^Another deployment has changed the images/);
+  });
+
   it("makes the preflight refuse before it asks or changes anything in Kafka", async () => {
     const kafka = fakeBrokers(3, { "a-0": [0, 1, 2] });
     const nodeChecks = {

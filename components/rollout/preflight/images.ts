@@ -8,14 +8,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { retryUntil } from "../../../kafka/client/retry.ts";
+import { IMAGE_CHECK } from "../../shared/labels.ts";
 import { type ApiServer, accepted } from "../../shared/runtime/apiServer.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { cannotPull, hasImage, imageRemedy } from "./containerState.ts";
 import { APPS_API, type ApiPod, type ObservedSet } from "./nodePods.ts";
+import type { NodeTemplate } from "./podTemplate.ts";
 
-/** The name of the Deployment. */
-export const IMAGE_CHECK = "kafka-image-check";
-/** The label of its pods. The value is a digest, so that the pod of an earlier check is never mistaken for the current one. */
+/** A label of the Deployment's pods. The value is a digest, so that the pod of an earlier check is never mistaken for the current one. */
 export const IMAGE_CHECK_LABEL = "kafka-platform/image-check";
 
 export interface CheckedImage {
@@ -109,7 +109,7 @@ async function verdict(api: ApiServer, digest: string, images: readonly CheckedI
     "pods",
   );
   const pod = items.find(({ metadata }) => metadata.deletionTimestamp === undefined);
-  if (pod === undefined) return withoutPod(api);
+  if (pod === undefined) return withoutPod(api, digest);
   const scheduled = pod.status?.conditions?.find(({ type }) => type === "PodScheduled");
   if (scheduled?.status === "False") {
     const remedy = "Check scheduling.nodeSelector and scheduling.tolerations, or add a Kubernetes node.";
@@ -131,9 +131,18 @@ async function verdict(api: ApiServer, digest: string, images: readonly CheckedI
   return { state: lines.length === 0 ? "pulled" : "pending", lines };
 }
 
-async function withoutPod(api: ApiServer): Promise<Verdict> {
-  const answer = await api.send<ApiPod>("GET", { api: APPS_API, plural: "deployments", name: IMAGE_CHECK });
-  const { conditions = [] } = accepted(answer, `Deployment ${IMAGE_CHECK}`).status ?? {};
+interface ApiDeployment extends Pick<ApiPod, "status"> {
+  readonly spec: { readonly replicas: number; readonly template: NodeTemplate };
+}
+
+/** The preflight of an interrupted deployment may still be running, so two checks can share the Deployment for a moment. */
+async function withoutPod(api: ApiServer, digest: string): Promise<Verdict> {
+  const answer = await api.send<ApiDeployment>("GET", { api: APPS_API, plural: "deployments", name: IMAGE_CHECK });
+  const { spec, status: { conditions = [] } = {} } = accepted(answer, `Deployment ${IMAGE_CHECK}`);
+  if (spec.template.metadata?.labels?.[IMAGE_CHECK_LABEL] !== digest) {
+    return { state: "failed", lines: [`Another deployment has changed the images of Deployment ${IMAGE_CHECK}.`] };
+  }
+  if (spec.replicas === 0) await scale(api, 1);
   const rejection = conditions.find(({ type, status }) => type === "ReplicaFailure" && status === "True")?.message;
   if (rejection === undefined) return { state: "pending", lines: [`Deployment ${IMAGE_CHECK} has no pod yet.`] };
   // An admission policy that rejects an image here would reject the pods of the nodes too.
