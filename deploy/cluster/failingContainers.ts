@@ -1,5 +1,4 @@
 /** Explains containers that cannot be pulled, run out of memory or keep crashing. Pulumi keeps waiting for their pods without a remedy. */
-import type { V1Pod } from "@kubernetes/client-node";
 import {
   type ContainerStatus,
   cannotPull,
@@ -17,15 +16,35 @@ export interface ContainerFailure {
   readonly isUrgent: boolean;
 }
 
+interface Container {
+  readonly name: string;
+  readonly image?: string;
+  readonly resources?: { readonly limits?: Readonly<Record<string, string>> };
+}
+
+interface Pod {
+  readonly metadata?: {
+    readonly namespace?: string;
+    readonly name?: string;
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly deletionTimestamp?: Date;
+  };
+  readonly spec?: { readonly containers: readonly Container[]; readonly initContainers?: readonly Container[] };
+  readonly status?: {
+    readonly containerStatuses?: readonly ContainerStatus[];
+    readonly initContainerStatuses?: readonly ContainerStatus[];
+  };
+}
+
 const STOP_FIRST = "If a deployment is waiting for this pod, stop it first.";
 
-export function failingContainers({ metadata, spec, status }: V1Pod): ContainerFailure[] {
+export function failingContainers({ metadata, spec, status }: Pod): ContainerFailure[] {
   if (metadata?.deletionTimestamp !== undefined) return [];
   const { name = "", namespace = "", labels = {} } = metadata ?? {};
   const app = labels["app"] ?? "";
   const section = SERVER_SECTIONS[app];
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
-  const statuses: ContainerStatus[] = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   return statuses.flatMap((one): ContainerFailure[] => {
     const container = containers.find((other) => other.name === one.name);
     const subject = `Container ${one.name} of pod ${namespace}/${name}`;

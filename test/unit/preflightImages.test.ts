@@ -140,7 +140,7 @@ describe("deploy: containers that fail", () => {
     failingContainers({
       metadata: { namespace: "kafka", name: "node-0", labels: { app } },
       spec: { containers: [{ name, image: "kafak:1", resources: { limits: { memory: "160Mi" } } }] },
-      status: { containerStatuses: [{ name, image: "", imageID: "", ready: false, restartCount: 0, ...status }] },
+      status: { containerStatuses: [{ name, ...status }] },
     });
   const crashed = (reason: string, restartCount: number) => ({
     restartCount,
