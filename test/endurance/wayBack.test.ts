@@ -31,12 +31,14 @@ const tooLittleMemory = (section: "kafka" | "controllers", heap: number): Settin
 async function interruptAt(platform: PlatformUnderTest, change: SettingsInput, remedy: RegExp): Promise<void> {
   const stop = new AbortController();
   const deployment = platform.up(change, {
-    signal: stop.signal,
+    signal: AbortSignal.any([stop.signal, AbortSignal.timeout(150_000)]),
     onEvent: (event) => {
       if (event.kind === "message" && remedy.test(event.message.text)) stop.abort();
     },
   });
   await assert.rejects(deployment, CancelledError);
+  const messages = platform.events.flatMap((event) => (event.kind === "message" ? [event.message.text] : []));
+  assert.ok(stop.signal.aborted, `the remedy was not printed:\n${messages.slice(-20).join("\n")}`);
 }
 
 describe("the way back with one controller", function () {

@@ -45,6 +45,7 @@ const DEFAULTED: ReadonlySet<string> = new Set([
   "pullPolicy",
   "volumeMode",
 ]);
+const QUANTITIES: ReadonlySet<string> = new Set(["cpu", "memory", "ephemeral-storage", "storage", "sizeLimit"]);
 const DEFAULT_FAILURE_THRESHOLD = 3;
 
 export const containersOf = ({ spec }: NodeTemplate): TemplateContainer[] => [
@@ -56,11 +57,11 @@ export const containersOf = ({ spec }: NodeTemplate): TemplateContainer[] => [
 export function templateFingerprint(template: NodeTemplate): string {
   const { metadata, spec } = template;
   return shortDigest(
-    withoutEmpty({
+    normalized({
       labels: metadata?.labels,
       annotations: metadata?.annotations,
       containers: containersOf(template).map(comparable),
-      volumes: withoutEmpty(spec.volumes, DEFAULTED),
+      volumes: spec.volumes,
       nodeSelector: spec.nodeSelector,
       tolerations: spec.tolerations,
       affinity: spec.affinity,
@@ -80,10 +81,9 @@ function comparable(container: TemplateContainer): object {
     image,
     command,
     args,
-    env: withoutEmpty(variables, DEFAULTED),
+    env: variables,
     envFrom,
-    requests: amounts(resources?.requests),
-    limits: amounts(resources?.limits),
+    resources,
     volumeMounts,
     securityContext,
     startupAttempts: container.startupProbe && (container.startupProbe.failureThreshold ?? DEFAULT_FAILURE_THRESHOLD),
@@ -91,24 +91,21 @@ function comparable(container: TemplateContainer): object {
 }
 
 /** The API server stores `1024Mi` as `1Gi` and `0.5` as `500m`, so quantities are compared as millicores and kilobytes. */
-function amounts(quantities: Quantities = {}): object {
-  const entries = Object.entries(quantities).map(([resource, text]): [string, number | string] => {
-    // The suffix `m` also appears in sizes that are not a whole number of bytes, such as 1.1Gi.
-    const amount = cpuCores(text) ?? quantityBytes(text);
-    if (amount === undefined) return [resource, text];
-    return [resource, resource === "cpu" ? Math.round(amount * 1000) : Math.round(amount / 1000)];
-  });
-  return Object.fromEntries(entries);
+function amountOf(key: string, text: string): number | string {
+  // The suffix `m` also appears in sizes that are not a whole number of bytes, such as 1.1Gi.
+  const amount = cpuCores(text) ?? quantityBytes(text);
+  if (amount === undefined) return text;
+  return Math.round(key === "cpu" ? amount * 1000 : amount / 1000);
 }
 
-/** Drops empty values, because the API server omits some of them and adds others. */
-function withoutEmpty(value: unknown, ignored: ReadonlySet<string> = new Set()): unknown {
-  if (Array.isArray(value)) return value.length === 0 ? undefined : value.map((item) => withoutEmpty(item, ignored));
-  if (typeof value !== "object" || value === null)
-    return value === "" || value === false ? undefined : (value ?? undefined);
+/** Drops defaulted fields and empty values, because the API server omits some of them and adds others. */
+function normalized(value: unknown, key = ""): unknown {
+  if (DEFAULTED.has(key) || value === null || value === "" || value === false) return undefined;
+  if (typeof value === "string" && QUANTITIES.has(key)) return amountOf(key, value);
+  if (Array.isArray(value)) return value.length === 0 ? undefined : value.map((item) => normalized(item));
+  if (typeof value !== "object") return value;
   const entries = Object.entries(value)
-    .filter(([key]) => !ignored.has(key))
-    .map(([key, field]) => [key, withoutEmpty(field, ignored)] as const)
+    .map(([name, field]) => [name, normalized(field, name)] as const)
     .filter(([, field]) => field !== undefined);
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }

@@ -1,0 +1,62 @@
+/**
+ * The preflight recognises a repair by comparing pod templates. If the API server changed a template in a way that the fingerprint
+ * does not expect, every pod would look outdated. The StatefulSets are only sent as a dry run.
+ */
+import assert from "node:assert/strict";
+import { AppsV1Api, KubeConfig, type V1StatefulSet } from "@kubernetes/client-node";
+import { type NodeTemplate, templateFingerprint } from "../../components/rollout/preflight/podTemplate.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import { Learned } from "../../components/shared/learned.ts";
+import { ensureCluster } from "../../local/index.ts";
+import { podSets } from "../../stacks/podSets.ts";
+import { ALL_PARTS } from "../support/allParts.ts";
+import { load } from "../support/settings.ts";
+
+const STACKS: Readonly<Record<string, SettingsInput>> = {
+  "a stack with every component": ALL_PARTS,
+  "a stack on ZooKeeper with TLS": { coordination: { mode: "zookeeper" }, security: { mode: "scram-tls" } },
+  "a stack with additions, tolerations and unusual quantities": {
+    controllers: { mode: "combined" },
+    rackAwareness: { enabled: true },
+    scheduling: { nodeSelector: { pool: "kafka" }, tolerations: [{ key: "kafka", operator: "Exists" }] },
+    kafka: { resources: { requests: { cpu: "0.5", memory: "2048Mi" }, limits: { memory: "2.1Gi" } } },
+    additions: {
+      kafka: {
+        env: [{ name: "MEMORY", valueFrom: { resourceFieldRef: { resource: "limits.memory" } } }],
+        volumes: [{ name: "scratch", emptyDir: { sizeLimit: "1024Mi" } }],
+        containers: [
+          { name: "shipper", image: "shipper:1", resources: { requests: { cpu: "10m", memory: "1.1G" }, limits: {} } },
+        ],
+      },
+    },
+  },
+};
+
+describe("the fingerprint of a node's pod template", function () {
+  this.timeout(600_000);
+  let apps: AppsV1Api;
+
+  before(async () => {
+    const kubeconfig = new KubeConfig();
+    kubeconfig.loadFromFile((await ensureCluster({ progress: () => undefined })).kubeconfig);
+    apps = kubeconfig.makeApiClient(AppsV1Api);
+  });
+
+  for (const [title, input] of Object.entries(STACKS)) {
+    it(`is the same after the API server has stored ${title}`, async () => {
+      for (const { name, template: planned } of podSets(load(input).settings)) {
+        const text = JSON.stringify(planned, (_, value: unknown) => (value instanceof Learned ? "learned" : value));
+        const template = JSON.parse(text) as NodeTemplate;
+        const selector = { matchLabels: template.metadata?.labels };
+        const volumeClaimTemplates = ["data", "logs"].map((claim) => ({
+          metadata: { name: claim },
+          spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } },
+        }));
+        const body: unknown = { metadata: { name }, spec: { selector, template, volumeClaimTemplates } };
+        const request = { namespace: "default", dryRun: "All", body: body as V1StatefulSet };
+        const stored: unknown = (await apps.createNamespacedStatefulSet(request)).spec?.template;
+        assert.equal(templateFingerprint(stored as NodeTemplate), templateFingerprint(planned as NodeTemplate), name);
+      }
+    });
+  }
+});
