@@ -53,10 +53,8 @@ export function withHistory(record: RolloutRecord, last: LastUp, next: AppliedVa
   const { applied } = last;
   if (applied === undefined || (record === last.record && record.settings === digestOf(next))) return record;
   const [edits, leftOut] = [editsOf(last, applied, next), leftOutTopics(last, next)];
-  const { edits: _edits, leftOut: _leftOut, ...others } = record;
-  return {
-    ...others,
-    ...(edits.length > 0 ? { edits } : {}),
-    ...(Object.keys(leftOut).length > 0 ? { leftOut } : {}),
-  };
+  const written: { -readonly [Key in keyof RolloutRecord]: RolloutRecord[Key] } = { ...record, edits, leftOut };
+  if (edits.length === 0) delete written.edits;
+  if (Object.keys(leftOut).length === 0) delete written.leftOut;
+  return written;
 }

@@ -26,14 +26,14 @@ const STACK = "shop";
 const FILE = `Pulumi.${STACK}.yaml`;
 const PASSPHRASE = "passphrase-of-the-stack";
 
-function stackFile(heap: string, topics: object = {}): string {
+function stackFile(heap: string, topics: object = {}, orders = "present"): string {
   const settings = {
     preset: "none",
     environment: "dev",
     namespace: { name: `test-${STACK}` },
     kafka: { ...SMALL.kafka, replicas: 1, heap, storage: { data: "7Gi" } },
     security: { mode: "scram" },
-    topics: { drift: { schedule: null }, items: { orders: { partitions: 3 }, ...topics } },
+    topics: { drift: { schedule: null }, items: { ...topics, orders: { partitions: 3, state: orders } } },
   };
   const config = Object.entries(settings).map(([key, value]) => [`kafka-platform:${key}`, value] as const);
   return stringify({ config: Object.fromEntries(config) });
@@ -279,6 +279,33 @@ describe("the deploy service, in a browser", function () {
     assert.match(JSON.stringify(pod?.spec), /-Xmx300m/);
   });
 
+  it("a deletion behind 45 new topics comes first, and is approved only with the stack's name", async () => {
+    const billing = Array.from({ length: 45 }, (_, index) => [`billing.t${index}`, { partitions: 1 }] as const);
+    const topics = { ...Object.fromEntries(billing), refunds: { partitions: 3 } };
+    repository.pullRequest(8, { [FILE]: stackFile("300m", topics, "absent") });
+    await visit("alice", "/");
+    await browser.type("title", "Topics for billing");
+    await browser.type("pullRequest", "8");
+    await browser.submit("Preview");
+    const path = await browser.evaluate<string>("location.pathname");
+    await visit("bob", path);
+    await shows(/^Needs approval/);
+    await shows(/^Data that is lost\s+orders: deleted, with all its records$/, "#plan > :first-child.danger");
+    assert.match(await browser.text(), /and \d more: \d new/);
+    await photograph("deletion");
+    const headers = { authorization: `Bearer ${CI_TOKEN}`, accept: "text/markdown" };
+    const comment = await (await fetch(`${url}/api${path}`, { headers })).text();
+    assert.match(comment, /with data loss\n\nFingerprint: .*\n\n.*Data that is lost.*\n.*\norders: deleted/);
+    await browser.type("confirmed", "y");
+    await browser.submit("Approve");
+    assert.match(await browser.text(), /This plan loses data\. Type shop/);
+    await visit("bob", path);
+    await browser.type("confirmed", STACK);
+    await browser.submit("Approve");
+    await shows(/^Approved/);
+    await browser.submit("Close without applying");
+  });
+
   it("nothing secret is in a page, the log or the history", async () => {
     await visit("carol", "/");
     await photograph("home");
@@ -288,7 +315,7 @@ describe("the deploy service, in a browser", function () {
       .filter(([key, value]) => value.length > 20 && !/^(?:username|bootstrap)|cluster/i.test(key))
       .flatMap(([, value]) => [value, Buffer.from(value, "base64").toString()]);
     const history = globSync(join(folder, "data", "proposals", "*")).map((file) => readFileSync(file, "utf8"));
-    assert.ok(passwords.length > 0 && history.length === 2);
+    assert.ok(passwords.length > 0 && history.length === 3);
     const all = [...said, ...history].join("\n");
     assert.match(all, /"who":"bob@example\.com","what":"approved it"/);
     for (const secret of [...passwords, PASSPHRASE, PROXY_SECRET, CI_TOKEN]) assert.ok(!all.includes(secret));
