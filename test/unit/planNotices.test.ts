@@ -9,7 +9,8 @@ import { noticesOf } from "../../stacks/lastUp/notices.ts";
 import type { LastUp } from "../../stacks/lastUp/read.ts";
 import { planLines, podTemplates } from "../../stacks/lastUp/restartPlan.ts";
 import { podSets } from "../../stacks/podSets.ts";
-import { load } from "../support/settings.ts";
+import { loadSettings } from "../../stacks/settings/load.ts";
+import { load, TODAY } from "../support/settings.ts";
 
 type Topic = NonNullable<NonNullable<SettingsInput["topics"]>["items"]>[string];
 type User = NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string];
@@ -38,6 +39,7 @@ describe("the records that a plan reports as lost", () => {
   const COMPACTED = { cleanupPolicy: "compact" } as const;
   const PLUGIN = { image: "example.com/tiered-plugin:1.0" };
   const store = (claim: string): SettingsInput => ({ tieredStorage: { claim, plugin: PLUGIN } });
+  const BACKUP = { enabled: true, endpoint: "http://s3:7070", bucket: "ours", secret: "keys" };
   const UNDECLARED = "undeclared topics that follow the brokers' default";
   const cases: Readonly<Record<string, readonly [before: SettingsInput, after: SettingsInput, ...lines: RegExp[]]>> = {
     "a deleted topic": [orders({}), orders({ state: "absent" }), /^orders: deleted, with all its records$/],
@@ -120,6 +122,11 @@ describe("the records that a plan reports as lost", () => {
       orders({ tiered: true }, store("colder")),
       /^orders: tiered storage leaves claim cold\//,
     ],
+    "a shorter life of backups": [
+      { backup: BACKUP },
+      { backup: { ...BACKUP, keep: "10d" } },
+      /^backups: backup.keep 30d → 10d/,
+    ],
     "nothing for a longer retention": [orders({ retention: "1d" }), orders({ retention: "unlimited" })],
     "nothing for a size limit that a compacted topic ignores": [
       orders(COMPACTED),
@@ -139,6 +146,18 @@ describe("the records that a plan reports as lost", () => {
       assert.deepEqual(lost(deployed(before, after), after), []);
     });
   }
+
+  it("a topic in a team's file", () => {
+    const [before, after] = ["retention: 5d", "retention: 1d"].map((entry) => {
+      const text = `topics: { shop.orders: { ${entry} } }`;
+      const teamFiles = () => [{ path: "teams/shop.yaml", team: "shop", ofStack: false, text }];
+      return loadSettings({ security: { mode: "scram" }, teams: { items: { shop: {} } } }, { today: TODAY, teamFiles });
+    });
+    assert.ok(before && after);
+    assert.deepEqual(noticesOf({ applied: appliedValues(before.settings) }, after.settings).lostData, [
+      "shop.orders: retention.ms 5d → 1d: older records are deleted",
+    ]);
+  });
 
   it("a topic that was left out for some deployments, and returns as absent or with a shorter retention", () => {
     const last = deployed(orders({ retention: "30d" }), {}, { kafka: { heap: "900m" } });
