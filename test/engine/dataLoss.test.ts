@@ -99,7 +99,9 @@ describe("a change that deletes records", function () {
     ]);
     assert.equal(json.topicPlan[0], DELETED);
     const { stdout } = await succeeds("pulumi", "preview", "--stack", STACK, "--non-interactive", "--color=never");
-    assert.match(stdout, new RegExp(`Diagnostics:\\n.*\\n +warning: This deployment deletes data:\\n +${DELETED}\\n`));
+    // The engine warns of each plugin that it finds on the PATH, before the program runs.
+    const own = stdout.replaceAll(/^.*warning: using pulumi-.*\n/gm, "");
+    assert.match(own, new RegExp(`Diagnostics:\\n.*\\n +warning: This deployment deletes data:\\n +${DELETED}\\n`));
   });
 
   it("is applied in a terminal only after the stack's name is typed, and is not reported again", async () => {
