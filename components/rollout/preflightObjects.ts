@@ -93,6 +93,8 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
     leaving: podHost(`${names.brokers}-${replicas}`, names.headless, namespace),
     former: formerBrokers ?? null,
     throttle: throttleOf(rebalance),
+    // Only a scale-down needs this. Otherwise a change of the disk guard would have to pass the preflight.
+    ...(formerBrokers === undefined ? {} : { keepFree: rebalance.keepFree }),
     checks,
     wait: 300_000,
     grace: 20_000,

@@ -40,6 +40,15 @@ export function unfinishedSettings(last: LastUp): AppliedValues[] {
   return record.begun.map((begun) => ({ ...part(applied, false), ...begun }));
 }
 
+/** The numbers of brokers that an unfinished deployment may have left: its own, and the lowest of the unfinished ones before it. */
+function brokersBegun(record: RolloutRecord | undefined): number[] {
+  // The brokers are the last of the lines that podLines writes.
+  const own = / × (\d+):/.exec(record?.pods?.at(-1) ?? "")?.[1];
+  return record?.isNew
+    ? []
+    : [own, record?.joinedFrom].flatMap((count) => (count === undefined ? [] : [Number(count)]));
+}
+
 const idsOf = (voters: readonly number[] = []): string => voters.join();
 
 /**
@@ -61,6 +70,7 @@ export function nextRollout(
   const isSame = record?.pods?.join() === pods.join() && idsOf(record.firstVoters) === idsOf(firstVoters);
   if (record !== undefined && !unfinished && known && isSame) return record;
   const formerBrokers = brokersOf(applied);
+  const fewestBrokers = Math.min(applied ? formerBrokers : Infinity, ...(unfinished ? brokersBegun(record) : []));
   return {
     format: 2,
     number: Math.max(record?.number ?? 0, stepsFinished) + 1,
@@ -69,6 +79,7 @@ export function nextRollout(
     resumed: (record?.resumed ?? 0) + (unfinished ? 1 : 0),
     ...(applied === undefined ? { isNew: true } : {}),
     ...(formerBrokers > brokersOf(settings) ? { formerBrokers } : {}),
+    ...(fewestBrokers < brokersOf(settings) ? { joinedFrom: fewestBrokers } : {}),
     ...(votersOf(applied) === 1 && votersOf(settings) > 1 ? { growsFromOne: true } : {}),
     ...(firstVoters === undefined ? {} : { firstVoters }),
   };

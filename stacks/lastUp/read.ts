@@ -59,6 +59,8 @@ export interface RolloutRecord {
   readonly isNew?: true;
   /** Brokers that there were, where it leaves fewer. */
   readonly formerBrokers?: number;
+  /** The lowest id of the brokers that the deployment adds, or keeps after an interrupted scale-down. */
+  readonly joinedFrom?: number;
   /** Whether one voter alone had the metadata, and others are about to join it. */
   readonly growsFromOne?: true;
   /** Node ids of the voters that the cluster began with, where their set can change; the same in each record, until the cluster is lost. */

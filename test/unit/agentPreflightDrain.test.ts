@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { layoutOf, leftOver } from "../support/agentRole.ts";
 import { fakeBrokers } from "../support/fakeBrokers.ts";
 import { flights, throttledConfigs } from "../support/flights.ts";
+import { GIB, MIB, topicLayout } from "../support/replicaRoles.ts";
 
 describe("preflight", function () {
   this.timeout(240_000);
@@ -14,6 +15,23 @@ describe("preflight", function () {
     const { code, lines } = await flight(fake, { replicas: 3, checks: false });
     assert.equal(code, 3);
     assert.match(lines.join("\n"), /more replicas than the 2 remaining usable brokers: a-0/);
+  });
+
+  it("refuses a scale-down that would make the disk guard throttle producers", async () => {
+    const layout = topicLayout("t", 88, (at) => [0, 1, 2].map((step) => (at + step) % 4));
+    const fake = Object.assign(fakeBrokers(4, layout), { volume: 100 * GIB, pace: 0 });
+    const { code, lines } = await flight(fake, { replicas: 3, keepFree: 0.225 });
+    assert.equal(code, 3);
+    assert.match(lines.join("\n"), /22\.5 % must stay free because of kafka\.diskGuard\.free/);
+  });
+
+  it("logs an administrator's throttle when it replaces it", async () => {
+    const fake = fakeBrokers(3, { "t-0": [0, 1] });
+    Object.assign(fake.partitions.get("t-0") ?? {}, { replicas: [0, 2, 1], target: { replicas: [0, 2], looks: 4 } });
+    for (const id of fake.up)
+      fake.configs.set(`broker:${id}`, new Map([["leader.replication.throttled.rate", "5000000"]]));
+    const { lines } = await flight(fake, { replicas: 3, throttle: 50 * MIB });
+    assert.match(lines.join("\n"), /leader\.replication\.throttled\.rate=5000000 /);
   });
 
   it("R-OPS-02 empties brokers that go, throttled, and takes the throttle away", async () => {

@@ -54,6 +54,8 @@ export interface PreflightOptions extends HealthOptions, ClusterIdentity {
   readonly lag?: number;
   /** Bytes a second and broker; null for no limit. */
   readonly throttle: number | null;
+  /** The share of each volume that a scale-down must leave free; default 0.1. */
+  readonly keepFree?: number | undefined;
   readonly deadline: number;
   /** Without them, images are not checked and no deployment counts as a repair. */
   readonly nodeChecks?: NodeChecks | undefined;
@@ -172,6 +174,7 @@ export async function preflight(cluster: Cluster, stated: PreflightOptions, out:
     const moved = await drain(cluster, options.replicas, {
       retry,
       throttle: options.throttle,
+      keepFree: options.keepFree,
       asTheyAre: !options.checks,
       lag: options.lag,
     });
@@ -194,6 +197,7 @@ async function closeForNewReplicas(cluster: Cluster, replicas: number, out: Outp
     await uncordon(
       cluster,
       brokers.filter(({ id }) => id < replicas),
+      { say: out.line },
     );
     const closed = await cordon(
       cluster,
@@ -211,6 +215,7 @@ async function openForNewReplicas(cluster: Cluster, replicas: number, out: Outpu
     await uncordon(
       cluster,
       (await observeCluster(cluster)).brokers.filter(({ id }) => id >= replicas),
+      { say: out.progress },
     );
   } catch (error) {
     out.progress(`brokers from ${replicas} up may still take no new replicas: ${explain(error)}`);
@@ -247,7 +252,7 @@ function briefly({ wait }: PreflightOptions, retry: RetryOptions): RetryOptions 
 /** Waits for partitions that move, for as long as that takes. */
 async function arrivals(cluster: Cluster, options: PreflightOptions, retry: RetryOptions): Promise<void> {
   await retryUntil("an answer about reassignments", retry, async () =>
-    throttleRunning(cluster, await observeCluster(cluster), options.throttle),
+    throttleRunning(cluster, await observeCluster(cluster), options.throttle, retry.say),
   );
   await retryUntil("partitions that move", retry, async () => {
     const names = await underWay(cluster, options);
