@@ -3,9 +3,7 @@
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
     /already exists/,
-    "It is there already. A namespace is used as it is with `create: false`. What an `up` was making when it was killed, the next one takes over " +
-      "with PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true in its environment. What another stack made (its labels say which) is that one's: choose " +
-      "another namespace; by other names alone two platforms in one would get each other's clients.",
+    "Something else has created this object. If it is another stack's (its labels say which), choose another namespace.name.",
   ],
   // The second is what a preview says.
   [
@@ -85,7 +83,8 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /apply conflict|field conflict/,
-    "Something else has changed this field: put it back as it was, and stop what changes it. `kubectl get -o yaml --show-managed-fields` says who.",
+    "Another field manager owns this field. The stack file overwrites it only if the checks before the deployment could read the cluster, " +
+      "so fix the cause of the warning about that, and run the same command again. `kubectl get -o yaml --show-managed-fields` shows the manager.",
   ],
   [
     // A registry that does not answer fails with the same words.

@@ -25,13 +25,18 @@ describe("preflight", function () {
     assert.match(lines.join("\n"), /22\.5 % must stay free because of kafka\.diskGuard\.free/);
   });
 
-  it("logs an administrator's throttle when it replaces it", async () => {
-    const fake = fakeBrokers(3, { "t-0": [0, 1] });
-    Object.assign(fake.partitions.get("t-0") ?? {}, { replicas: [0, 2, 1], target: { replicas: [0, 2], looks: 4 } });
-    for (const id of fake.up)
-      fake.configs.set(`broker:${id}`, new Map([["leader.replication.throttled.rate", "5000000"]]));
-    const { lines } = await flight(fake, { replicas: 3, throttle: 50 * MIB });
-    assert.match(lines.join("\n"), /leader\.replication\.throttled\.rate=5000000 /);
+  it("logs the rate that it replaces, and releases finished partitions while it waits for the others", async () => {
+    const list = "follower.replication.throttled.replicas";
+    const fake = fakeBrokers(2, { "t-0": [0, 1], "t-1": [0, 1] });
+    Object.assign(fake.partitions.get("t-0") ?? {}, { isr: [0], target: { replicas: [0, 1], looks: 6 } });
+    fake.configs.set("broker:0", throttledConfigs()).set("topic:t", new Map([[list, "0:1,1:1"]]));
+    let last: string | undefined;
+    fake.before = () => {
+      if (fake.partitions.get("t-0")?.target) last = fake.configs.get("topic:t")?.get(list);
+    };
+    const { lines } = await flight(fake, { throttle: MIB, wait: 5_000 });
+    assert.match(lines.join("\n"), /replacing leader\S+=1 on broker 0/);
+    assert.equal(last, "0:1");
   });
 
   it("R-OPS-02 empties brokers that go, throttled, and takes the throttle away", async () => {

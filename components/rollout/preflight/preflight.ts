@@ -15,6 +15,7 @@ import { removeThrottles } from "../reassign/mover.ts";
 import { drain, ImpossibleError } from "../reassign/reassign.ts";
 import { observeCluster } from "../reassign/state.ts";
 import { throttleRunning } from "../reassign/throttle.ts";
+import { ThrottledReplicas } from "../reassign/throttledReplicas.ts";
 import { absentBrokers } from "./absent.ts";
 import { type ClusterIdentity, clusterMismatch } from "./clusterIdentity.ts";
 import { needsAnswer, wrongStart } from "./coordination.ts";
@@ -254,8 +255,11 @@ async function arrivals(cluster: Cluster, options: PreflightOptions, retry: Retr
   await retryUntil("an answer about reassignments", retry, async () =>
     throttleRunning(cluster, await observeCluster(cluster), options.throttle, retry.say),
   );
+  const throttled = new ThrottledReplicas(retry.say);
   await retryUntil("partitions that move", retry, async () => {
     const names = await underWay(cluster, options);
+    if (names.length > 0 && options.throttle !== null)
+      await throttled.releaseFinished(cluster, await observeCluster(cluster));
     if (names.length > 0) throw new TransientError(`${count(names.length, "partition")} still to move: ${some(names)}`);
   });
   // Left by a run that was cut short, they would hold up replicas that have to catch up now.
