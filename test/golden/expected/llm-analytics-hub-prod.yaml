@@ -111,7 +111,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - guard
-                  - '{"free":5,"expand":null,"throttle":52428800}'
+                  - '{"free":5,"expand":null,"declared":{"claims":["data-kafka-0","data-kafka-1","data-kafka-2"],"bytes":536870912000},"pacing":{"burstBytes":4194352,"meterMs":13000},"throttle":52428800,"port":8080}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -120,6 +120,12 @@ resources:
                   - name: NODE_OPTIONS
                     value: --max-old-space-size=64 --max-semi-space-size=1
                 image: docker.io/library/node:24.21.0-bookworm-slim
+                readinessProbe:
+                  httpGet:
+                    path: /
+                    port: 8080
+                  periodSeconds: 5
+                  timeoutSeconds: 3
                 resources:
                   limits:
                     cpu: "8"
@@ -141,6 +147,9 @@ resources:
                     readOnly: true
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
                     readOnly: true
                   - name: tmp
                     mountPath: /tmp
@@ -173,6 +182,22 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
@@ -366,6 +391,17 @@ resources:
             - statefulsets
           verbs:
             - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - data-kafka-0
+            - data-kafka-1
+            - data-kafka-2
+          resources:
+            - persistentvolumeclaims
+          verbs:
+            - get
+            - patch
   kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::balance-binding:
     parent: balance
     provider: kubernetes
@@ -781,7 +817,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[10879 characters, sha256 5a7e4fc452b3c1d2]"
+        init.sh: "[11057 characters, sha256 28d47c2b36611f95]"
         log4j.properties: |
           log4j.rootLogger=INFO, console, file
           log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -2413,7 +2449,7 @@ resources:
               - alert: KafkaDiskGuardDown
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "The disk guard is not running: nothing expands volumes or throttles producers"
+                  summary: "The disk guard is not running or cannot check the brokers: nothing expands volumes or throttles producers"
                 expr: max(kube_deployment_status_replicas_available{namespace="llm-analytics-hub",deployment="kafka-disk-guard"}) < 1
                 for: 15m
                 labels:
@@ -3090,11 +3126,127 @@ resources:
   kafka:index:KafkaPlatformLogins::logins:
     dependsOn:
       - namespace
-  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
+  kafka:index:KafkaPreflight$kubernetes:apps/v1:Deployment::preflight-images:
     parent: preflight
     provider: kubernetes
     dependsOn:
-      - cluster
+      - namespace-namespace
+    inputs:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: kafka-image-check
+        namespace: llm-analytics-hub
+        annotations:
+          pulumi.com/patchForce: "true"
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-image-check
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-image-check
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: llm-analytics-hub
+      spec:
+        replicas: 0
+        revisionHistoryLimit: 0
+        selector:
+          matchLabels:
+            app: kafka-image-check
+        strategy:
+          type: Recreate
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-image-check
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-image-check
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/image-check: be935db2
+              kafka-platform/system: llm-analytics-hub
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: image-0
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/library/zookeeper:3.8.3
+                resources:
+                  limits:
+                    cpu: "8"
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+              - name: image-1
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/apache/kafka:3.9.2
+                resources:
+                  limits:
+                    cpu: "8"
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+              - name: image-2
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    cpu: "8"
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+            terminationGracePeriodSeconds: 1
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-agent-image:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
       - namespace-namespace
     deleteBeforeReplace: true
     customTimeouts:
@@ -3103,7 +3255,96 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-c4e9e46d
+        name: kafka-agent-image-230bfbe5
+        namespace: llm-analytics-hub
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: llm-analytics-hub
+      spec:
+        activeDeadlineSeconds: 900
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/system: llm-analytics-hub
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            activeDeadlineSeconds: 300
+            automountServiceAccountToken: false
+            containers:
+              - name: check-the-setting-agent-image
+                command:
+                  - node
+                  - --version
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    cpu: "8"
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - cluster
+      - namespace-namespace
+      - preflight-account
+      - preflight-agent-image
+      - preflight-binding
+      - preflight-images
+      - preflight-role
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 960s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-preflight-882b68c3
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3145,7 +3386,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.llm-analytics-hub.svc.cluster.local","leaving":"kafka-3.kafka-headless.llm-analytics-hub.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181"],"voters":[],"reads":null}'
+                  - '{"replicas":3,"discovery":"kafka-headless.llm-analytics-hub.svc.cluster.local","leaving":"kafka-3.kafka-headless.llm-analytics-hub.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"327fbd0b"},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"6078e858"}],"imageCheck":{"digest":"be935db2","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.3","setting":"zookeeper.image"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                   - --client-config
@@ -3178,6 +3419,9 @@ resources:
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
                     readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
@@ -3192,7 +3436,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-agent
+            serviceAccountName: kafka-preflight
             volumes:
               - name: program
                 configMap:
@@ -3200,9 +3444,263 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-repair:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace-namespace
+      - preflight-check
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1020s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-repair-672d1814
+        namespace: llm-analytics-hub
+        annotations:
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: llm-analytics-hub
+      spec:
+        activeDeadlineSeconds: 960
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/system: llm-analytics-hub
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: repair
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - repair
+                  - '{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"327fbd0b"},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"6078e858"}]}'
+                  - --timeout
+                  - 900000ms
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    cpu: "8"
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-preflight
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-account:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace-namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-preflight
+        namespace: llm-analytics-hub
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: llm-analytics-hub
+      automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace-namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-preflight
+        namespace: llm-analytics-hub
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: llm-analytics-hub
+      rules:
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - get
+            - list
+        - apiGroups:
+            - apps
+          resources:
+            - controllerrevisions
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - zookeeper
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-image-check
+          resources:
+            - deployments
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-image-check
+          resources:
+            - deployments/scale
+          verbs:
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - zookeeper-0
+            - zookeeper-1
+            - zookeeper-2
+            - kafka-0
+            - kafka-1
+            - kafka-2
+          resources:
+            - pods
+          verbs:
+            - delete
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace-namespace
+      - preflight-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-preflight
+        namespace: llm-analytics-hub
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: llm-analytics-hub
+      roleRef:
+        kind: Role
+        name: kafka-preflight
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-preflight
+          namespace: llm-analytics-hub
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
       - agent
@@ -3444,7 +3942,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-79f8647a
+        name: kafka-settle-54a22928
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3486,7 +3984,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - '{"replicas":3,"throttle":52428800,"spread":true,"prepareQuorum":false}'
+                  - '{"replicas":3,"throttle":52428800,"keepFree":0.1,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                   - --client-config
@@ -3729,7 +4227,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-e758f252
+        name: kafka-topics-init-f9646004
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4061,6 +4559,7 @@ resources:
           allow Describe on cluster "kafka-cluster" from "*"
           allow Describe on group "kafka-platform.verify" from "*"
           allow Describe on topic "*" from "*"
+          allow DescribeConfigs on cluster "kafka-cluster" from "*"
           allow DescribeConfigs on topic "*" from "*"
           allow Read on topic "_kafka-platform-verify" from "*"
           allow Write on prefixed transactionalId "kafka-platform.verify-" from "*"
@@ -4154,7 +4653,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-2"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-2"],"dataSize":"500Gi"}}'
                   - --timeout
                   - 150000ms
                   - --client-config

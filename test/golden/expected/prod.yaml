@@ -111,7 +111,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - guard
-                  - '{"free":5,"expand":null,"throttle":52428800}'
+                  - '{"free":5,"expand":null,"declared":{"claims":["data-kafka-0","data-kafka-1","data-kafka-2","data-kafka-3","data-kafka-4"],"bytes":107374182400},"pacing":{"burstBytes":4194352,"meterMs":13000},"throttle":52428800,"port":8080}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -120,6 +120,12 @@ resources:
                   - name: NODE_OPTIONS
                     value: --max-old-space-size=64 --max-semi-space-size=1
                 image: docker.io/library/node:24.21.0-bookworm-slim
+                readinessProbe:
+                  httpGet:
+                    path: /
+                    port: 8080
+                  periodSeconds: 5
+                  timeoutSeconds: 3
                 resources:
                   limits:
                     memory: 160Mi
@@ -140,6 +146,9 @@ resources:
                     readOnly: true
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
                     readOnly: true
                   - name: tmp
                     mountPath: /tmp
@@ -172,6 +181,22 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
@@ -364,6 +389,19 @@ resources:
             - statefulsets
           verbs:
             - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - data-kafka-0
+            - data-kafka-1
+            - data-kafka-2
+            - data-kafka-3
+            - data-kafka-4
+          resources:
+            - persistentvolumeclaims
+          verbs:
+            - get
+            - patch
   kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::balance-binding:
     parent: balance
     provider: kubernetes
@@ -716,7 +754,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[8043 characters, sha256 66a48ed26400b836]"
+        init.sh: "[8221 characters, sha256 f301f35cbed323fd]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -2445,7 +2483,7 @@ resources:
           # Login: by the certificate of the node.
           ssl.keystore.type=PEM
           ssl.keystore.location=/run/secrets/kafka-platform/certificates/tls-combined.pem
-        init.sh: "[8571 characters, sha256 98c02653aedcd03b]"
+        init.sh: "[8749 characters, sha256 706413f74a67507a]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -4452,11 +4490,106 @@ resources:
   kafka:index:KafkaPlatformLogins::logins:
     dependsOn:
       - namespace
-  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
+  kafka:index:KafkaPreflight$kubernetes:apps/v1:Deployment::preflight-images:
     parent: preflight
     provider: kubernetes
     dependsOn:
-      - cluster
+      - namespace
+    inputs:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: kafka-image-check
+        namespace: kafka
+        annotations:
+          pulumi.com/patchForce: "true"
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-image-check
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-image-check
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      spec:
+        replicas: 0
+        revisionHistoryLimit: 0
+        selector:
+          matchLabels:
+            app: kafka-image-check
+        strategy:
+          type: Recreate
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-image-check
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-image-check
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/image-check: 28bf5cdc
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: image-0
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/apache/kafka:4.3.2
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+              - name: image-1
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+            terminationGracePeriodSeconds: 1
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-agent-image:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
       - namespace
     deleteBeforeReplace: true
     customTimeouts:
@@ -4465,7 +4598,95 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-04e31b78
+        name: kafka-agent-image-05da5071
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      spec:
+        activeDeadlineSeconds: 900
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            activeDeadlineSeconds: 300
+            automountServiceAccountToken: false
+            containers:
+              - name: check-the-setting-agent-image
+                command:
+                  - node
+                  - --version
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - cluster
+      - namespace
+      - preflight-account
+      - preflight-agent-image
+      - preflight-binding
+      - preflight-images
+      - preflight-role
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 960s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-preflight-ecbb8c1e
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4507,7 +4728,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0"}'
+                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"20ba3607"},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"efa3f536"}],"imageCheck":{"digest":"28bf5cdc","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                   - --client-config
@@ -4539,6 +4760,9 @@ resources:
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
                     readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
@@ -4553,7 +4777,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-agent
+            serviceAccountName: kafka-preflight
             volumes:
               - name: program
                 configMap:
@@ -4561,9 +4785,264 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-repair:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-check
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1020s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-repair-b27a8608
+        namespace: kafka
+        annotations:
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      spec:
+        activeDeadlineSeconds: 960
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: repair
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - repair
+                  - '{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"20ba3607"},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"efa3f536"}]}'
+                  - --timeout
+                  - 900000ms
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-preflight
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-account:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-preflight
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-preflight
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      rules:
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - get
+            - list
+        - apiGroups:
+            - apps
+          resources:
+            - controllerrevisions
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-image-check
+          resources:
+            - deployments
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-image-check
+          resources:
+            - deployments/scale
+          verbs:
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-controller-0
+            - kafka-controller-1
+            - kafka-controller-2
+            - kafka-0
+            - kafka-1
+            - kafka-2
+            - kafka-3
+            - kafka-4
+          resources:
+            - pods
+          verbs:
+            - delete
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-preflight
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      roleRef:
+        kind: Role
+        name: kafka-preflight
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-preflight
+          namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
       - agent
@@ -5451,7 +5930,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-b9f9c256
+        name: kafka-settle-901aa128
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5493,7 +5972,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - '{"replicas":5,"throttle":52428800,"spread":true,"prepareQuorum":false}'
+                  - '{"replicas":5,"throttle":52428800,"keepFree":0.1,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                   - --client-config
@@ -5734,7 +6213,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-53dd53da
+        name: kafka-topics-init-820f7de9
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -6407,6 +6886,7 @@ resources:
           allow Describe on cluster "kafka-cluster" from "*"
           allow Describe on group "kafka-platform.verify" from "*"
           allow Describe on topic "*" from "*"
+          allow DescribeConfigs on cluster "kafka-cluster" from "*"
           allow DescribeConfigs on topic "*" from "*"
           allow Read on topic "_kafka-platform-verify" from "*"
           allow Write on prefixed transactionalId "kafka-platform.verify-" from "*"
@@ -6519,7 +6999,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-2","kafka-3","kafka-4"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-2","data-kafka-3","data-kafka-4"],"dataSize":"100Gi"}}'
                   - --timeout
                   - 150000ms
                   - --client-config

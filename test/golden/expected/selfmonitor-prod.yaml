@@ -110,7 +110,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - guard
-                  - '{"free":5,"expand":null,"throttle":52428800}'
+                  - '{"free":5,"expand":null,"declared":{"claims":["data-kafka-0","data-kafka-1","data-kafka-2","data-kafka-3","data-kafka-4"],"bytes":107374182400},"pacing":{"burstBytes":4194352,"meterMs":13000},"throttle":52428800,"port":8080}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -119,6 +119,12 @@ resources:
                   - name: NODE_OPTIONS
                     value: --max-old-space-size=64 --max-semi-space-size=1
                 image: docker.io/library/node:24.21.0-bookworm-slim
+                readinessProbe:
+                  httpGet:
+                    path: /
+                    port: 8080
+                  periodSeconds: 5
+                  timeoutSeconds: 3
                 resources:
                   limits:
                     memory: 160Mi
@@ -139,6 +145,9 @@ resources:
                     readOnly: true
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
                     readOnly: true
                   - name: tmp
                     mountPath: /tmp
@@ -171,6 +180,22 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
@@ -363,6 +388,19 @@ resources:
             - statefulsets
           verbs:
             - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - data-kafka-0
+            - data-kafka-1
+            - data-kafka-2
+            - data-kafka-3
+            - data-kafka-4
+          resources:
+            - persistentvolumeclaims
+          verbs:
+            - get
+            - patch
   kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::balance-binding:
     parent: balance
     provider: kubernetes
@@ -692,7 +730,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[10472 characters, sha256 9594a9df7580f13f]"
+        init.sh: "[10650 characters, sha256 efef175b6fb5b461]"
         log4j.properties: |
           log4j.rootLogger=INFO, console
           log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -3603,11 +3641,124 @@ resources:
   kafka:index:KafkaPlatformLogins::logins:
     dependsOn:
       - namespace
-  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
+  kafka:index:KafkaPreflight$kubernetes:apps/v1:Deployment::preflight-images:
     parent: preflight
     provider: kubernetes
     dependsOn:
-      - cluster
+      - namespace
+    inputs:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: kafka-image-check
+        namespace: kafka
+        annotations:
+          pulumi.com/patchForce: "true"
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-image-check
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-image-check
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      spec:
+        replicas: 0
+        revisionHistoryLimit: 0
+        selector:
+          matchLabels:
+            app: kafka-image-check
+        strategy:
+          type: Recreate
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-image-check
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-image-check
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/image-check: cd3db04e
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: image-0
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/library/zookeeper:3.8.4
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+              - name: image-1
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/apache/kafka:3.9.2
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+              - name: image-2
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+            terminationGracePeriodSeconds: 1
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-agent-image:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
       - namespace
     deleteBeforeReplace: true
     customTimeouts:
@@ -3616,7 +3767,95 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-5dcabbfe
+        name: kafka-agent-image-05da5071
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      spec:
+        activeDeadlineSeconds: 900
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            activeDeadlineSeconds: 300
+            automountServiceAccountToken: false
+            containers:
+              - name: check-the-setting-agent-image
+                command:
+                  - node
+                  - --version
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - cluster
+      - namespace
+      - preflight-account
+      - preflight-agent-image
+      - preflight-binding
+      - preflight-images
+      - preflight-role
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 960s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-preflight-489b6753
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3658,7 +3897,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null}'
+                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"f14a0805"},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"910a8270"}],"imageCheck":{"digest":"cd3db04e","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                   - --client-config
@@ -3690,6 +3929,9 @@ resources:
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
                     readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
@@ -3704,7 +3946,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-agent
+            serviceAccountName: kafka-preflight
             volumes:
               - name: program
                 configMap:
@@ -3712,9 +3954,264 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-repair:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-check
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1020s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-repair-875fc5e7
+        namespace: kafka
+        annotations:
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      spec:
+        activeDeadlineSeconds: 960
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: repair
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - repair
+                  - '{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"f14a0805"},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"910a8270"}]}'
+                  - --timeout
+                  - 900000ms
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-preflight
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-account:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-preflight
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-preflight
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      rules:
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - get
+            - list
+        - apiGroups:
+            - apps
+          resources:
+            - controllerrevisions
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - zookeeper
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-image-check
+          resources:
+            - deployments
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-image-check
+          resources:
+            - deployments/scale
+          verbs:
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - zookeeper-0
+            - zookeeper-1
+            - zookeeper-2
+            - kafka-0
+            - kafka-1
+            - kafka-2
+            - kafka-3
+            - kafka-4
+          resources:
+            - pods
+          verbs:
+            - delete
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-preflight
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      roleRef:
+        kind: Role
+        name: kafka-preflight
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-preflight
+          namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
       - agent
@@ -4356,7 +4853,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-10375ab7
+        name: kafka-settle-6567469c
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4398,7 +4895,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - '{"replicas":5,"throttle":52428800,"spread":true,"prepareQuorum":false}'
+                  - '{"replicas":5,"throttle":52428800,"keepFree":0.1,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                   - --client-config
@@ -4639,7 +5136,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-4bbf56ab
+        name: kafka-topics-init-d5862aef
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5306,6 +5803,7 @@ resources:
           allow Describe on cluster "kafka-cluster" from "*"
           allow Describe on group "kafka-platform.verify" from "*"
           allow Describe on topic "*" from "*"
+          allow DescribeConfigs on cluster "kafka-cluster" from "*"
           allow DescribeConfigs on topic "*" from "*"
           allow Read on topic "_kafka-platform-verify" from "*"
           allow Write on prefixed transactionalId "kafka-platform.verify-" from "*"
@@ -5418,7 +5916,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-2","kafka-3","kafka-4"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-2","data-kafka-3","data-kafka-4"],"dataSize":"100Gi"}}'
                   - --timeout
                   - 150000ms
                   - --client-config

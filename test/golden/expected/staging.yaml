@@ -108,13 +108,19 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - guard
-                  - '{"free":5,"expand":null,"throttle":52428800}'
+                  - '{"free":5,"expand":null,"declared":{"claims":["data-kafka-0","data-kafka-1","data-kafka-2"],"bytes":53687091200},"pacing":{"burstBytes":4194352,"meterMs":13000},"throttle":52428800,"port":8080}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
                   - name: NODE_OPTIONS
                     value: --max-old-space-size=64 --max-semi-space-size=1
                 image: docker.io/library/node:24.21.0-bookworm-slim
+                readinessProbe:
+                  httpGet:
+                    path: /
+                    port: 8080
+                  periodSeconds: 5
+                  timeoutSeconds: 3
                 resources:
                   limits:
                     memory: 160Mi
@@ -132,6 +138,9 @@ resources:
                 volumeMounts:
                   - name: program
                     mountPath: /opt/agent
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
                     readOnly: true
                   - name: tmp
                     mountPath: /tmp
@@ -161,6 +170,22 @@ resources:
               - name: program
                 configMap:
                   name: kafka-agent-00000000
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
@@ -345,6 +370,17 @@ resources:
             - statefulsets
           verbs:
             - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - data-kafka-0
+            - data-kafka-1
+            - data-kafka-2
+          resources:
+            - persistentvolumeclaims
+          verbs:
+            - get
+            - patch
   kafka:index:KafkaBalance$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::balance-binding:
     parent: balance
     provider: kubernetes
@@ -658,7 +694,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[8043 characters, sha256 66a48ed26400b836]"
+        init.sh: "[8221 characters, sha256 f301f35cbed323fd]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -1915,7 +1951,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.controllers=localhost:9093
           security.protocol=PLAINTEXT
-        init.sh: "[8057 characters, sha256 51bf9e6777876302]"
+        init.sh: "[8235 characters, sha256 7bf8580a2d0e4b0b]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -3175,11 +3211,106 @@ resources:
   kafka:index:KafkaNodeMetrics::node-metrics:
     dependsOn:
       - namespace
-  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
+  kafka:index:KafkaPreflight$kubernetes:apps/v1:Deployment::preflight-images:
     parent: preflight
     provider: kubernetes
     dependsOn:
-      - cluster
+      - namespace
+    inputs:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: kafka-image-check
+        namespace: kafka
+        annotations:
+          pulumi.com/patchForce: "true"
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-image-check
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-image-check
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      spec:
+        replicas: 0
+        revisionHistoryLimit: 0
+        selector:
+          matchLabels:
+            app: kafka-image-check
+        strategy:
+          type: Recreate
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-image-check
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-image-check
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: staging
+              kafka-platform/image-check: 28bf5cdc
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: image-0
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/apache/kafka:4.3.2
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+              - name: image-1
+                command:
+                  - /only-the-pull-is-checked
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: 128Mi
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+            terminationGracePeriodSeconds: 1
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-agent-image:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
       - namespace
     deleteBeforeReplace: true
     customTimeouts:
@@ -3188,7 +3319,95 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-411c4d80
+        name: kafka-agent-image-a02a8601
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      spec:
+        activeDeadlineSeconds: 900
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: staging
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            activeDeadlineSeconds: 300
+            automountServiceAccountToken: false
+            containers:
+              - name: check-the-setting-agent-image
+                command:
+                  - node
+                  - --version
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - cluster
+      - namespace
+      - preflight-account
+      - preflight-agent-image
+      - preflight-binding
+      - preflight-images
+      - preflight-role
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 960s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-preflight-f0fa2483
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3230,7 +3449,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0"}'
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"c9fdd277"},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"19e33a6c"}],"imageCheck":{"digest":"28bf5cdc","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                 env:
@@ -3257,6 +3476,9 @@ resources:
                   - name: program
                     mountPath: /opt/agent
                     readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
@@ -3271,14 +3493,267 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-agent
+            serviceAccountName: kafka-preflight
             volumes:
               - name: program
                 configMap:
                   name: kafka-agent-00000000
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
+  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-repair:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-check
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1020s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-repair-dd625085
+        namespace: kafka
+        annotations:
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      spec:
+        activeDeadlineSeconds: 960
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: staging
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: repair
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - repair
+                  - '{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"c9fdd277"},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"19e33a6c"}]}'
+                  - --timeout
+                  - 900000ms
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-preflight
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-account:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-preflight
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-preflight
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      rules:
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - get
+            - list
+        - apiGroups:
+            - apps
+          resources:
+            - controllerrevisions
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-image-check
+          resources:
+            - deployments
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-image-check
+          resources:
+            - deployments/scale
+          verbs:
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-controller-0
+            - kafka-controller-1
+            - kafka-controller-2
+            - kafka-0
+            - kafka-1
+            - kafka-2
+          resources:
+            - pods
+          verbs:
+            - delete
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-preflight
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      roleRef:
+        kind: Role
+        name: kafka-preflight
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-preflight
+          namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
       - agent
@@ -3912,7 +4387,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-23013d65
+        name: kafka-settle-e3700357
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3954,7 +4429,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - settle
-                  - '{"replicas":3,"throttle":52428800,"spread":true,"prepareQuorum":false}'
+                  - '{"replicas":3,"throttle":52428800,"keepFree":0.1,"spread":true,"prepareQuorum":false}'
                   - --timeout
                   - 14700000ms
                 env:
@@ -4739,7 +5214,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify"}'
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-2"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-2"],"dataSize":"50Gi"}}'
                   - --timeout
                   - 150000ms
                 env:

@@ -106,12 +106,15 @@ claim_cluster() {
 reserve='/var/lib/kafka/data/.reserve'
 free=0
 least=0
+larger=0
 # look: what of the volume is free, and what has to be, in KiB.
 look() {
   # Read from the right, as devices may have spaces in their names.
   set -- $(df -Pk '/var/lib/kafka/data' | sed -n 's/.* \([0-9][0-9]*\)  *[0-9][0-9]*  *\([0-9][0-9]*\)  *[0-9-][0-9]*%* .*/\1 \2/p')
   [ "$#" -eq 2 ] || { echo "warning: df did not say how full /var/lib/kafka/data is"; return 0; }
   free=$2
+  # In MiB. The disk guard may have expanded the volume, and a setting below its present size has no effect.
+  larger=$(($1 * 3 / 2048))
   # Bounded, as it may be a folder on a large disk that is there for others, too.
   least=$(($1 / 50))
   [ "$least" -lt 262144 ] || least=262144
@@ -119,12 +122,13 @@ look() {
 
 look
 if [ "$free" -lt "$least" ] && rm "$reserve" 2>/dev/null; then
-  echo "node $node_id: /var/lib/kafka/data was full, and its reserve of $((least / 1024)) MiB is free now: raise kafka.storage.data before that is full, too"
+  echo "node $node_id: /var/lib/kafka/data was full, and its reserve of $((least / 1024)) MiB is free now: raise kafka.storage.data \
+to ${larger}Mi before that is full, too"
   look
 fi
 while [ "$free" -lt "$least" ]; do
   echo "waits for room: /var/lib/kafka/data has $((free / 1024)) MiB free, expected at least $((least / 1024)), as Kafka may delete records \
-when it starts on a full disk. Raise kafka.storage.data and run up: the node then starts by itself"
+when it starts on a full disk. Raise kafka.storage.data to ${larger}Mi and run up: the node then starts by itself"
   # A signal ends `wait` at once, and `sleep` not at all.
   sleep 10 &
   wait $!
