@@ -28,6 +28,8 @@ const schema = (...fields: Field[]) => JSON.stringify({ type: "record", name: "O
 const registry = (of: string, change: SettingsInput["schemaRegistry"] = {}): SettingsInput => ({
   schemaRegistry: {
     enabled: true,
+    // Beside a single broker the default is one replica.
+    replicas: 2,
     resources: { requests: { cpu: "100m", memory: "512Mi" }, limits: { memory: "1Gi" } },
     schemas: { [SUBJECT]: of },
     ...change,
