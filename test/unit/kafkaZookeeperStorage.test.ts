@@ -18,6 +18,7 @@ const SHELL = `#!/bin/sh
 echo "Connecting to $1"
 while read -r command path value; do
   file="nodes$(printf '%s' "$path" | tr / _)"
+  [ ! -e "lost_$file" ] || { cat "lost_$file"; continue; }
   case "$command" in
     create) if [ -e "$file" ]; then echo "Node already exists: $path"; else printf '%s' "$value" > "$file"; echo "Created $path"; fi ;;
     get) if [ -e "$file" ]; then cat "$file"; echo; else echo "Node does not exist: $path"; fi ;;
@@ -133,6 +134,22 @@ describe("init script of a node that uses ZooKeeper", () => {
       assert.equal(status, refused ? 1 : 0, `${text}: ${stderr}`);
       assert.equal(existsSync(at("data/kafka-metadata")), refused, text);
       if (refused) assert.match(stderr, /a quorum of controllers leads this cluster[^]*coordination\.phase=dual-write/);
+    }
+  });
+
+  it("deletes no metadata if ZooKeeper answers the first question but not a later one", () => {
+    hasData();
+    hasMetadata();
+    zooKeeperHas();
+    for (const [kind, path, answer] of [
+      ["zookeeper", "controller", "KeeperErrorCode = ConnectionLoss for /controller\n"],
+      ["zookeeper", "migration", ""],
+      ["kraft-waiting", "migration", "KeeperErrorCode = Session expired for /migration\n"],
+    ] as const) {
+      writeFileSync(at(`lost_nodes_${path}`), answer);
+      assert.match(run(kind).stderr, /did not say whether a migration to KRaft has begun/);
+      assert.ok(existsSync(at("data/kafka-metadata/__cluster_metadata-0")));
+      rmSync(at(`lost_nodes_${path}`));
     }
   });
 

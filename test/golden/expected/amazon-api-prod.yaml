@@ -685,7 +685,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[9221 characters, sha256 3da2d1d607478f66]"
+        init.sh: "[9738 characters, sha256 ed271cd5be5b708b]"
         log4j.properties: |
           log4j.rootLogger=INFO, console
           log4j.appender.console=org.apache.log4j.ConsoleAppender

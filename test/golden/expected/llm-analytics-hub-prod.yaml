@@ -817,7 +817,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[11057 characters, sha256 28d47c2b36611f95]"
+        init.sh: "[11574 characters, sha256 395ae3b457b50315]"
         log4j.properties: |
           log4j.rootLogger=INFO, console, file
           log4j.appender.console=org.apache.log4j.ConsoleAppender

@@ -730,7 +730,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[10650 characters, sha256 efef175b6fb5b461]"
+        init.sh: "[11167 characters, sha256 53d29ca355b0e59a]"
         log4j.properties: |
           log4j.rootLogger=INFO, console
           log4j.appender.console=org.apache.log4j.ConsoleAppender

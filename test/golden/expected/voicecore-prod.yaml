@@ -692,7 +692,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[9191 characters, sha256 4ffef5ea53db861e]"
+        init.sh: "[9708 characters, sha256 9a2cee66ba3432a2]"
         log4j.properties: |
           log4j.rootLogger=INFO, console
           log4j.appender.console=org.apache.log4j.ConsoleAppender

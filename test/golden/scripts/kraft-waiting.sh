@@ -96,6 +96,14 @@ own_cluster() {
 give each cluster a path of its own (zookeeper.chroot), or an empty ensemble. Nothing was changed"
 }
 
+# migration_answered <answers>: a lost connection must not look like a missing znode, because metadata is then deleted.
+migration_answered() {
+  if printf '%s\n' "$1" | grep -Eq 'KeeperErrorCode = (Connection|Session|Operation)' ||
+    ! printf '%s\n' "$1" | grep -Eq "kraft_metadata_offset|(Node does not exist: |NoNode for )$chroot/migration"; then
+    refuse "ZooKeeper did not say whether a migration to KRaft has begun. Nothing was changed, and the next start asks again"
+  fi
+}
+
 claim_cluster() {
   own_cluster "$(zookeeper 'create /cluster' \
     "create $chroot/cluster/id {\"version\":\"1\",\"id\":\"$CLUSTER_ID\"}" "get $chroot/cluster/id")"
@@ -138,6 +146,7 @@ done
 if [ -e '/var/lib/kafka/data/kafka-metadata' ]; then
   answers=$(zookeeper "get $chroot/cluster/id" "get $chroot/migration" || true)
   own_cluster "$answers"
+  migration_answered "$answers"
   if ! printf '%s' "$answers" | grep -Eq '"kraft_metadata_offset" *: *[0-9]'; then
       true > "$unfinished" || refuse "cannot write to /var/lib/kafka/data: check the volume and the pod's fsGroup"
       rm -rf '/var/lib/kafka/data/kafka-metadata' '/var/lib/kafka/data/kafka-log0'

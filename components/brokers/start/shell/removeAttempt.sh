@@ -6,6 +6,7 @@
 if [ -e '__METADATA__' ]; then
   answers=$(zookeeper "get $chroot/cluster/id" "get $chroot/migration" || true)
   own_cluster "$answers"
+  migration_answered "$answers"
   ## Every controller makes the node as it starts, with the offset -1: only a copy gives it another.
   if ! printf '%s' "$answers" | grep -Eq '"kraft_metadata_offset" *: *[0-9]'; then
       true > "$unfinished" || refuse "cannot write to __DATA__: check the volume and the pod's fsGroup"
