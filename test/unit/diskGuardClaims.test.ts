@@ -77,6 +77,20 @@ describe("the size of a new data claim", () => {
     assert.deepEqual(await grown({ data: 100, max: 1024 }, [GROWN, { ...NEW, day: 7 }]), []);
   });
 
+  it("is raised to kafka.storage.data while no broker answers", async () => {
+    const sizes: string[] = [];
+    const claim = { spec: { resources: { requests: { storage: "1Gi" } } }, status: { phase: "Bound" } };
+    const claims = {
+      read: () => Promise.resolve(claim),
+      grow: (_: string, size: string) => Promise.resolve(void sizes.push(size)),
+    };
+    const order = { free: 5, expand: null, throttle: null, declared: { claims: ["data-0"], bytes: 3 * GIB } };
+    const down = { call: () => Promise.reject(new Error("connection refused")), close: () => Promise.resolve() };
+    await assert.rejects(new DiskGuard(order, claims, () => undefined).look(down), /refused/);
+    await setImmediate();
+    assert.deepEqual(sizes, ["3Gi"]);
+  });
+
   it("stays within kafka.storage.max", async () => {
     assert.deepEqual(await grown({ data: 100, max: 300 }, [GROWN, NEW]), ["data-1 300Gi"]);
   });

@@ -94,7 +94,11 @@ export class DiskGuard {
 
   /** @returns milliseconds until the next look */
   async look(cluster: Cluster, now = Date.now()): Promise<number> {
-    const { brokers } = await cluster.call("any", "Metadata", [], false, false);
+    const { brokers } = await cluster.call("any", "Metadata", [], false, false).catch((error: unknown) => {
+      // A claim that is too small may be the reason why no broker is up, so claims are raised without Kafka too.
+      void this.#claimSizes.update([], () => Promise.resolve(0), now);
+      throw error;
+    });
     const addresses = brokers.map(({ nodeId: id, host, port }) => ({ id, host, port }));
     const errors: unknown[] = [];
     const reads = addresses.map((one) => this.#read(cluster, one, now).catch((error: unknown) => errors.push(error)));
