@@ -3,21 +3,21 @@ import type { types } from "@pulumi/kubernetes";
 import { seconds } from "../shared/availability.ts";
 import { shortDigest } from "../shared/digest.ts";
 import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
-import { apiAccountObjects, apiRuntime } from "../shared/jobs/apiAccount.ts";
+import { apiAccountObjects, apiRuntime, roleObjects } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject, jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
 import { IMAGE_CHECK, type Labels, selector, WITHOUT_MESH } from "../shared/labels.ts";
-import type { PlatformObject } from "../shared/objects.ts";
-import { withoutAwait } from "../shared/partObjects.ts";
+import { idsOf, type PlatformObject } from "../shared/objects.ts";
+import { accountObject, withoutAwait } from "../shared/partObjects.ts";
 import { anywhere, containerResources, hardenedContainer, hardenedPod } from "../shared/pod.ts";
 import { repairRole } from "./job.ts";
 import { imageSetting } from "./preflight/containerState.ts";
 import { IMAGE_CHECK_LABEL } from "./preflight/images.ts";
 import type { PlannedNodes } from "./preflight/nodeChecks.ts";
 import type { PlannedSet } from "./preflight/nodePods.ts";
-import { containersOf, type NodeTemplate, templateFingerprint } from "./preflight/podTemplate.ts";
+import { containersOf, metadataKeysOf, type NodeTemplate, templateFingerprint } from "./preflight/podTemplate.ts";
 
 /** A StatefulSet of brokers, controllers or ZooKeeper members, with its final pod template. */
-export interface NodeSetTemplate extends Omit<PlannedSet, "template"> {
+export interface NodeSetTemplate extends Omit<PlannedSet, "template" | "metadataKeys"> {
   readonly template: NodeTemplate;
 }
 
@@ -32,7 +32,6 @@ export interface NodeCheckArgs {
   readonly brokers: string;
   /** False if the stack overrides the rule `preflight`. */
   readonly checks: boolean;
-  readonly isNew: boolean;
   /** The deadline of the preflight Job, in milliseconds. */
   readonly deadline: number;
 }
@@ -44,44 +43,68 @@ export interface NodeCheckObjects {
   readonly after: readonly PlatformObject[];
 }
 
-/** Seconds in which a Kubernetes node must pull the agent's image. A new cluster may be pulling many other images at that time. */
-const AGENT_PULL_SECONDS = { first: 300, later: 120 };
+/** Seconds in which a Kubernetes node must pull the agent's image. `deploy up` reports a wrong name at the first failed pull. */
+const AGENT_PULL_SECONDS = 600;
+/** The name of the repair Job before its hash, and of its ServiceAccount and Role. */
+const REPAIR = "kafka-repair";
 const REPAIR_OVERHEAD_MS = 60_000;
 
 /** @param preflight the id of the preflight Job */
 export function nodeCheckObjects(args: NodeCheckArgs, preflight: string): NodeCheckObjects {
-  const sets = args.sets.map((set) => ({ ...set, template: templateFingerprint(set.template) }));
+  const sets = args.sets.map((set) => ({
+    ...set,
+    template: templateFingerprint(set.template),
+    metadataKeys: metadataKeysOf(set.template),
+  }));
   const { imageCheck, deployment } = imageCheckOf(args);
+  const { labels, imagePullSecrets } = args;
+  const repairAccount = [
+    { ...accountObject(REPAIR, labels, { imagePullSecrets }), id: "repair-account" },
+    ...roleObjects({ name: REPAIR, labels, prefix: "repair-" }, repairRules(sets)),
+  ];
   const repair = agentJobObject({
     id: "repair",
-    labels: args.labels,
-    name: "kafka-repair",
-    agent: apiRuntime(args.agent, args.name),
+    labels,
+    name: REPAIR,
+    agent: apiRuntime(args.agent, REPAIR),
     run: { ...repairRole.order({ sets }, args.deadline), brokers: args.brokers, inputs: {}, apiToken: true },
     subject: null,
     deadline: args.deadline + REPAIR_OVERHEAD_MS,
-    after: [preflight],
+    after: [preflight, ...idsOf(repairAccount)],
   });
   return {
     planned: { sets, imageCheck },
-    before: [...apiAccountObjects(args, permissions(sets)), deployment, ...(args.checks ? [agentImageJob(args)] : [])],
+    before: [
+      ...apiAccountObjects(args, preflightRules(sets)),
+      deployment,
+      ...(args.checks ? [agentImageJob(args)] : []),
+    ],
     // The Job waits for the update of the StatefulSets, so they must not wait for the Job.
-    after: [{ ...repair, annotations: withoutAwait }],
+    // It needs no `replaceUnready`, because the deployment after an unfinished one renames every Job (see forceFullUpdate).
+    after: [...repairAccount, { ...repair, annotations: withoutAwait }],
   };
 }
 
-function permissions(sets: readonly PlannedSet[]): types.input.rbac.v1.PolicyRule[] {
+type PolicyRule = types.input.rbac.v1.PolicyRule;
+
+/** The names of revisions are not known in advance, and a StatefulSet may still have more pods than planned. */
+const readRules = (sets: readonly PlannedSet[]): PolicyRule[] => [
+  { apiGroups: [""], resources: ["pods"], verbs: ["get"] },
+  { apiGroups: ["apps"], resources: ["controllerrevisions"], verbs: ["get"] },
+  { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: sets.map(({ name }) => name), verbs: ["get"] },
+];
+
+const preflightRules = (sets: readonly PlannedSet[]): PolicyRule[] => [
+  ...readRules(sets),
+  // The pod of the image check is found by its label.
+  { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
+  { apiGroups: ["apps"], resources: ["deployments"], resourceNames: [IMAGE_CHECK], verbs: ["get"] },
+  { apiGroups: ["apps"], resources: ["deployments/scale"], resourceNames: [IMAGE_CHECK], verbs: ["patch"] },
+];
+
+function repairRules(sets: readonly PlannedSet[]): PolicyRule[] {
   const pods = sets.flatMap(({ name, replicas }) => Array.from({ length: replicas }, (_, index) => `${name}-${index}`));
-  const apps = { apiGroups: ["apps"] };
-  return [
-    // The names of revisions and of the image check's pod are not known in advance.
-    { apiGroups: [""], resources: ["pods"], verbs: ["get", "list"] },
-    { ...apps, resources: ["controllerrevisions"], verbs: ["get"] },
-    { ...apps, resources: ["statefulsets"], resourceNames: sets.map(({ name }) => name), verbs: ["get"] },
-    { ...apps, resources: ["deployments"], resourceNames: [IMAGE_CHECK], verbs: ["get"] },
-    { ...apps, resources: ["deployments/scale"], resourceNames: [IMAGE_CHECK], verbs: ["patch"] },
-    { apiGroups: [""], resources: ["pods"], resourceNames: pods, verbs: ["delete"] },
-  ];
+  return [...readRules(sets), { apiGroups: [""], resources: ["pods"], resourceNames: pods, verbs: ["delete"] }];
 }
 
 function imageCheckOf({ sets, labels, agent, imagePullSecrets }: NodeCheckArgs) {
@@ -97,6 +120,7 @@ function imageCheckOf({ sets, labels, agent, imagePullSecrets }: NodeCheckArgs) 
     .map((one, index) => ({ ...one, container: `image-${index}` }));
   // All nodes of a stack share the setting `scheduling`.
   const { nodeSelector = {} } = sets[0]?.template.spec ?? {};
+  const { limits } = containerResources({ requests: { cpu: "0", memory: "0" }, limits: agent.resources.limits });
   const pod: types.input.core.v1.PodSpec = {
     ...hardenedPod,
     ...anywhere(agent.nodes),
@@ -112,7 +136,7 @@ function imageCheckOf({ sets, labels, agent, imagePullSecrets }: NodeCheckArgs) 
       // The kubelet pulls an image before it looks for the command. Nothing runs, so the image needs no shell.
       command: ["/only-the-pull-is-checked"],
       // Without requests, the pod fits into a full quota and onto a full Kubernetes node.
-      resources: containerResources({ requests: { cpu: "0", memory: "0" }, limits: agent.resources.limits }),
+      resources: { requests: { cpu: "0", memory: "0", "ephemeral-storage": "0" }, limits },
     })),
   };
   const digest = shortDigest({ pod, imagePullSecrets });
@@ -143,15 +167,16 @@ function imageCheckOf({ sets, labels, agent, imagePullSecrets }: NodeCheckArgs) 
 
 /**
  * The preflight itself runs in the agent's image, so it cannot report that this image is missing. This Job does nothing but start
- * that image, and runs again only when the image changes. The deadline of its pod starts once a Kubernetes node has accepted the pod.
+ * that image. It runs again whenever its spec changes, and after an unfinished deployment. The deadline of its pod starts once a
+ * Kubernetes node has accepted the pod, and the deadline of the preflight Job also applies.
  */
-function agentImageJob({ agent, labels, isNew, deadline }: NodeCheckArgs): PlatformObject {
+function agentImageJob({ agent, labels, deadline }: NodeCheckArgs): PlatformObject {
   const pod: types.input.core.v1.PodSpec = {
     ...hardenedPod,
     ...anywhere(agent.nodes),
     serviceAccountName: agent.serviceAccount,
     restartPolicy: "Never",
-    activeDeadlineSeconds: isNew ? AGENT_PULL_SECONDS.first : AGENT_PULL_SECONDS.later,
+    activeDeadlineSeconds: AGENT_PULL_SECONDS,
     containers: [
       {
         ...hardenedContainer,

@@ -81,11 +81,7 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
   const brokers = brokerAddresses(cluster);
   const deadline = rebalance.timeout + JOB_OVERHEAD_MS;
   const nodes =
-    sets &&
-    nodeCheckObjects(
-      { name, labels, agent, sets, imagePullSecrets, brokers, checks, isNew: isNew ?? false, deadline },
-      "check",
-    );
+    sets && nodeCheckObjects({ name, labels, agent, sets, imagePullSecrets, brokers, checks, deadline }, "check");
   const order: PreflightOrder = {
     replicas,
     // Nobody looks these names up later: a name server may remember for a while that there was no such name.

@@ -35,6 +35,7 @@ describe("accounts of pods", function () {
         "kafka-balance",
         "kafka-controller",
         "kafka-preflight",
+        "kafka-repair",
         "kafka-volumes",
         ...special,
       ];

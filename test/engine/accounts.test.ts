@@ -47,6 +47,29 @@ const CASES: Readonly<Record<string, Case>> = {
       ...["patch certificates.cert-manager.io kafka-certificate", "get nodes local"],
     ],
   },
+  "the preflight's account reads the nodes and scales the image check": {
+    account: `${HOME}/kafka-preflight`,
+    may: [
+      ...["get pods kafka-0", "list pods", "get statefulsets.apps kafka", "get controllerrevisions.apps kafka-1a"],
+      ...["get deployments.apps kafka-image-check", "patch deployments.apps/scale kafka-image-check"],
+    ],
+    mayNot: [
+      ...["delete pods kafka-0", "create pods", "create pods/eviction kafka-0", "get secrets kafka-admin"],
+      ...["patch deployments.apps kafka-image-check", "patch deployments.apps/scale kafka-disk-guard"],
+      ...["patch statefulsets.apps kafka", "get statefulsets.apps other"],
+    ],
+  },
+  "the repair Job's account reads the nodes and deletes their pods": {
+    account: `${HOME}/kafka-repair`,
+    may: [
+      ...["get pods kafka-0", "get statefulsets.apps kafka", "get controllerrevisions.apps kafka-1a"],
+      ...["delete pods kafka-0", "delete pods kafka-controller-2"],
+    ],
+    mayNot: [
+      ...["delete pods other-0", "delete pods kafka-3", "list pods", "create pods", "get secrets kafka-admin"],
+      ...["patch deployments.apps/scale kafka-image-check", "patch statefulsets.apps kafka"],
+    ],
+  },
   "R-USR-16 the agent's account asks nothing": {
     account: `${HOME}/kafka-agent`,
     may: [],

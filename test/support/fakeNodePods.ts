@@ -9,8 +9,20 @@ const template = (memory: string): NodeTemplate => ({
   spec: { containers: [{ name: "kafka", image: "kafka:1", resources: { limits: { memory } } }] },
 });
 
-/** The deployment under test always leads to the revision `good`. */
-export const REVISIONS = { good: template("1Gi"), bad: template("100Mi") };
+const annotated = (base: NodeTemplate, key: string): NodeTemplate => ({
+  ...base,
+  metadata: { annotations: { [key]: "1" } },
+});
+
+/** The deployment under test always leads to the template `good`. */
+export const REVISIONS = {
+  good: template("1Gi"),
+  bad: template("100Mi"),
+  /** The good template after `kubectl rollout restart`. */
+  restarted: annotated(template("1Gi"), "kubectl.kubernetes.io/restartedAt"),
+  /** The good template with an annotation that the deployment may be about to remove. */
+  annotated: annotated(template("1Gi"), "example.com/scrape"),
+};
 type Revision = keyof typeof REVISIONS;
 
 const CRASH = {
@@ -18,7 +30,20 @@ const CRASH = {
   state: { waiting: { reason: "CrashLoopBackOff" } },
   lastState: { terminated: { reason: "OOMKilled", exitCode: 137 } },
 };
+const restartedAfter = (reason: string, restartCount: number, finishedAt: string): ContainerStatus => ({
+  name: "kafka",
+  started: false,
+  restartCount,
+  state: { running: {} },
+  lastState: { terminated: { reason, exitCode: 137, startedAt: "2026-01-01T00:00:00Z", finishedAt } },
+});
 const STATES = {
+  /** No Kubernetes node accepts the pod. */
+  pending: [],
+  /** The server ran for a month, lost power, and now recovers its logs. */
+  recovering: [restartedAfter("Unknown", 2, "2026-02-01T00:00:00Z")],
+  "killed-at-start": [restartedAfter("OOMKilled", 1, "2026-01-01T00:00:03Z")],
+  "without-secret": [{ name: "kafka", started: false, state: { waiting: { reason: "CreateContainerConfigError" } } }],
   ready: [{ name: "kafka", started: true }],
   /** The server runs, but is not in sync or has no quorum. */
   unready: [{ name: "kafka", started: true }],
@@ -64,7 +89,10 @@ export function fakeNodePods(sets: FakeSets): FakeNodePods {
     return {
       metadata: { name, uid: `uid-${name}`, labels: { "controller-revision-hash": revision } },
       status: {
-        conditions: [{ type: "Ready", status: state === "ready" ? "True" : "False" }],
+        conditions: [
+          { type: "Ready", status: state === "ready" ? "True" : "False" },
+          { type: "PodScheduled", status: state === "pending" ? "False" : "True" },
+        ],
         containerStatuses: STATES[state].map((status) => ({ ...status, imageID: "sha256:1" })),
       },
     };
@@ -111,6 +139,7 @@ export function fakeNodePods(sets: FakeSets): FakeNodePods {
       replicas: sets[role]?.length ?? 0,
       votes: role !== "brokers" || roles.length === 1,
       template: templateFingerprint(REVISIONS.good),
+      metadataKeys: { labels: [], annotations: [] },
     })),
     applied: "bad",
     deleted: [],

@@ -15,7 +15,7 @@ import { type FakeNodePods, fakeNodePods } from "../support/fakeNodePods.ts";
 import { flights } from "../support/flights.ts";
 import { load } from "../support/settings.ts";
 
-const TIMES = { period: 2, failure: 30, firstDeployment: 20, longest: 150 };
+const TIMES = { period: 2, failure: 30, firstDeployment: 20, unschedulable: 20, longest: 150 };
 const checkOf = (image: string): ImageCheck => ({
   digest: "0123abcd",
   images: [{ container: "image-0", image, setting: "kafka.image" }],
@@ -74,6 +74,21 @@ describe("the image check", () => {
     assert.match((await check({ checkStatus: () => ({ conditions }) })).problems, /scheduling\.nodeSelector/);
   });
 
+  it("continues if the Kubernetes nodes are cordoned or full", async () => {
+    for (const message of ["3 node(s) were unschedulable.", "3 Too many pods.", "3 Insufficient memory."]) {
+      const conditions = [{ type: "PodScheduled", status: "False", message }];
+      const { problems, lines, scaled } = await check({ checkStatus: () => ({ conditions }) });
+      assert.deepEqual([problems, scaled], ["", [1, 0]]);
+      assert.match(lines, /Continuing without the result of the image check/);
+    }
+  });
+
+  it("allows ten minutes for the agent's image, whose pod `deploy up` recognises", () => {
+    const job = podsOf(objectsOf(load({}).settings), "Job").find(({ name }) => name.startsWith("kafka-agent-image"));
+    assert.equal(valueAt(job?.template, ["spec", "activeDeadlineSeconds"]), 600);
+    assert.equal(valueAt(job?.template, ["metadata", "labels", "app"]), "kafka-agent");
+  });
+
   it("fails if an admission policy rejects the pod, and continues if a quota does", async () => {
     assert.match((await check({ rejection: "the image is not signed" })).problems, /the image is not signed/);
     const { problems, lines } = await check({ rejection: "exceeded quota: pods" });
@@ -129,8 +144,8 @@ describe("the image check", () => {
     const pod = specOf("kafka-image-check");
     assert.deepEqual(valueAt(pod, ["nodeSelector"]), { pool: "kafka" });
     assert.deepEqual(
-      pod?.containers.map(({ image, resources: { requests } }) => [image, requests.cpu, requests.memory]),
-      images.map(({ image }) => [image, "0", "0"]),
+      pod?.containers.map(({ image, resources: { requests } }) => [image, requests]),
+      images.map(({ image }) => [image, { cpu: "0", memory: "0", "ephemeral-storage": "0" }]),
     );
   });
 });

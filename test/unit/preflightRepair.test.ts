@@ -1,6 +1,7 @@
 /** Which deployments the preflight lets through while nodes are down, and which pods the repair Job then replaces. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
+import { nodeChecks } from "../../components/rollout/preflight/nodeChecks.ts";
 import { observeSets } from "../../components/rollout/preflight/nodePods.ts";
 import { type NodeTemplate, templateFingerprint } from "../../components/rollout/preflight/podTemplate.ts";
 import { repair } from "../../components/rollout/preflight/repair.ts";
@@ -81,6 +82,27 @@ describe("the preflight while nodes are down", function () {
       { controllers: GOOD, brokers: ["good ready", "bad crashing", "bad crashing"] },
     ],
     ["two of three combined nodes", withoutController, { brokers: ["good unready", "bad crashing", "bad crashing"] }],
+    [
+      "the only controller after its first OOMKilled",
+      withoutController,
+      { controllers: ["bad killed-at-start"], brokers: ["good unready"] },
+    ],
+    ["a controller that lacks a Secret", withoutController, { controllers: ["bad without-secret"], brokers: GOOD }],
+    [
+      "a controller that fits on no Kubernetes node",
+      withoutController,
+      { controllers: ["bad pending"], brokers: GOOD },
+    ],
+    [
+      "the middle broker by a revert",
+      () => brokersWithout(1),
+      { controllers: GOOD, brokers: ["good ready", "bad crashing", "good ready"] },
+    ],
+    [
+      "the outer brokers by a revert",
+      () => brokersWithout(0, 2),
+      { controllers: GOOD, brokers: ["bad crashing", "good ready", "bad crashing"] },
+    ],
   ];
   for (const [what, kafka, sets] of REPAIRS) {
     it(`lets a deployment through that repairs ${what}`, async () => {
@@ -134,12 +156,60 @@ describe("the preflight while nodes are down", function () {
       { controllers: GOOD, brokers: ["good ready", "good ready", "bad crashing"] },
       /no controller leads the brokers/,
     ],
+    [
+      "would stop the last combined node after two hosts were lost",
+      withoutController,
+      { brokers: ["bad pending", "bad pending", "bad ready"] },
+      /no controller leads the brokers/,
+    ],
+    [
+      "leaves the crashing controller as it is after `kubectl rollout restart`",
+      withoutController,
+      { controllers: ["restarted crashing"], brokers: OUTDATED },
+      /does not change controllers-0/,
+    ],
+    [
+      "may stop a healthy broker to remove an annotation",
+      () => brokersWithout(1),
+      { controllers: GOOD, brokers: ["good ready", "bad crashing", "annotated ready"] },
+      /would stop brokers-2/,
+    ],
+    [
+      "would interrupt brokers that recover their logs",
+      () => brokersWithout(1, 2),
+      { controllers: GOOD, brokers: ["bad ready", "bad starting", "bad recovering"] },
+      /a rolling restart is not safe now/,
+    ],
   ];
   for (const [what, kafka, sets, reason] of REFUSALS) {
     it(`refuses a deployment that ${what}`, async () => {
       const { code, lines } = await run(kafka(), sets);
       assert.equal(code, 3);
       assert.match(lines.join("\n"), reason);
+    });
+  }
+
+  it("expects a healthy pod to stop if `kubectl rollout restart` has not reached it yet", async () => {
+    const fake = fakeNodePods({ controllers: GOOD, brokers: ["good ready", "bad crashing", "good ready"] });
+    fake.applied = "restarted";
+    assert.match(planRepair(await observeSets(fake.api, fake.planned)).obstacles.join(), /would stop brokers-2/);
+  });
+
+  for (const [what, answer] of [
+    ["answers 403", () => Promise.resolve({ code: 403, body: {} })],
+    ["cannot be reached", () => Promise.reject(new TransientError("connection refused"))],
+  ] as const) {
+    it(`warns once and checks only Kafka if the API server ${what}`, async () => {
+      const { api, planned } = fakeNodePods({ brokers: OUTDATED });
+      const nodes = { sets: planned, imageCheck: { digest: "0123abcd", images: [], nodeSelector: {} } };
+      const { lines } = await runRole(async (out) => {
+        const checks = nodeChecks({ ...api, send: answer as typeof api.send }, nodes, out, 10);
+        assert.equal((await flight(brokersWithout(), { replicas: 3, nodeChecks: checks })).code, 0);
+        assert.equal((await flight(brokersWithout(1), { replicas: 3, nodeChecks: checks })).code, 3);
+        out.document({});
+        return 0;
+      });
+      assert.equal(lines.filter((line) => line.includes("Warning: ")).length, 1, lines.join("\n"));
     });
   }
 
@@ -181,6 +251,19 @@ describe("the repair Job", () => {
     assert.deepEqual(await deletedOf({ brokers: ["bad ready", "bad unready", "good crashing"] }), []);
   });
 
+  it("leaves starting pods alone, unless they wait for a quorum of failing voters", async () => {
+    assert.deepEqual(await deletedOf({ controllers: GOOD, brokers: ["bad starting", "bad recovering"] }), []);
+    assert.deepEqual(await deletedOf({ brokers: ["bad starting", "bad starting", "bad crashing"] }), ["brokers-2"]);
+    assert.equal((await deletedOf({ brokers: ["bad starting", "bad killed-at-start", "bad crashing"] })).length, 3);
+  });
+
+  it("recognises the corrected template after `kubectl rollout restart`", async () => {
+    const fake = fakeNodePods({ brokers: ["bad crashing"] });
+    fake.applied = "restarted";
+    await run(fake, 50);
+    assert.deepEqual(fake.deleted, ["brokers-0"]);
+  });
+
   it("deletes a serving pod with a crashing sidecar only if all its peers are ready", async () => {
     assert.deepEqual(await deletedOf({ brokers: ["good ready", "good ready", "bad sidecar-crashing"] }), ["brokers-2"]);
     assert.deepEqual(await deletedOf({ brokers: ["good ready", "bad sidecar-crashing", "bad sidecar-crashing"] }), []);
@@ -197,6 +280,8 @@ describe("the fingerprint of a pod template", () => {
     name: "kafka",
     image: "kafka:1",
     command: ["env", "KAFKA_OPTS=-Xss1m"],
+    ports: [{ containerPort: 9092 }],
+    readinessProbe: { httpGet: { port: 8080 }, initialDelaySeconds: 0 },
     env: [
       { name: "NODE", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } },
       { name: "EMPTY", value: "" },
@@ -211,6 +296,14 @@ describe("the fingerprint of a pod template", () => {
     const stored = {
       ...stated,
       imagePullPolicy: "IfNotPresent",
+      ports: [{ containerPort: 9092, protocol: "TCP" }],
+      readinessProbe: {
+        httpGet: { port: 8080, path: "/", scheme: "HTTP" },
+        timeoutSeconds: 1,
+        periodSeconds: 10,
+        successThreshold: 1,
+        failureThreshold: 3,
+      },
       env: [
         { name: "NODE", valueFrom: { fieldRef: { apiVersion: "v1", fieldPath: "spec.nodeName" } } },
         { name: "EMPTY" },
@@ -221,13 +314,19 @@ describe("the fingerprint of a pod template", () => {
     assert.equal(of(stored, { volumes, dnsPolicy: "ClusterFirst" }), of(stated));
   });
 
-  it("changes with the image, a JVM flag, a memory limit, a volume and the node selector", () => {
+  it("changes with each field that restarts a pod", () => {
     const all = [
       of(stated),
       of({ ...stated, image: "kafka:2" }),
       of({ ...stated, command: ["env"] }),
       of({ ...stated, resources: { ...stated.resources, limits: { memory: "2Gi" } } }),
       of(stated, { volumes: [] }),
+      of({ ...stated, ports: [{ containerPort: 9093 }] }),
+      of({ ...stated, readinessProbe: { httpGet: { port: 8080 }, periodSeconds: 5 } }),
+      of({ ...stated, livenessProbe: { tcpSocket: { port: 9092 } } }),
+      of({ ...stated, lifecycle: { preStop: { exec: { command: ["true"] } } } }),
+      of(stated, { securityContext: { fsGroup: 1000 } }),
+      of(stated, { serviceAccountName: "other" }),
       of(stated, { nodeSelector: { pool: "kafka" } }),
     ];
     assert.equal(new Set(all).size, all.length);

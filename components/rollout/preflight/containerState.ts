@@ -14,7 +14,12 @@ export interface ContainerStatus {
 interface ContainerState {
   readonly waiting?: { readonly reason?: string; readonly message?: string };
   readonly running?: object;
-  readonly terminated?: { readonly reason?: string; readonly exitCode?: number };
+  readonly terminated?: {
+    readonly reason?: string;
+    readonly exitCode?: number;
+    readonly startedAt?: string | Date;
+    readonly finishedAt?: string | Date;
+  };
 }
 
 /** Source: the kubelet's pkg/kubelet/images. */
@@ -44,6 +49,24 @@ export const ranOutOfMemory = (status: ContainerStatus): boolean =>
 
 export const keepsCrashing = (status: ContainerStatus): boolean =>
   status.started !== true && (status.restartCount ?? 0) >= REPEATED_CRASHES && (lastExit(status)?.exitCode ?? 0) !== 0;
+
+/** The kubelet, too, forgets earlier crashes once a container has run for ten minutes. */
+const STABLE_RUN_MS = 600_000;
+
+/** A server that had run for a long time, for example until a power loss, is expected to recover by itself. */
+function endedStableRun(status: ContainerStatus): boolean {
+  const { startedAt, finishedAt } = lastExit(status) ?? {};
+  if (!startedAt || !finishedAt) return false;
+  const start = new Date(startedAt).getTime();
+  // A container that never started has the epoch as its start time.
+  return start > 0 && new Date(finishedAt).getTime() - start >= STABLE_RUN_MS;
+}
+
+/** Whether waiting is unlikely to bring the container up. */
+export const isFailing = (status: ContainerStatus): boolean =>
+  cannotPull(status) ||
+  status.state?.waiting?.reason === "CreateContainerConfigError" ||
+  ((keepsCrashing(status) || ranOutOfMemory(status)) && !endedStableRun(status));
 
 /** The section of the stack file that configures a server, by the `app` label of its pods. */
 export const SERVER_SECTIONS: Readonly<Partial<Record<string, string>>> = {

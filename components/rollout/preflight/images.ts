@@ -7,7 +7,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { retryUntil } from "../../../kafka/client/retry.ts";
+import { explain, retryUntil } from "../../../kafka/client/retry.ts";
 import { IMAGE_CHECK } from "../../shared/labels.ts";
 import { type ApiServer, accepted } from "../../shared/runtime/apiServer.ts";
 import type { Output } from "../../shared/runtime/output.ts";
@@ -37,18 +37,28 @@ export interface ImageCheckTimes {
   readonly failure: number;
   /** How long to wait if no node exists yet. A wrong name fails within this time, and a slow download does not delay the deployment. */
   readonly firstDeployment: number;
+  /** How long to wait for room on a Kubernetes node before the check is skipped. */
+  readonly unschedulable: number;
   /** How long an autoscaler and the downloads may take. */
   readonly longest: number;
 }
 
-const TIMES: ImageCheckTimes = { period: 250, failure: 15_000, firstDeployment: 10_000, longest: 600_000 };
+const TIMES: ImageCheckTimes = {
+  period: 250,
+  failure: 15_000,
+  firstDeployment: 10_000,
+  unschedulable: 15_000,
+  longest: 600_000,
+};
 const API_WAIT_MS = 30_000;
 
 /** Limits of the namespace that reject the pod of the check say nothing about the images. */
 const NAMESPACE_LIMITS = /exceeded quota|failed quota|usage per (?:Container|Pod)|limit to request ratio/;
+/** Neither do Kubernetes nodes that are cordoned, full or under pressure. A node selector that matches nothing is still refused. */
+const NO_ROOM = /were unschedulable|Too many pods|Insufficient |taint \{node\.kubernetes\.io\//;
 
 interface Verdict {
-  readonly state: "pulled" | "pending" | "failed" | "skipped";
+  readonly state: "pulled" | "pending" | "unschedulable" | "failed" | "skipped";
   readonly lines: readonly string[];
 }
 
@@ -74,7 +84,8 @@ export async function imageProblems(
     out.progress(`Checking that ${images.map(({ image }) => image).join(", ")} can be pulled.`);
     await ask(() => scale(api, 1));
     const hasNodes = sets.some(({ pods }) => pods.length > 0);
-    const limit = Date.now() + (hasNodes ? times.longest : times.firstDeployment);
+    const start = Date.now();
+    const limit = start + (hasNodes ? times.longest : times.firstDeployment);
     let failingSince: number | undefined;
     for (;;) {
       const { state, lines } = await ask(() => verdict(api, check.digest, images));
@@ -82,16 +93,19 @@ export async function imageProblems(
       failingSince = state === "failed" ? (failingSince ?? Date.now()) : undefined;
       if (failingSince !== undefined && Date.now() - failingSince >= times.failure) return lines;
       const isOverdue = Date.now() >= limit;
-      if (isOverdue && hasNodes && state !== "skipped") return lines;
-      if (state === "skipped" || (isOverdue && state === "pending")) {
+      const lacksRoom = state === "unschedulable" && (isOverdue || Date.now() - start >= times.unschedulable);
+      if (state === "skipped" || lacksRoom || (isOverdue && !hasNodes && state === "pending")) {
         out.line(`Continuing without the result of the image check. ${lines.join(" ")}`);
         return [];
       }
+      if (isOverdue && hasNodes) return lines;
       await sleep(times.period);
     }
   } finally {
     // This also removes the pod of an earlier check that was killed.
-    await ask(() => scale(api, 0));
+    await ask(() => scale(api, 0)).catch((error: unknown) =>
+      out.line(`Warning: Deployment ${IMAGE_CHECK} was not scaled to zero (${explain(error)}).`),
+    );
   }
 }
 
@@ -112,8 +126,11 @@ async function verdict(api: ApiServer, digest: string, images: readonly CheckedI
   if (pod === undefined) return withoutPod(api, digest);
   const scheduled = pod.status?.conditions?.find(({ type }) => type === "PodScheduled");
   if (scheduled?.status === "False") {
+    const { message = "" } = scheduled;
+    if (NO_ROOM.test(message))
+      return { state: "unschedulable", lines: [`No Kubernetes node has room for its pod: ${message}`] };
     const remedy = "Check scheduling.nodeSelector and scheduling.tolerations, or add a Kubernetes node.";
-    return { state: "pending", lines: [`No Kubernetes node accepts the pod: ${scheduled.message ?? ""} ${remedy}`] };
+    return { state: "pending", lines: [`No Kubernetes node accepts the pod: ${message} ${remedy}`] };
   }
   const statusOf = ({ container }: CheckedImage) =>
     pod.status?.containerStatuses?.find(({ name }) => name === container) ?? { name: container };

@@ -1,5 +1,5 @@
 /** The checks of the preflight that ask Kubernetes and not Kafka. */
-import { retryUntil } from "../../../kafka/client/retry.ts";
+import { explain, retryUntil } from "../../../kafka/client/retry.ts";
 import type { ApiServer } from "../../shared/runtime/apiServer.ts";
 import type { Output } from "../../shared/runtime/output.ts";
 import { type ImageCheck, imageProblems } from "./images.ts";
@@ -18,15 +18,41 @@ export interface NodeChecks {
   readonly repairPlan: () => Promise<RepairPlan>;
 }
 
-const API_WAIT_MS = 60_000;
+const API_WAIT_MS = 10_000;
 
-export function nodeChecks(api: ApiServer, { sets, imageCheck }: PlannedNodes, out: Output): NodeChecks {
-  const observe = (): Promise<ObservedSet[]> =>
-    retryUntil("the pods of the nodes", { deadline: Date.now() + API_WAIT_MS, say: out.progress }, () =>
-      observeSets(api, sets),
-    );
+/**
+ * If the API server is out of reach or denies access, the checks warn and find nothing, so that Kafka's own state decides.
+ * @param wait how long to retry a request, in milliseconds
+ */
+export function nodeChecks(
+  api: ApiServer,
+  { sets, imageCheck }: PlannedNodes,
+  out: Output,
+  wait: number = API_WAIT_MS,
+): NodeChecks {
+  let isAvailable = true;
+  const warn = (skipped: string, error: unknown): void =>
+    out.line(`Warning: ${skipped} (${explain(error)}). The preflight needs its Role and egress to the API server.`);
+  async function observe(): Promise<ObservedSet[] | undefined> {
+    if (!isAvailable) return undefined;
+    try {
+      const retry = { deadline: Date.now() + wait, say: out.progress };
+      return await retryUntil("the pods of the nodes", retry, () => observeSets(api, sets));
+    } catch (error) {
+      isAvailable = false;
+      warn("continuing without checking images or recognising a repair", error);
+      return undefined;
+    }
+  }
   return {
-    imageProblems: async () => imageProblems(api, imageCheck, await observe(), out),
-    repairPlan: async () => planRepair(await observe()),
+    async imageProblems() {
+      const observed = await observe();
+      if (observed === undefined) return [];
+      return imageProblems(api, imageCheck, observed, out).catch((error: unknown) => {
+        warn("continuing without the image check", error);
+        return [];
+      });
+    },
+    repairPlan: async () => planRepair((await observe()) ?? []),
   };
 }

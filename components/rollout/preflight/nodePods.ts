@@ -1,7 +1,14 @@
 /** Reads the pods of brokers, controllers and ZooKeeper from the API server, with the templates that they were created from. */
+import { isDeepStrictEqual } from "node:util";
 import { type ApiServer, accepted, acceptedOrNone } from "../../shared/runtime/apiServer.ts";
-import { type ContainerStatus, cannotPull, keepsCrashing } from "./containerState.ts";
-import { containersOf, type NodeTemplate, templateFingerprint } from "./podTemplate.ts";
+import { type ContainerStatus, isFailing } from "./containerState.ts";
+import {
+  containersOf,
+  type MetadataKeys,
+  type NodeTemplate,
+  otherMetadata,
+  templateFingerprint,
+} from "./podTemplate.ts";
 
 /** A StatefulSet as the deployment is going to leave it. */
 export interface PlannedSet {
@@ -12,6 +19,8 @@ export interface PlannedSet {
   readonly votes: boolean;
   /** The fingerprint of its pod template, see podTemplate.ts. */
   readonly template: string;
+  /** The keys of the labels and annotations in that template. */
+  readonly metadataKeys: MetadataKeys;
 }
 
 export interface NodePod {
@@ -24,10 +33,13 @@ export interface NodePod {
   readonly terminating: boolean;
   /** Whether the server has opened its port. It may serve clients even if the pod is not ready. */
   readonly serving: boolean;
-  /** Whether one of its containers cannot be pulled or keeps crashing. */
+  /** Whether one of its containers cannot be pulled, cannot be created or crashes while it starts. */
   readonly failing: boolean;
+  readonly unschedulable: boolean;
   /** Whether the deployment gives it another template. */
   readonly outdated: boolean;
+  /** False only if Kubernetes is certain to keep the pod. */
+  readonly mayRestart: boolean;
   /** Images of its template that its Kubernetes node already has. */
   readonly images: readonly string[];
   readonly nodeSelector: Readonly<Record<string, string>>;
@@ -62,11 +74,13 @@ interface ApiSet {
 
 export const APPS_API = "apis/apps/v1";
 
+const RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
+
 export const observeSets = (api: ApiServer, sets: readonly PlannedSet[]): Promise<ObservedSet[]> =>
   Promise.all(sets.map((set) => observeSet(api, set)));
 
 async function observeSet(api: ApiServer, planned: PlannedSet): Promise<ObservedSet> {
-  const { name } = planned;
+  const { name, metadataKeys } = planned;
   const answer = await api.send<ApiSet>("GET", { api: APPS_API, plural: "statefulsets", name });
   const set = acceptedOrNone(answer, `StatefulSet ${name}`);
   if (set === undefined) return { ...planned, pods: [], plannedRevision: undefined };
@@ -80,12 +94,21 @@ async function observeSet(api: ApiServer, planned: PlannedSet): Promise<Observed
     if (revision !== undefined && !templates.has(revision)) templates.set(revision, await templateOf(api, revision));
     // A pod that is missing will be created from the template that the StatefulSet has now.
     const template = templates.get(revision ?? "") ?? set.spec.template;
-    const outdated = templateFingerprint(template) !== planned.template;
-    pods.push({ name: podName, ordinal, revision, outdated, ...stateOf(pod, template) });
+    const outdated = templateFingerprint(template, metadataKeys) !== planned.template;
+    const mayRestart = outdated || !keepsMetadata(template, set.spec.template, metadataKeys);
+    pods.push({ name: podName, ordinal, revision, outdated, mayRestart, ...stateOf(pod, template) });
   }
   const isObserved = (set.status?.observedGeneration ?? 0) >= set.metadata.generation;
-  const isApplied = isObserved && templateFingerprint(set.spec.template) === planned.template;
+  const isApplied = isObserved && templateFingerprint(set.spec.template, metadataKeys) === planned.template;
   return { ...planned, pods, plannedRevision: isApplied ? set.status?.updateRevision : undefined };
+}
+
+/** A key that the planned template lacks may belong to somebody else, or the deployment may be about to remove it. */
+function keepsMetadata(ofPod: NodeTemplate, ofSet: NodeTemplate, keys: MetadataKeys): boolean {
+  const other = otherMetadata(ofPod, keys);
+  return (
+    Object.keys(other).every((key) => key === RESTARTED_AT) && isDeepStrictEqual(other, otherMetadata(ofSet, keys))
+  );
 }
 
 /** The pod itself is no use for a comparison, because admission webhooks and LimitRanges change it. */
@@ -98,7 +121,7 @@ async function templateOf(api: ApiServer, revision: string): Promise<NodeTemplat
 function stateOf(
   pod: ApiPod | undefined,
   template: NodeTemplate,
-): Omit<NodePod, "name" | "ordinal" | "revision" | "outdated"> {
+): Omit<NodePod, "name" | "ordinal" | "revision" | "outdated" | "mayRestart"> {
   const { conditions = [], containerStatuses = [], initContainerStatuses = [] } = pod?.status ?? {};
   const statuses = [...containerStatuses, ...initContainerStatuses];
   const statusOf = (container: string | undefined) => statuses.find(({ name }) => name === container);
@@ -108,7 +131,8 @@ function stateOf(
     terminating,
     ready: !terminating && conditions.some(({ type, status }) => type === "Ready" && status === "True"),
     serving: statusOf(template.spec.containers[0]?.name)?.started === true,
-    failing: statuses.some((status) => cannotPull(status) || keepsCrashing(status)),
+    failing: statuses.some(isFailing),
+    unschedulable: conditions.some(({ type, status }) => type === "PodScheduled" && status === "False"),
     images: containersOf(template)
       .filter(({ name }) => Boolean(statusOf(name)?.imageID))
       .map(({ image }) => image),

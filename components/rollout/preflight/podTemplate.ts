@@ -18,11 +18,18 @@ export interface TemplateContainer {
   readonly resources?: { readonly requests?: Quantities; readonly limits?: Quantities };
   readonly volumeMounts?: unknown;
   readonly securityContext?: unknown;
-  readonly startupProbe?: { readonly failureThreshold?: number };
+  readonly ports?: unknown;
+  readonly lifecycle?: unknown;
+  readonly startupProbe?: unknown;
+  readonly livenessProbe?: unknown;
+  readonly readinessProbe?: unknown;
 }
 
 export interface NodeTemplate {
-  readonly metadata?: { readonly labels?: Readonly<Record<string, string>>; readonly annotations?: unknown };
+  readonly metadata?: {
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly annotations?: Readonly<Record<string, unknown>>;
+  };
   readonly spec: {
     readonly containers: readonly TemplateContainer[];
     readonly initContainers?: readonly TemplateContainer[];
@@ -31,9 +38,16 @@ export interface NodeTemplate {
     readonly tolerations?: readonly object[];
     readonly affinity?: unknown;
     readonly topologySpreadConstraints?: unknown;
+    readonly securityContext?: unknown;
+    readonly serviceAccountName?: string;
     readonly priorityClassName?: string;
     readonly terminationGracePeriodSeconds?: number;
   };
+}
+
+export interface MetadataKeys {
+  readonly labels: readonly string[];
+  readonly annotations: readonly string[];
 }
 
 /** Fields of volumes and variables that the API server fills in. */
@@ -46,26 +60,58 @@ const DEFAULTED: ReadonlySet<string> = new Set([
   "volumeMode",
 ]);
 const QUANTITIES: ReadonlySet<string> = new Set(["cpu", "memory", "ephemeral-storage", "storage", "sizeLimit"]);
-const DEFAULT_FAILURE_THRESHOLD = 3;
+/** Values of probes, hooks and ports that mean the same as an absent field. */
+const DEFAULT_VALUES: ReadonlyMap<string, unknown> = new Map(
+  Object.entries({
+    failureThreshold: 3,
+    hostPort: 0,
+    initialDelaySeconds: 0,
+    path: "/",
+    periodSeconds: 10,
+    protocol: "TCP",
+    scheme: "HTTP",
+    successThreshold: 1,
+    timeoutSeconds: 1,
+  }),
+);
 
 export const containersOf = ({ spec }: NodeTemplate): TemplateContainer[] => [
   ...spec.containers,
   ...(spec.initContainers ?? []),
 ];
 
-/** A digest of the fields that a stack file can change. */
-export function templateFingerprint(template: NodeTemplate): string {
+export const metadataKeysOf = ({ metadata }: NodeTemplate): MetadataKeys => ({
+  labels: Object.keys(metadata?.labels ?? {}).sort(),
+  annotations: Object.keys(metadata?.annotations ?? {}).sort(),
+});
+
+const entriesWhere = (values: object | undefined, isWanted: (key: string) => boolean): Record<string, unknown> =>
+  Object.fromEntries(Object.entries(values ?? {}).filter(([key]) => isWanted(key)));
+
+/** The labels and annotations that the fingerprint leaves out. */
+export const otherMetadata = ({ metadata }: NodeTemplate, keys: MetadataKeys): Record<string, unknown> => ({
+  ...entriesWhere(metadata?.labels, (key) => !keys.labels.includes(key)),
+  ...entriesWhere(metadata?.annotations, (key) => !keys.annotations.includes(key)),
+});
+
+/**
+ * A digest of the fields that a stack file can change.
+ * @param keys the keys of the planned template. Keys that others have added, as `kubectl rollout restart` does, survive a deployment.
+ */
+export function templateFingerprint(template: NodeTemplate, keys: MetadataKeys = metadataKeysOf(template)): string {
   const { metadata, spec } = template;
   return shortDigest(
     normalized({
-      labels: metadata?.labels,
-      annotations: metadata?.annotations,
+      labels: entriesWhere(metadata?.labels, (key) => keys.labels.includes(key)),
+      annotations: entriesWhere(metadata?.annotations, (key) => keys.annotations.includes(key)),
       containers: containersOf(template).map(comparable),
       volumes: spec.volumes,
       nodeSelector: spec.nodeSelector,
       tolerations: spec.tolerations,
       affinity: spec.affinity,
       spread: spec.topologySpreadConstraints,
+      securityContext: spec.securityContext,
+      account: spec.serviceAccountName,
       priorityClass: spec.priorityClassName,
       grace: spec.terminationGracePeriodSeconds,
     }),
@@ -86,7 +132,9 @@ function comparable(container: TemplateContainer): object {
     resources,
     volumeMounts,
     securityContext,
-    startupAttempts: container.startupProbe && (container.startupProbe.failureThreshold ?? DEFAULT_FAILURE_THRESHOLD),
+    ports: container.ports,
+    lifecycle: container.lifecycle,
+    probes: { startup: container.startupProbe, liveness: container.livenessProbe, readiness: container.readinessProbe },
   };
 }
 
@@ -101,6 +149,7 @@ function amountOf(key: string, text: string): number | string {
 /** Drops defaulted fields and empty values, because the API server omits some of them and adds others. */
 function normalized(value: unknown, key = ""): unknown {
   if (DEFAULTED.has(key) || value === null || value === "" || value === false) return undefined;
+  if (value === DEFAULT_VALUES.get(key)) return undefined;
   if (typeof value === "string" && QUANTITIES.has(key)) return amountOf(key, value);
   if (Array.isArray(value)) return value.length === 0 ? undefined : value.map((item) => normalized(item));
   if (typeof value !== "object") return value;

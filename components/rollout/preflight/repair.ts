@@ -1,5 +1,5 @@
 /**
- * The role `repair` runs while a deployment updates the StatefulSets. It deletes pods that are down with an old template as soon as
+ * The role `repair` runs while a deployment updates the StatefulSets. It deletes pods that are stuck with an old template as soon as
  * their replacements would get the new one. It exits at once if no such pod exists, and it is safe to interrupt or to run twice.
  */
 import { setTimeout as sleep } from "node:timers/promises";
@@ -23,18 +23,19 @@ export async function repair(api: ApiServer, options: RepairOptions, out: Output
   const deleted: string[] = [];
   for (;;) {
     const sets = await retryUntil("the pods of the nodes", retry, () => observeSets(api, options.sets));
-    for (const pod of sets.flatMap(stuckPods)) {
+    for (const pod of sets.flatMap((set) => stuckPods(set, sets))) {
       await retryUntil(`the deletion of ${pod.name}`, retry, () => deletePod(api, pod));
       out.line(`Deleted ${pod.name}, which was down with the previous pod template.`);
       deleted.push(pod.name);
     }
     const waiting = sets.filter(awaitsRepair).map(({ name }) => name);
     // If the deployment stopped before it reached a StatefulSet, it has reported that failure itself.
+    // The deployment after an unfinished one gives every Job a new name, and so runs this Job again.
     if (waiting.length === 0 || Date.now() + period >= deadline) {
       out.line(
         waiting.length === 0
           ? "No pod is down with a previous template."
-          : `Stopped waiting for the update of StatefulSet ${waiting.join(", ")}. The next deployment continues the repair.`,
+          : `Stopped waiting for StatefulSet ${waiting.join(", ")}. If the deployment does not finish, stop it and deploy again to start a new repair Job.`,
       );
       out.document({ deleted, waiting });
       return EXIT.ok;

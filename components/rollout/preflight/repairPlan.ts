@@ -9,7 +9,7 @@ import { majority, nodeIdBase } from "../../../kafka/quorum.ts";
 import type { NodePod, ObservedSet } from "./nodePods.ts";
 
 export interface RepairPlan {
-  /** Pods that are not ready and that the deployment replaces before any healthy node stops. */
+  /** Pods that are stuck and that the deployment replaces before any healthy node stops. */
   readonly pods: readonly string[];
   /** The node ids of the brokers and controllers among them. */
   readonly nodeIds: readonly number[];
@@ -30,31 +30,40 @@ export const NO_REPAIR: RepairPlan = {
 
 const unready = ({ pods, replicas }: ObservedSet): NodePod[] =>
   pods.filter(({ ready, ordinal }) => !ready && ordinal < replicas);
-const replaced = (set: ObservedSet): NodePod[] => unready(set).filter(({ outdated }) => outdated);
-const restarts = ({ pods }: ObservedSet): boolean => pods.some(({ outdated }) => outdated);
+const restarts = ({ pods }: ObservedSet): boolean => pods.some(({ mayRestart }) => mayRestart);
+const isBroken = ({ failing, unschedulable }: NodePod): boolean => failing || unschedulable;
 const names = (pods: readonly NodePod[]): string => pods.map(({ name }) => name).join(", ");
+
+/** Whether so many voters are broken that the others cannot form a quorum. */
+const blocksQuorum = ({ votes, pods }: ObservedSet): boolean =>
+  votes && pods.some(isBroken) && pods.filter((pod) => !isBroken(pod)).length < majority(pods.length);
+
+/** Outdated pods that will not become ready by themselves. A pod that is only starting may be recovering its logs, and is given time. */
+function replaced(set: ObservedSet, sets: readonly ObservedSet[]): NodePod[] {
+  // Voters never wait for a StatefulSet that is updated after their own.
+  const waitsForVoters = sets.slice(0, sets.indexOf(set) + 1).some(blocksQuorum);
+  return unready(set).filter((pod) => pod.outdated && (isBroken(pod) || waitsForVoters));
+}
 
 /** @param sets in the order in which the deployment updates them */
 export function planRepair(sets: readonly ObservedSet[]): RepairPlan {
   const obstacles = sets.flatMap((set, index) => obstaclesIn(set, sets.slice(index + 1)));
-  const repaired = sets.filter((set) => replaced(set).length > 0);
+  const repaired = sets.filter((set) => replaced(set, sets).length > 0);
   if (obstacles.length > 0 || repaired.length === 0) {
     const isFailing = sets.some((set) => unready(set).some(({ failing }) => failing));
     return { ...NO_REPAIR, obstacles: isFailing ? obstacles : [] };
   }
   return {
-    pods: repaired.flatMap(replaced).map(({ name }) => name),
-    nodeIds: repaired.flatMap(replacedNodeIds),
+    pods: repaired.flatMap((set) => replaced(set, sets)).map(({ name }) => name),
+    nodeIds: repaired.flatMap((set) => nodeIdsOf(set, replaced(set, sets))),
     restoresQuorum: repaired.some(({ votes }) => votes),
     restoresEnsemble: repaired.some(({ role }) => role === "zookeeper"),
     obstacles: [],
   };
 }
 
-function replacedNodeIds(set: ObservedSet): number[] {
-  const { role } = set;
-  return role === "zookeeper" ? [] : replaced(set).map(({ ordinal }) => nodeIdBase(role) + ordinal);
-}
+const nodeIdsOf = ({ role }: ObservedSet, pods: readonly NodePod[]): number[] =>
+  role === "zookeeper" ? [] : pods.map(({ ordinal }) => nodeIdBase(role) + ordinal);
 
 function obstaclesIn(set: ObservedSet, later: readonly ObservedSet[]): string[] {
   const down = unready(set);
@@ -70,29 +79,37 @@ function obstaclesIn(set: ObservedSet, later: readonly ObservedSet[]): string[] 
       `the deployment does not change ${names(untouched)}, and would restart the ${next.role} while that is down`,
     ];
   }
-  const stoppedFirst = set.pods.filter(({ ordinal, serving }) => serving && ordinal > lowest.ordinal);
-  if (!restarts(set) || stoppedFirst.length === 0 || hasLostQuorum(set)) return [];
+  const stoppedFirst = set.pods.filter(
+    ({ ordinal, serving, mayRestart }) => serving && mayRestart && ordinal > lowest.ordinal,
+  );
+  if (stoppedFirst.length === 0 || mayStopVoter(set)) return [];
   return [`Kubernetes would stop ${names(stoppedFirst)} before it replaces ${lowest.name}, which is down`];
 }
 
-/** Without a majority, the remaining voters accept no changes, so stopping one of them loses nothing more. */
-const hasLostQuorum = ({ votes, pods }: ObservedSet): boolean =>
-  votes && pods.filter(({ serving }) => serving).length < majority(pods.length);
+/**
+ * Without a majority, the remaining voters accept no changes, so stopping a dedicated voter loses nothing more. A combined node still
+ * serves its partitions, so it may stop only if the deployment is likely to bring the other nodes back.
+ */
+function mayStopVoter({ role, votes, pods }: ObservedSet): boolean {
+  const down = pods.filter(({ serving }) => !serving);
+  if (!votes || pods.length - down.length >= majority(pods.length)) return false;
+  return role !== "brokers" || down.every(({ failing, outdated }) => failing && outdated);
+}
 
 /**
  * The pods to delete once the StatefulSet has the planned template. The StatefulSet controller replaces one pod and waits until it is
  * ready, which a voter never is while the majority is down. Some releases of Kubernetes do not replace a pod that is not ready at all.
  */
-export function stuckPods(set: ObservedSet): NodePod[] {
+export function stuckPods(set: ObservedSet, sets: readonly ObservedSet[]): NodePod[] {
   if (set.plannedRevision === undefined) return [];
   const down = unready(set);
-  return down.filter(({ uid, terminating, revision, serving, failing }) => {
+  return replaced(set, sets).filter(({ uid, terminating, revision, serving, failing }) => {
     if (uid === undefined || terminating || revision === set.plannedRevision) return false;
     // A server that runs beside a failing container still counts for its partitions, so all its peers must be ready.
     return !serving || (failing && down.length === 1);
   });
 }
 
-/** Whether a pod is down with a template that the deployment has yet to replace. */
+/** Whether a pod is down with a template that the deployment has yet to replace. A pod that is starting counts, because it may still fail. */
 export const awaitsRepair = (set: ObservedSet): boolean =>
-  replaced(set).some(({ uid, terminating }) => uid !== undefined && !terminating);
+  unready(set).some(({ outdated, uid, terminating }) => outdated && uid !== undefined && !terminating);
