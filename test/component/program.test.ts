@@ -201,7 +201,7 @@ describe("a change", function () {
     const change = engineConfig("dev", { "kafka-platform:kafka": { heap: "264m" } });
     const { outputs } = await runProgram(engineConfig("dev"));
     const jobs = (run: Awaited<ReturnType<typeof runProgram>>) =>
-      ["preflight-check", "settle-run"].map((name) => at(run.one("Job", name), "metadata.name"));
+      ["preflight-check", "preflight-repair", "settle-run"].map((name) => at(run.one("Job", name), "metadata.name"));
     const record = (run: Awaited<ReturnType<typeof runProgram>>) =>
       run.one("Stash", "steps").inputs["input"] as RolloutRecord;
     const cutShort = await runProgram(change, [], outputs);

@@ -52,9 +52,13 @@ describe("additions to pods", () => {
       };
     });
     const found = workloads({ ...ALL_PARTS, additions }).map(({ template }) => template);
-    // The preflight and the repair Job carry fingerprints of the nodes' templates, which the additions change.
+    // The preflight and the repair Job carry the fingerprints and metadata keys of the nodes' templates, which the additions change.
     const comparable = (templates: object): unknown =>
-      JSON.parse(JSON.stringify(templates).replaceAll(/(?<=\\"template\\":\\")[0-9a-f]{8}/g, ""));
+      JSON.parse(
+        JSON.stringify(templates)
+          .replaceAll(/(?<=\\"template\\":\\")[0-9a-f]{8}/g, "")
+          .replaceAll(/(?<=\\"metadataKeys\\":)\{[^}]*\}/g, ""),
+      );
     assert.deepEqual(comparable(found), comparable(expected));
   });
 

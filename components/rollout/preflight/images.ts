@@ -103,9 +103,9 @@ export async function imageProblems(
     }
   } finally {
     // This also removes the pod of an earlier check that was killed.
-    await ask(() => scale(api, 0)).catch((error: unknown) =>
-      out.line(`Warning: Deployment ${IMAGE_CHECK} was not scaled to zero (${explain(error)}).`),
-    );
+    await ask(() => scale(api, 0)).catch((error: unknown) => {
+      out.line(`Warning: Deployment ${IMAGE_CHECK} was not scaled to zero (${explain(error)}).`);
+    });
   }
 }
 

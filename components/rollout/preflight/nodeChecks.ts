@@ -31,8 +31,9 @@ export function nodeChecks(
   wait: number = API_WAIT_MS,
 ): NodeChecks {
   let isAvailable = true;
-  const warn = (skipped: string, error: unknown): void =>
+  const warn = (skipped: string, error: unknown): void => {
     out.line(`Warning: ${skipped} (${explain(error)}). The preflight needs its Role and egress to the API server.`);
+  };
   async function observe(): Promise<ObservedSet[] | undefined> {
     if (!isAvailable) return undefined;
     try {

@@ -1072,7 +1072,7 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: prod
-              kafka-platform/image-check: cd3db04e
+              kafka-platform/image-check: abccac55
               kafka-platform/system: amazon-api
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
@@ -1088,7 +1088,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -1106,7 +1106,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -1124,7 +1124,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -1158,7 +1158,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-85961aac
+        name: kafka-agent-image-e2b6100a
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1193,7 +1193,7 @@ resources:
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
-            activeDeadlineSeconds: 300
+            activeDeadlineSeconds: 600
             automountServiceAccountToken: false
             containers:
               - name: check-the-setting-agent-image
@@ -1246,7 +1246,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-8852c615
+        name: kafka-preflight-105009ea
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1288,7 +1288,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.amazon-api.svc.cluster.local","leaving":"kafka-3.kafka-headless.amazon-api.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-1.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-2.zookeeper.amazon-api.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"b7eabfa3"},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"f35a1d71"}],"imageCheck":{"digest":"cd3db04e","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
+                  - '{"replicas":3,"discovery":"kafka-headless.amazon-api.svc.cluster.local","leaving":"kafka-3.kafka-headless.amazon-api.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-1.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-2.zookeeper.amazon-api.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"589c07a8","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"905fc2ea","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"abccac55","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                 env:
@@ -1362,6 +1362,9 @@ resources:
     dependsOn:
       - namespace
       - preflight-check
+      - preflight-repair-account
+      - preflight-repair-binding
+      - preflight-repair-role
     deleteBeforeReplace: true
     customTimeouts:
       create: 1020s
@@ -1369,7 +1372,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-repair-a5de0335
+        name: kafka-repair-4c8b8872
         namespace: amazon-api
         annotations:
           pulumi.com/skipAwait: "true"
@@ -1411,7 +1414,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - repair
-                  - '{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"b7eabfa3"},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"f35a1d71"}]}'
+                  - '{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"589c07a8","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"905fc2ea","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
                   - --timeout
                   - 900000ms
                 env:
@@ -1453,7 +1456,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-repair
             volumes:
               - name: program
                 configMap:
@@ -1496,6 +1499,78 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: amazon-api
       automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-repair
+        namespace: amazon-api
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: amazon-api
+      automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-repair
+        namespace: amazon-api
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: amazon-api
+      rules:
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resources:
+            - controllerrevisions
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - zookeeper
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - zookeeper-0
+            - zookeeper-1
+            - zookeeper-2
+            - kafka-0
+            - kafka-1
+            - kafka-2
+          resources:
+            - pods
+          verbs:
+            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
     parent: preflight
     provider: kubernetes
@@ -1521,7 +1596,6 @@ resources:
             - pods
           verbs:
             - get
-            - list
         - apiGroups:
             - apps
           resources:
@@ -1538,6 +1612,12 @@ resources:
           verbs:
             - get
         - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - list
+        - apiGroups:
             - apps
           resourceNames:
             - kafka-image-check
@@ -1553,19 +1633,6 @@ resources:
             - deployments/scale
           verbs:
             - patch
-        - apiGroups:
-            - ""
-          resourceNames:
-            - zookeeper-0
-            - zookeeper-1
-            - zookeeper-2
-            - kafka-0
-            - kafka-1
-            - kafka-2
-          resources:
-            - pods
-          verbs:
-            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
     parent: preflight
     provider: kubernetes
@@ -1592,6 +1659,33 @@ resources:
       subjects:
         - kind: ServiceAccount
           name: kafka-preflight
+          namespace: amazon-api
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-repair-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-repair
+        namespace: amazon-api
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: amazon-api
+      roleRef:
+        kind: Role
+        name: kafka-repair
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-repair
           namespace: amazon-api
   kafka:index:KafkaPreflight::preflight:
     dependsOn:

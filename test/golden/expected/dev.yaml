@@ -2176,7 +2176,7 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: dev
-              kafka-platform/image-check: 28bf5cdc
+              kafka-platform/image-check: 74a62e63
               kafka-platform/system: selfmonitor
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
@@ -2192,7 +2192,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -2210,7 +2210,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -2244,7 +2244,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-a17194df
+        name: kafka-agent-image-cd93ba6d
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2279,7 +2279,7 @@ resources:
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
-            activeDeadlineSeconds: 300
+            activeDeadlineSeconds: 600
             automountServiceAccountToken: false
             containers:
               - name: check-the-setting-agent-image
@@ -2332,7 +2332,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-ea9c63e3
+        name: kafka-preflight-97f968f2
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2374,7 +2374,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":1,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-1.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka","role":"brokers","replicas":1,"votes":true,"template":"ffc12e5c"}],"imageCheck":{"digest":"28bf5cdc","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
+                  - '{"replicas":1,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-1.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka","role":"brokers","replicas":1,"votes":true,"template":"c9df01bd","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"74a62e63","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                 env:
@@ -2448,6 +2448,9 @@ resources:
     dependsOn:
       - namespace
       - preflight-check
+      - preflight-repair-account
+      - preflight-repair-binding
+      - preflight-repair-role
     deleteBeforeReplace: true
     customTimeouts:
       create: 1020s
@@ -2455,7 +2458,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-repair-f166d05f
+        name: kafka-repair-4a62487e
         namespace: kafka
         annotations:
           pulumi.com/skipAwait: "true"
@@ -2497,7 +2500,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - repair
-                  - '{"sets":[{"name":"kafka","role":"brokers","replicas":1,"votes":true,"template":"ffc12e5c"}]}'
+                  - '{"sets":[{"name":"kafka","role":"brokers","replicas":1,"votes":true,"template":"c9df01bd","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
                   - --timeout
                   - 900000ms
                 env:
@@ -2539,7 +2542,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-repair
             volumes:
               - name: program
                 configMap:
@@ -2582,6 +2585,72 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: selfmonitor
       automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: selfmonitor
+      automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: selfmonitor
+      rules:
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resources:
+            - controllerrevisions
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-0
+          resources:
+            - pods
+          verbs:
+            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
     parent: preflight
     provider: kubernetes
@@ -2607,7 +2676,6 @@ resources:
             - pods
           verbs:
             - get
-            - list
         - apiGroups:
             - apps
           resources:
@@ -2622,6 +2690,12 @@ resources:
             - statefulsets
           verbs:
             - get
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - list
         - apiGroups:
             - apps
           resourceNames:
@@ -2638,14 +2712,6 @@ resources:
             - deployments/scale
           verbs:
             - patch
-        - apiGroups:
-            - ""
-          resourceNames:
-            - kafka-0
-          resources:
-            - pods
-          verbs:
-            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
     parent: preflight
     provider: kubernetes
@@ -2672,6 +2738,33 @@ resources:
       subjects:
         - kind: ServiceAccount
           name: kafka-preflight
+          namespace: kafka
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-repair-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: selfmonitor
+      roleRef:
+        kind: Role
+        name: kafka-repair
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-repair
           namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:

@@ -3681,7 +3681,7 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: prod
-              kafka-platform/image-check: cd3db04e
+              kafka-platform/image-check: abccac55
               kafka-platform/system: selfmonitor
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
@@ -3697,7 +3697,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -3715,7 +3715,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -3733,7 +3733,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -3767,7 +3767,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-05da5071
+        name: kafka-agent-image-46d8a0c1
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3802,7 +3802,7 @@ resources:
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
-            activeDeadlineSeconds: 300
+            activeDeadlineSeconds: 600
             automountServiceAccountToken: false
             containers:
               - name: check-the-setting-agent-image
@@ -3855,7 +3855,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-489b6753
+        name: kafka-preflight-fb50600c
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3897,7 +3897,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"f14a0805"},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"910a8270"}],"imageCheck":{"digest":"cd3db04e","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
+                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"10e98bb6","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"8932718c","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"abccac55","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                   - --client-config
@@ -3979,6 +3979,9 @@ resources:
     dependsOn:
       - namespace
       - preflight-check
+      - preflight-repair-account
+      - preflight-repair-binding
+      - preflight-repair-role
     deleteBeforeReplace: true
     customTimeouts:
       create: 1020s
@@ -3986,7 +3989,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-repair-875fc5e7
+        name: kafka-repair-a1a32203
         namespace: kafka
         annotations:
           pulumi.com/skipAwait: "true"
@@ -4028,7 +4031,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - repair
-                  - '{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"f14a0805"},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"910a8270"}]}'
+                  - '{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"10e98bb6","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"8932718c","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
                   - --timeout
                   - 900000ms
                 env:
@@ -4070,7 +4073,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-repair
             volumes:
               - name: program
                 configMap:
@@ -4113,6 +4116,80 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      rules:
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resources:
+            - controllerrevisions
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - zookeeper
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - zookeeper-0
+            - zookeeper-1
+            - zookeeper-2
+            - kafka-0
+            - kafka-1
+            - kafka-2
+            - kafka-3
+            - kafka-4
+          resources:
+            - pods
+          verbs:
+            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
     parent: preflight
     provider: kubernetes
@@ -4138,7 +4215,6 @@ resources:
             - pods
           verbs:
             - get
-            - list
         - apiGroups:
             - apps
           resources:
@@ -4155,6 +4231,12 @@ resources:
           verbs:
             - get
         - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - list
+        - apiGroups:
             - apps
           resourceNames:
             - kafka-image-check
@@ -4170,21 +4252,6 @@ resources:
             - deployments/scale
           verbs:
             - patch
-        - apiGroups:
-            - ""
-          resourceNames:
-            - zookeeper-0
-            - zookeeper-1
-            - zookeeper-2
-            - kafka-0
-            - kafka-1
-            - kafka-2
-            - kafka-3
-            - kafka-4
-          resources:
-            - pods
-          verbs:
-            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
     parent: preflight
     provider: kubernetes
@@ -4211,6 +4278,33 @@ resources:
       subjects:
         - kind: ServiceAccount
           name: kafka-preflight
+          namespace: kafka
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-repair-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      roleRef:
+        kind: Role
+        name: kafka-repair
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-repair
           namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:

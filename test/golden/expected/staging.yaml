@@ -3251,7 +3251,7 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: staging
-              kafka-platform/image-check: 28bf5cdc
+              kafka-platform/image-check: 74a62e63
               kafka-platform/system: selfmonitor
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
@@ -3267,7 +3267,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -3285,7 +3285,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -3319,7 +3319,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-a02a8601
+        name: kafka-agent-image-8b9e86f3
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3354,7 +3354,7 @@ resources:
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
-            activeDeadlineSeconds: 300
+            activeDeadlineSeconds: 600
             automountServiceAccountToken: false
             containers:
               - name: check-the-setting-agent-image
@@ -3407,7 +3407,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-f0fa2483
+        name: kafka-preflight-a1034389
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3449,7 +3449,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"c9fdd277"},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"19e33a6c"}],"imageCheck":{"digest":"28bf5cdc","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"f5091476","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"d6943367","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"74a62e63","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                 env:
@@ -3523,6 +3523,9 @@ resources:
     dependsOn:
       - namespace
       - preflight-check
+      - preflight-repair-account
+      - preflight-repair-binding
+      - preflight-repair-role
     deleteBeforeReplace: true
     customTimeouts:
       create: 1020s
@@ -3530,7 +3533,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-repair-dd625085
+        name: kafka-repair-e8b775a4
         namespace: kafka
         annotations:
           pulumi.com/skipAwait: "true"
@@ -3572,7 +3575,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - repair
-                  - '{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"c9fdd277"},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"19e33a6c"}]}'
+                  - '{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"f5091476","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"d6943367","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
                   - --timeout
                   - 900000ms
                 env:
@@ -3614,7 +3617,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-repair
             volumes:
               - name: program
                 configMap:
@@ -3657,6 +3660,78 @@ resources:
           kafka-platform/environment: staging
           kafka-platform/system: selfmonitor
       automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      rules:
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resources:
+            - controllerrevisions
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-controller-0
+            - kafka-controller-1
+            - kafka-controller-2
+            - kafka-0
+            - kafka-1
+            - kafka-2
+          resources:
+            - pods
+          verbs:
+            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
     parent: preflight
     provider: kubernetes
@@ -3682,7 +3757,6 @@ resources:
             - pods
           verbs:
             - get
-            - list
         - apiGroups:
             - apps
           resources:
@@ -3699,6 +3773,12 @@ resources:
           verbs:
             - get
         - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - list
+        - apiGroups:
             - apps
           resourceNames:
             - kafka-image-check
@@ -3714,19 +3794,6 @@ resources:
             - deployments/scale
           verbs:
             - patch
-        - apiGroups:
-            - ""
-          resourceNames:
-            - kafka-controller-0
-            - kafka-controller-1
-            - kafka-controller-2
-            - kafka-0
-            - kafka-1
-            - kafka-2
-          resources:
-            - pods
-          verbs:
-            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
     parent: preflight
     provider: kubernetes
@@ -3753,6 +3820,33 @@ resources:
       subjects:
         - kind: ServiceAccount
           name: kafka-preflight
+          namespace: kafka
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-repair-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: selfmonitor
+      roleRef:
+        kind: Role
+        name: kafka-repair
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-repair
           namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:

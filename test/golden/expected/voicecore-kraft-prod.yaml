@@ -2030,7 +2030,7 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: prod
-              kafka-platform/image-check: 28bf5cdc
+              kafka-platform/image-check: 74a62e63
               kafka-platform/system: voicecore
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
@@ -2046,7 +2046,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -2064,7 +2064,7 @@ resources:
                     memory: 256Mi
                   requests:
                     cpu: "0"
-                    ephemeral-storage: 128Mi
+                    ephemeral-storage: "0"
                     memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
@@ -2098,7 +2098,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-ca6549da
+        name: kafka-agent-image-9e8d8049
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2133,7 +2133,7 @@ resources:
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
-            activeDeadlineSeconds: 300
+            activeDeadlineSeconds: 600
             automountServiceAccountToken: false
             containers:
               - name: check-the-setting-agent-image
@@ -2186,7 +2186,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-b763e7d3
+        name: kafka-preflight-c40f120c
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2228,7 +2228,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-kraft-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0,1,2],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-kraft","role":"brokers","replicas":3,"votes":true,"template":"d6f586f1"}],"imageCheck":{"digest":"28bf5cdc","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-kraft-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0,1,2],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-kraft","role":"brokers","replicas":3,"votes":true,"template":"2df1bda9","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"74a62e63","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image"}],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                 env:
@@ -2302,6 +2302,9 @@ resources:
     dependsOn:
       - namespace
       - preflight-check
+      - preflight-repair-account
+      - preflight-repair-binding
+      - preflight-repair-role
     deleteBeforeReplace: true
     customTimeouts:
       create: 1020s
@@ -2309,7 +2312,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-repair-b17c2ab4
+        name: kafka-repair-ee204919
         namespace: kafka
         annotations:
           pulumi.com/skipAwait: "true"
@@ -2351,7 +2354,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - repair
-                  - '{"sets":[{"name":"kafka-kraft","role":"brokers","replicas":3,"votes":true,"template":"d6f586f1"}]}'
+                  - '{"sets":[{"name":"kafka-kraft","role":"brokers","replicas":3,"votes":true,"template":"2df1bda9","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
                   - --timeout
                   - 900000ms
                 env:
@@ -2393,7 +2396,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-repair
             volumes:
               - name: program
                 configMap:
@@ -2436,6 +2439,74 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: voicecore
       automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: voicecore
+      automountServiceAccountToken: false
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: voicecore
+      rules:
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resources:
+            - controllerrevisions
+          verbs:
+            - get
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-kraft
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-kraft-0
+            - kafka-kraft-1
+            - kafka-kraft-2
+          resources:
+            - pods
+          verbs:
+            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
     parent: preflight
     provider: kubernetes
@@ -2461,7 +2532,6 @@ resources:
             - pods
           verbs:
             - get
-            - list
         - apiGroups:
             - apps
           resources:
@@ -2476,6 +2546,12 @@ resources:
             - statefulsets
           verbs:
             - get
+        - apiGroups:
+            - ""
+          resources:
+            - pods
+          verbs:
+            - list
         - apiGroups:
             - apps
           resourceNames:
@@ -2492,16 +2568,6 @@ resources:
             - deployments/scale
           verbs:
             - patch
-        - apiGroups:
-            - ""
-          resourceNames:
-            - kafka-kraft-0
-            - kafka-kraft-1
-            - kafka-kraft-2
-          resources:
-            - pods
-          verbs:
-            - delete
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
     parent: preflight
     provider: kubernetes
@@ -2528,6 +2594,33 @@ resources:
       subjects:
         - kind: ServiceAccount
           name: kafka-preflight
+          namespace: kafka
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - preflight-repair-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-repair
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: voicecore
+      roleRef:
+        kind: Role
+        name: kafka-repair
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-repair
           namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
