@@ -2,7 +2,7 @@
 import type { types } from "@pulumi/kubernetes";
 import { seconds } from "../shared/availability.ts";
 import { shortDigest } from "../shared/digest.ts";
-import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
+import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
 import { apiAccountObjects, apiRuntime, roleObjects } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject, jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
 import { IMAGE_CHECK, type Labels, selector, WITHOUT_MESH } from "../shared/labels.ts";
@@ -177,6 +177,8 @@ function agentImageJob({ agent, labels, deadline }: NodeCheckArgs): PlatformObje
     serviceAccountName: agent.serviceAccount,
     restartPolicy: "Never",
     activeDeadlineSeconds: AGENT_PULL_SECONDS,
+    // Additions to the Jobs may mount the volumes that all of them have. The kubelet ignores a volume that nothing mounts.
+    volumes: agentPod(agent, { role: "", args: [], brokers: "", inputs: {} }).volumes ?? [],
     containers: [
       {
         ...hardenedContainer,

@@ -9,11 +9,10 @@ const settingsWith = (replicas: number) => load({ preset: "none", kafka: { repli
 const THREE = settingsWith(3);
 const REPLICAS = { "f:spec": { "f:replicas": {} } };
 
-const live = (kind: LiveObject["kind"], name: string, manager: string, fieldsV1: object, body: object): LiveObject => ({
-  kind,
-  metadata: { name, managedFields: [{ manager, fieldsV1 }] },
-  ...body,
-});
+const live = (kind: LiveObject["kind"], name: string, manager: string, fieldsV1: object, body: object): LiveObject => {
+  const object: unknown = { kind, metadata: { name, managedFields: [{ manager, fieldsV1 }] }, ...body };
+  return object as LiveObject;
+};
 const brokers = (replicas: number, manager = "kubectl") =>
   live("StatefulSet", "kafka", manager, REPLICAS, { spec: { replicas } });
 

@@ -39,7 +39,8 @@ describe("a stack with thousands of topics", () => {
     const often = RULES.flatMap((rule) => {
       reads = 0;
       rule.check(watched, { ...context, parsed: watched as never });
-      return reads > 10 * count ? [`${rule.id}: ${reads / count} times`] : [];
+      // The first rule that reads the objects pays for building them, including the pod templates for the preflight.
+      return reads > 15 * count ? [`${rule.id}: ${reads / count} times`] : [];
     });
     assert.deepEqual(often, []);
   });

@@ -7357,7 +7357,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-23c91fb9
+        name: kafka-agent-image-31a2dd76
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -7427,6 +7427,16 @@ resources:
               seccompProfile:
                 type: RuntimeDefault
             serviceAccountName: kafka-agent
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
     parent: preflight
     provider: kubernetes

@@ -2244,7 +2244,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-cd93ba6d
+        name: kafka-agent-image-bedb886a
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2314,6 +2314,13 @@ resources:
               seccompProfile:
                 type: RuntimeDefault
             serviceAccountName: kafka-agent
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
     parent: preflight
     provider: kubernetes

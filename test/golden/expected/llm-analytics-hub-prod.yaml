@@ -3255,7 +3255,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-325f00eb
+        name: kafka-agent-image-754a9b4c
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3326,6 +3326,16 @@ resources:
               seccompProfile:
                 type: RuntimeDefault
             serviceAccountName: kafka-agent
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
     parent: preflight
     provider: kubernetes

@@ -3767,7 +3767,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-46d8a0c1
+        name: kafka-agent-image-79f2b855
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3837,6 +3837,16 @@ resources:
               seccompProfile:
                 type: RuntimeDefault
             serviceAccountName: kafka-agent
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
     parent: preflight
     provider: kubernetes

@@ -3319,7 +3319,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-8b9e86f3
+        name: kafka-agent-image-116ee8ec
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3389,6 +3389,13 @@ resources:
               seccompProfile:
                 type: RuntimeDefault
             serviceAccountName: kafka-agent
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
     parent: preflight
     provider: kubernetes

@@ -2131,7 +2131,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-9e8d8049
+        name: kafka-agent-image-e597b45a
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2201,6 +2201,13 @@ resources:
               seccompProfile:
                 type: RuntimeDefault
             serviceAccountName: kafka-agent
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-check:
     parent: preflight
     provider: kubernetes
