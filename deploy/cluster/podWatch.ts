@@ -15,9 +15,9 @@ export interface PodWatch {
 
 /**
  * @param look looks at the pods in these namespaces
- * @param tell gets as a warning each pod that is stuck, once, when a second look has found it too: an autoscaler's new node takes a
- * while. A failed pull and a container that ran out of memory are reported at the first look. And as information, whenever it changes, how far topics are and which pods are not ready: the provider's last word may be of one
- * that is by now.
+ * @param tell receives one warning for each stuck pod. A failed pull or an OOMKilled container is reported at once, and other problems
+ * at the second check, because an autoscaler needs time to add a node. It also receives the progress of topics and the pods that are
+ * not ready whenever these change, because the provider's last message may be out of date.
  */
 export function podWatch(
   look: (namespaces: readonly string[]) => Promise<PodLook>,
