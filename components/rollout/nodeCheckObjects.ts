@@ -178,7 +178,7 @@ function agentImageJob({ agent, labels, deadline }: NodeCheckArgs): PlatformObje
     restartPolicy: "Never",
     activeDeadlineSeconds: AGENT_PULL_SECONDS,
     // Additions to the Jobs may mount the volumes that all of them have. The kubelet ignores a volume that nothing mounts.
-    volumes: agentPod(agent, { role: "", args: [], brokers: "", inputs: {} }).volumes ?? [],
+    volumes: agentPod({ ...agent, login: undefined }, { role: "", args: [], brokers: "", inputs: {} }).volumes ?? [],
     containers: [
       {
         ...hardenedContainer,

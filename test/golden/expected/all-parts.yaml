@@ -7357,7 +7357,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-31a2dd76
+        name: kafka-agent-image-1cdb6dd2
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -7431,9 +7431,6 @@ resources:
               - name: program
                 configMap:
                   name: kafka-agent-00000000
-              - name: secrets-0
-                secret:
-                  secretName: kafka-admin
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi

@@ -3255,7 +3255,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-754a9b4c
+        name: kafka-agent-image-6f1922b9
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3330,9 +3330,6 @@ resources:
               - name: program
                 configMap:
                   name: kafka-agent-00000000
-              - name: secrets-0
-                secret:
-                  secretName: kafka-admin
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi

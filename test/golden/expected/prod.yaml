@@ -4598,7 +4598,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-agent-image-79f2b855
+        name: kafka-agent-image-0b995337
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4672,9 +4672,6 @@ resources:
               - name: program
                 configMap:
                   name: kafka-agent-00000000
-              - name: secrets-0
-                secret:
-                  secretName: kafka-admin
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
