@@ -1,9 +1,11 @@
 /** A role of the agent, run for a command with the admin's login, in a pod like that of the stack's reconcile Job. */
+
 import type { V1PodSpec } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { EXIT } from "../../components/shared/runtime/exit.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { agentPodOf, type PodRun } from "./cluster.ts";
+import { splitJobLog } from "./jobReport.ts";
 import { commandOf } from "./roleCommand.ts";
 
 export interface StackPlace {
@@ -34,7 +36,7 @@ export async function adminPod(
 export function reportOf({ log, exitCode }: PodRun): unknown {
   if (exitCode === EXIT.usage && log.includes("unknown command"))
     throw new Error("The stack runs the agent of an earlier release, which lacks this command: run `up` first.");
-  const report = JSON.parse(/^\{$[\s\S]*?^\}$/m.exec(log)?.[0] ?? "{}") as { outcome?: string; message?: string };
+  const report = (splitJobLog(log).report ?? {}) as { outcome?: string; message?: string };
   if (report.outcome === undefined || report.outcome === "failed")
     throw new Error(`The Job has failed: ${report.message ?? log.split("\n").slice(-10).join("\n")}`);
   return report;

@@ -1,4 +1,5 @@
 /** Runs of the role `balance` in a stack's cluster: Jobs made from its CronJob, so they go on when the command ends. */
+
 import { ApiException, type V1Job } from "@kubernetes/client-node";
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
 import type { BalanceOrder } from "../../components/balance/order.ts";
@@ -8,6 +9,7 @@ import { apiServer } from "../../stacks/apiServer/client.ts";
 import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
 import { ignoring } from "../../stacks/apiServer/retry.ts";
 import { type PodRun, runOnce, watchRun } from "./cluster.ts";
+import { splitJobLog } from "./jobReport.ts";
 
 export interface BalanceTarget {
   readonly access: ClusterAccess;
@@ -18,8 +20,6 @@ export interface BalanceTarget {
 
 const WHOLE_LOG = 1_000_000;
 const PLAN_SECONDS = 600;
-/** The report in a log, which has the lines for people too. */
-const REPORT = /^\{$[\s\S]*?(?:^\}$|$(?![\s\S]))/m;
 
 /** @throws Error where the stack is not up, or the run ends without a report */
 export async function runBalance(target: BalanceTarget, action: BalanceOrder["action"]): Promise<BalanceReport> {
@@ -82,10 +82,7 @@ async function followed(
 ): Promise<BalanceReport> {
   let said = 0;
   const heard = (log: string) => {
-    const lines = log
-      .replace(REPORT, "")
-      .split("\n")
-      .filter((line) => line !== "");
+    const { lines } = splitJobLog(log);
     for (const line of lines.slice(said)) say(line);
     said = Math.max(said, lines.length);
   };
@@ -96,8 +93,8 @@ async function followed(
   });
   if (!ended) return { outcome: "paused", reason: "its Job was deleted" };
   heard(ended.log);
-  const report = JSON.parse(REPORT.exec(ended.log)?.[0] ?? "null") as BalanceReport | { outcome: "failed" } | null;
-  if (report === null || report.outcome === "failed")
+  const report = splitJobLog(ended.log).report as BalanceReport | { outcome: "failed" } | undefined;
+  if (report === undefined || report.outcome === "failed")
     throw new Error("The balance did not get to its end. Nothing is lost: the same command goes on from here.");
   return report;
 }
