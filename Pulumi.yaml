@@ -5,7 +5,7 @@ runtime:
   options:
     # deploy/program.mjs sees to it, and sooner.
     typescript: false
-# Read from 3.219 on; older ones are told by stacks/lastUp/engineCalls.ts.
+# Read from 3.219 on; older ones are told by stacks/state/engineCalls.ts.
 requiredPulumiVersion: ">=3.217.0"
 # Every key of a stack file, as `kafka-platform:<key>`, written by `npm run schema`. An empty default says nothing: the value comes from the
 # preset, its environment and the components' defaults, and a stack's mapping is merged over them key by key.

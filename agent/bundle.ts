@@ -1,7 +1,7 @@
 /**
- * The agent as one file that a stock Node image runs: built when the program runs, carried in a ConfigMap.
- * The client library needs all three of: ESM (it reads import.meta.url as it loads), its WebAssembly inlined, and a
- * `require` for a CommonJS dependency.
+ * Bundles the agent into one file that a stock Node.js image can run. The bundle is built when the Pulumi program runs
+ * and is delivered in a ConfigMap. The Kafka client library needs ESM output (it reads import.meta.url on load),
+ * inlined WebAssembly, and a `require` for one CommonJS dependency.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync } from "node:fs";
@@ -9,77 +9,81 @@ import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type Bundled, kept } from "./bundleCache.ts";
+import { type BuildResult, cachedBuild } from "./bundleCache.ts";
 import { componentsWithJobs } from "./components.ts";
-import { pack } from "./pack.ts";
+import { packSelfExtracting } from "./pack.ts";
 
-/** One program as one file. */
-export interface Bundle {
-  /** ESM source for Node 22 or newer; the file has to be named `*.mjs`. */
+/** A program bundled into a single file. */
+export interface ProgramBundle {
+  /** ESM source for Node.js 22 or newer. The file must have the extension `.mjs`. */
   readonly code: string;
-  /** SHA-256 in hex of `code`, before it was packed: equal sources and packages give equal digests. */
+  /** The hex SHA-256 of `code` before compression. The same sources and packages always give the same digest. */
   readonly digest: string;
 }
 
-/** Everything that runs in the cluster beside Kafka itself. */
-export interface Programs {
-  /** The agent's roles that run as Jobs. */
-  readonly agent: Bundle;
-  /** What stands beside every Kafka node. */
-  readonly sidecar: Bundle;
-  /** What fetches plugins of Kafka Connect. */
-  readonly fetcher: Bundle;
-  /** Jar by which nodes tell their metrics, in base64. */
+/** The platform's own programs that run in the cluster. */
+export interface BundledPrograms {
+  /** The agent, whose commands run as Jobs. */
+  readonly agent: ProgramBundle;
+  /** The sidecar that runs next to every Kafka node. */
+  readonly sidecar: ProgramBundle;
+  /** The program that downloads Kafka Connect plugins. */
+  readonly fetcher: ProgramBundle;
+  /** The jar of the metrics reporter that Kafka nodes load, in base64. */
   readonly reporter: string;
 }
 
-const SELF = fileURLToPath(import.meta.url);
-/** A release's archive has the programs ready in this file, and neither their sources nor the bundler. */
-export const PREBUILT = "programs.json";
-const PACKER = join(dirname(SELF), `pack${extname(SELF)}`);
-const COMPONENTS = join(dirname(SELF), "..", "components");
-const REPORTER = new URL("../components/monitoring/reporter/reporter.jar", import.meta.url);
-/** Where tools keep what they can make anew; `npm ci` empties it. */
-const CACHE = join(dirname(SELF), "..", "node_modules", ".cache", "kafka-platform");
+const THIS_FILE = fileURLToPath(import.meta.url);
+/** A release archive ships the finished bundles in this file, and contains neither their sources nor the bundler. */
+export const PREBUILT_PROGRAMS_FILE = "programs.json";
+const PACKER_FILE = join(dirname(THIS_FILE), `pack${extname(THIS_FILE)}`);
+const COMPONENTS_DIR = join(dirname(THIS_FILE), "..", "components");
+const REPORTER_JAR = new URL("../components/monitoring/reporter/reporter.jar", import.meta.url);
+/** The conventional folder for build caches. `npm ci` empties it. */
+const CACHE_DIR = join(dirname(THIS_FILE), "..", "node_modules", ".cache", "kafka-platform");
 
-/** Largest program in bytes: a ConfigMap holds 1 MiB, and has nothing else. */
-const LIMIT = 1_000_000;
+/** The size limit of a bundle. A ConfigMap holds 1 MiB, and the bundle is its only content. */
+const MAX_BUNDLE_BYTES = 1_000_000;
 
-/** @throws Error when a bundle does not build or is larger than a ConfigMap should carry */
-export async function bundlePrograms(): Promise<Programs> {
-  const prebuilt = join(dirname(SELF), PREBUILT);
-  if (existsSync(prebuilt)) return JSON.parse(await readFile(prebuilt, "utf8")) as Programs;
+/**
+ * Returns all programs, from the release archive or the cache if possible.
+ * @throws Error if a bundle fails to build or is too large for a ConfigMap
+ */
+export async function bundlePrograms(): Promise<BundledPrograms> {
+  const prebuilt = join(dirname(THIS_FILE), PREBUILT_PROGRAMS_FILE);
+  if (existsSync(prebuilt)) return JSON.parse(await readFile(prebuilt, "utf8")) as BundledPrograms;
   const [agent, sidecar, fetcher, jar] = await Promise.all([
-    kept(join(CACHE, "agent.json"), packedAgent),
-    kept(join(CACHE, "sidecar.json"), () => bundle(SIDECAR)),
-    kept(join(CACHE, "fetcher.json"), () => bundle(FETCHER)),
-    readFile(REPORTER),
+    cachedBuild(join(CACHE_DIR, "agent.json"), packedAgent),
+    cachedBuild(join(CACHE_DIR, "sidecar.json"), () => bundle(SIDECAR_ENTRY)),
+    cachedBuild(join(CACHE_DIR, "fetcher.json"), () => bundle(FETCHER_ENTRY)),
+    readFile(REPORTER_JAR),
   ]);
   return { agent, sidecar, fetcher, reporter: jar.toString("base64") };
 }
 
-const AGENT = "main.ts";
-/** Without the client library: see its protocol/wire.ts. */
-const SIDECAR = "../components/brokers/sidecar/main.ts";
-/** Apart from the agent, so that a new one restarts no worker. */
-const FETCHER = "../components/connect/fetcher/main.ts";
+const AGENT_ENTRY = "main.ts";
+/** The sidecar does not include the Kafka client library, because it implements the wire protocol itself. */
+const SIDECAR_ENTRY = "../components/brokers/job/sidecar/main.ts";
+/** The fetcher is separate from the agent, so that a new agent does not restart the Connect workers. */
+const FETCHER_ENTRY = "../components/connect/job/fetcher/main.ts";
 
-async function packedAgent(): Promise<Bundled<Bundle>> {
-  const { inputs, made } = await bundle(AGENT);
-  // A job.ts that is new changes no file that was bundled, only its folder.
-  const folders = readdirSync(COMPONENTS).map((name) => join(COMPONENTS, name));
+async function packedAgent(): Promise<BuildResult<ProgramBundle>> {
+  const { inputs, made } = await bundle(AGENT_ENTRY);
+  // Adding a job/ folder changes the component's folder but none of the bundled files, so the folders count as inputs
+  // too.
+  const folders = readdirSync(COMPONENTS_DIR).map((name) => join(COMPONENTS_DIR, name));
   return {
-    inputs: [PACKER, COMPONENTS, ...folders, ...inputs],
-    made: { ...made, code: fitting(AGENT, pack(made.code)) },
+    inputs: [PACKER_FILE, COMPONENTS_DIR, ...folders, ...inputs],
+    made: { ...made, code: assertFitsConfigMap(AGENT_ENTRY, packSelfExtracting(made.code)) },
   };
 }
 
-/** As text that can be read and run as it is. */
-export const bundleAgent = async (): Promise<Bundle> => (await bundle(AGENT)).made;
-export const bundleSidecar = async (): Promise<Bundle> => (await bundle(SIDECAR)).made;
+/** Returns the agent's bundle without compression, so that it can be read and run directly. */
+export const bundleAgent = async (): Promise<ProgramBundle> => (await bundle(AGENT_ENTRY)).made;
+export const bundleSidecar = async (): Promise<ProgramBundle> => (await bundle(SIDECAR_ENTRY)).made;
 
-async function bundle(entry: string): Promise<Bundled<Bundle>> {
-  const folder = dirname(SELF);
+async function bundle(entry: string): Promise<BuildResult<ProgramBundle>> {
+  const folder = dirname(THIS_FILE);
   const unused = join(folder, "unused.ts");
   const { build } = await import("esbuild");
   const built = await build({
@@ -110,9 +114,9 @@ async function bundle(entry: string): Promise<Bundled<Bundle>> {
         },
       },
     ],
-    // Loaded by the library where they are installed; it works without.
+    // The client library loads these packages if they are installed, and works without them.
     external: ["@node-rs/crc32", "protobufjs", "supports-color"],
-    // A short name would collide with what the minifier makes up.
+    // The name is long so that it cannot collide with the names that the minifier generates.
     banner: {
       js: "import{createRequire as __agentBundleCreateRequire}from'node:module';const require=__agentBundleCreateRequire(import.meta.url);",
     },
@@ -121,13 +125,13 @@ async function bundle(entry: string): Promise<Bundled<Bundle>> {
   const inputs = Object.keys(built.metafile.inputs).map((input) => join(folder, input));
   const made = { code, digest: createHash("sha256").update(code).digest("hex") };
   const bundler = createRequire(import.meta.url).resolve("esbuild/package.json");
-  return { inputs: [SELF, bundler, ...inputs], made };
+  return { inputs: [THIS_FILE, bundler, ...inputs], made };
 }
 
-function fitting(entry: string, code: string): string {
+function assertFitsConfigMap(entry: string, code: string): string {
   const bytes = Buffer.byteLength(code);
-  if (bytes <= LIMIT) return code;
+  if (bytes <= MAX_BUNDLE_BYTES) return code;
   throw new Error(
-    `the bundle of agent/${entry} has ${bytes} bytes, expected at most ${LIMIT}; take a dependency out of agent/`,
+    `the bundle of agent/${entry} has ${bytes} bytes, expected at most ${MAX_BUNDLE_BYTES}; take a dependency out of agent/`,
   );
 }

@@ -1,63 +1,63 @@
 /**
- * Keeps what was bundled until a file that went into it changes: bundling takes longer than all else that a preview or a rendering
- * computes.
+ * Caches a bundle until one of its input files changes, because bundling takes longer than everything else in a preview
+ * or a rendering.
  */
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 
-/** File systems take the time from the kernel's last tick, which may be so long ago. */
+/** File timestamps come from the kernel's last tick, so they can lag the clock by this much. */
 const TICK_MS = 10;
 
-/** What is kept, and by which files it holds. */
-interface Kept {
+/** A cached result, with the stamps of the files that it was built from. */
+interface CacheEntry {
   readonly stamps: Readonly<Record<string, string>>;
   readonly made: unknown;
 }
 
-/** What was made, with the files that it was made of. */
-export interface Bundled<T> {
+/** The result of a build, with its input files. */
+export interface BuildResult<T> {
   readonly inputs: readonly string[];
   readonly made: T;
 }
 
 /**
- * What `make` makes, or made for an earlier process.
- * @param file where it is kept; where nobody may write there, it is made each time
+ * Returns the result of `build`, or the result that an earlier process cached.
+ * @param file the cache file; if it is not writable, the build runs every time
  */
-export async function kept<T>(file: string, make: () => Promise<Bundled<T>>): Promise<T> {
-  const earlier = read(file) as T | undefined;
-  if (earlier !== undefined) return earlier;
-  const begin = Date.now();
-  const { inputs, made } = await make();
-  // A file that somebody saved meanwhile may have been read before.
-  if (inputs.every((input) => statSync(input).ctimeMs < begin - TICK_MS)) write(file, inputs, made);
+export async function cachedBuild<T>(file: string, build: () => Promise<BuildResult<T>>): Promise<T> {
+  const cached = readCache(file) as T | undefined;
+  if (cached !== undefined) return cached;
+  const startTime = Date.now();
+  const { inputs, made } = await build();
+  // Do not cache the result if an input was saved during the build, because the build may have read the old content.
+  if (inputs.every((input) => statSync(input).ctimeMs < startTime - TICK_MS)) writeCache(file, inputs, made);
   return made;
 }
 
-/** The time of a change of the inode tells of each new content, also where a package manager sets all other times alike. */
-function stamp(file: string): string {
+/** Uses the inode change time, which changes with every write even if a package manager resets the other timestamps. */
+function fileStamp(file: string): string {
   const { size, ctimeMs } = statSync(file);
   return `${size} ${ctimeMs}`;
 }
 
-function read(file: string): unknown {
+function readCache(file: string): unknown {
   try {
-    const { stamps, made } = JSON.parse(readFileSync(file, "utf8")) as Kept;
-    return Object.entries(stamps).every(([input, expected]) => stamp(input) === expected) ? made : undefined;
+    const { stamps, made } = JSON.parse(readFileSync(file, "utf8")) as CacheEntry;
+    return Object.entries(stamps).every(([input, expected]) => fileStamp(input) === expected) ? made : undefined;
   } catch {
     return undefined;
   }
 }
 
-function write(file: string, inputs: readonly string[], made: unknown): void {
-  const half = `${file}.${process.pid}`;
-  const stamps = Object.fromEntries(inputs.map((input) => [input, stamp(input)]));
-  const content: Kept = { stamps, made };
+function writeCache(file: string, inputs: readonly string[], made: unknown): void {
+  const tempFile = `${file}.${process.pid}`;
+  const stamps = Object.fromEntries(inputs.map((input) => [input, fileStamp(input)]));
+  const content: CacheEntry = { stamps, made };
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(half, JSON.stringify(content));
-    renameSync(half, file);
+    writeFileSync(tempFile, JSON.stringify(content));
+    renameSync(tempFile, file);
   } catch {
-    // A folder that is read-only, as in an image.
+    // The folder is read-only, for example in a container image.
   }
 }

@@ -1,24 +1,27 @@
-/** The agent's command line: it finds the roles of all components, and runs the one that is named. */
+/**
+ * Implements the agent's command line. It finds the commands of all components and runs the one that the first argument
+ * names.
+ */
 
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
-import { EXIT, type ExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
-import { duration } from "../components/shared/runtime/flags.ts";
-import { readText, securityOf, UsageError } from "../components/shared/runtime/input.ts";
-import { type Output, openOutput, type Streams } from "../components/shared/runtime/output.ts";
-import type { Role, RoleContext } from "../components/shared/runtime/role.ts";
-import { parseBrokers } from "../kafka/client/clientConfig.ts";
-import { messageOf } from "../kafka/values/words.ts";
+import type { AgentCommand, AgentCommandContext } from "../components/shared/runtime/agentCommand.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode, writeTerminationMessage } from "../components/shared/runtime/exit.ts";
+import { parseDurationFlag } from "../components/shared/runtime/flags.ts";
+import { AgentUsageError, readClientSecurity, readTextFile } from "../components/shared/runtime/input.ts";
+import { createReporter, type OutputStreams, type Reporter } from "../components/shared/runtime/reporter.ts";
+import { parseBrokerList } from "../kafka/client/clientConfig.ts";
+import { getErrorMessage } from "../kafka/values/messageText.ts";
 import { componentsWithJobs } from "./components.ts";
 
-const EXIT_CODES = `
+const EXIT_CODES_HELP = `
 Exit codes:
-  ${EXIT.ok}   done, or nothing to do
-  ${EXIT.failed}   failed; the broker's own message is printed
-  ${EXIT.drift}   drift found by a run that only checks
-  ${EXIT.refused}   refused: a change that would lose data or that Kafka cannot make; nothing was changed
-  ${EXIT.usage}  wrong arguments or unreadable input`;
+  ${AGENT_EXIT_CODES.ok}   done, or nothing to do
+  ${AGENT_EXIT_CODES.failed}   failed; the broker's own message is printed
+  ${AGENT_EXIT_CODES.drift}   drift found by a run that only checks
+  ${AGENT_EXIT_CODES.refused}   refused: a change that would lose data or that Kafka cannot make; nothing was changed
+  ${AGENT_EXIT_CODES.usage}  wrong arguments or unreadable input`;
 
-/** Flags that every role has. */
+/** The flags that every command has. */
 interface CommonFlags {
   readonly brokers: string[];
   readonly clientConfig?: string;
@@ -27,54 +30,58 @@ interface CommonFlags {
   readonly terminationLog: string;
 }
 
-export type AnyRole = Role<unknown, unknown>;
+export type AnyAgentCommand = AgentCommand<unknown, unknown>;
 
-export async function allRoles(): Promise<AnyRole[]> {
-  const jobs = componentsWithJobs().map((name) => import(`../components/${name}/job.ts`));
-  return ((await Promise.all(jobs)) as Record<string, AnyRole>[]).flatMap((job) => Object.values(job));
+export async function loadAgentCommands(): Promise<AnyAgentCommand[]> {
+  const jobs = componentsWithJobs().map((name) => import(`../components/${name}/job/index.ts`));
+  return ((await Promise.all(jobs)) as Record<string, AnyAgentCommand>[]).flatMap((job) => Object.values(job));
 }
 
 /**
- * Runs one role.
- * @param args arguments after the program's name
- * @param roles default those of all components
+ * Runs one agent command and returns its exit code.
+ * @param args the arguments after the program name
+ * @param agentCommands defaults to the commands of all components
  */
-export async function run(
+export async function runAgentCli(
   args: readonly string[],
   env: NodeJS.ProcessEnv = process.env,
-  streams: Streams = { out: process.stdout, err: process.stderr },
-  roles?: readonly AnyRole[],
-): Promise<ExitCode> {
-  let code: ExitCode = EXIT.ok;
+  streams: OutputStreams = { out: process.stdout, err: process.stderr },
+  agentCommands?: readonly AnyAgentCommand[],
+): Promise<AgentExitCode> {
+  let code: AgentExitCode = AGENT_EXIT_CODES.ok;
   const program = new Command("agent")
     .description("Keeps a Kafka cluster as it is declared, and checks it")
     .exitOverride()
     .configureOutput({ writeOut: (text) => streams.out.write(text), writeErr: (text) => streams.err.write(text) })
     .showHelpAfterError();
 
-  for (const role of roles ?? (await allRoles())) {
-    const command = declare(program, role, env);
+  for (const agentCommand of agentCommands ?? (await loadAgentCommands())) {
+    const command = declareCommand(program, agentCommand, env);
     command.action(async (...values: unknown[]) => {
       const flags = command.opts<CommonFlags>();
-      const named = Object.fromEntries(command.registeredArguments.map((one, index) => [one.name(), values[index]]));
-      const input = "order" in role ? named["order"] : { ...flags, ...named };
-      const out = openOutput(flags.json, streams);
-      code = await role.run(input, contextOf(flags, env, out), flags).catch((error: unknown) => failure(error, out));
-      if (code !== EXIT.ok) writeTerminationMessage(flags.terminationLog, out.terminationMessage);
+      const named = Object.fromEntries(
+        command.registeredArguments.map((argument, index) => [argument.name(), values[index]]),
+      );
+      const input = "withInput" in agentCommand ? named["input"] : { ...flags, ...named };
+      const out = createReporter(flags.json, streams);
+      code = await agentCommand
+        .run(input, createCommandContext(flags, env, out), flags)
+        .catch((error: unknown) => reportFailure(error, out));
+      if (code !== AGENT_EXIT_CODES.ok) writeTerminationMessage(flags.terminationLog, out.terminationMessage);
     });
   }
 
   try {
     await program.parseAsync(args, { from: "user" });
   } catch (error) {
-    if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
+    if (error instanceof CommanderError) return error.exitCode === 0 ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES.usage;
     throw error;
   }
   return code;
 }
 
-function declare(program: Command, role: AnyRole, env: NodeJS.ProcessEnv): Command {
-  const { name, description, timeout = 60_000 } = role;
+function declareCommand(program: Command, agentCommand: AnyAgentCommand, env: NodeJS.ProcessEnv): Command {
+  const { name, description, timeout = 60_000 } = agentCommand;
   const brokers = env["KAFKA_BROKERS"];
   const command = program
     .command(name)
@@ -82,23 +89,24 @@ function declare(program: Command, role: AnyRole, env: NodeJS.ProcessEnv): Comma
     .requiredOption(
       "--brokers <list>",
       "host:port[,host:port…] to connect to first; default $KAFKA_BROKERS",
-      brokerList,
-      brokers === undefined ? undefined : brokerList(brokers),
+      parseBrokersFlag,
+      brokers === undefined ? undefined : parseBrokersFlag(brokers),
     )
     .option("--client-config <file>", "client properties file (security.protocol …); default PLAINTEXT")
     .addOption(
       new Option("--timeout <duration>", "how long to keep trying, such as 300s or 5m")
-        .argParser(duration)
+        .argParser(parseDurationFlag)
         .default(timeout, `${timeout / 1000}s`),
     )
     .option("--json", "one JSON document on stdout; lines go to stderr", false)
     .option("--termination-log <file>", "where a failure is written for Kubernetes", "/dev/termination-log")
-    .addHelpText("after", EXIT_CODES);
-  if ("order" in role) command.argument("<order>", "a JSON object; its type is in the component's job.ts", parseOrder);
-  return role.flags?.(command, env) ?? command;
+    .addHelpText("after", EXIT_CODES_HELP);
+  if ("withInput" in agentCommand)
+    command.argument("<input>", "a JSON object; its type is in the component's job/index.ts", parseJsonInput);
+  return agentCommand.flags?.(command, env) ?? command;
 }
 
-function contextOf(flags: CommonFlags, env: NodeJS.ProcessEnv, out: Output): RoleContext {
+function createCommandContext(flags: CommonFlags, env: NodeJS.ProcessEnv, out: Reporter): AgentCommandContext {
   const { brokers, clientConfig, timeout } = flags;
   return {
     out,
@@ -109,11 +117,11 @@ function contextOf(flags: CommonFlags, env: NodeJS.ProcessEnv, out: Output): Rol
     clusterId: env["CLUSTER_ID"],
     deadline: Date.now() + timeout,
     retry: () => ({ deadline: Date.now() + timeout, say: out.progress }),
-    login: () => (clientConfig === undefined ? "" : readText(clientConfig)),
+    login: () => (clientConfig === undefined ? "" : readTextFile(clientConfig)),
     connected: async (body) => {
-      const { openCluster } = await import("../kafka/client/connection.ts");
-      const options = { brokers, security: securityOf(clientConfig) };
-      const cluster = openCluster(options);
+      const { createKafkaClusterClient } = await import("../kafka/client/connection.ts");
+      const options = { brokers, security: readClientSecurity(clientConfig) };
+      const cluster = createKafkaClusterClient(options);
       try {
         return await body(cluster, options);
       } finally {
@@ -130,28 +138,31 @@ function contextOf(flags: CommonFlags, env: NodeJS.ProcessEnv, out: Output): Rol
   };
 }
 
-async function failure(error: unknown, out: Output): Promise<ExitCode> {
-  const { explain } = await import("../kafka/client/retry.ts");
-  const message = error instanceof UsageError ? error.message : explain(error);
+async function reportFailure(error: unknown, out: Reporter): Promise<AgentExitCode> {
+  const { describeError } = await import("../kafka/client/retry.ts");
+  const message = error instanceof AgentUsageError ? error.message : describeError(error);
   out.error(`failed: ${message}`);
   out.document({ outcome: "failed", message });
-  return error instanceof UsageError ? EXIT.usage : EXIT.failed;
+  return error instanceof AgentUsageError ? AGENT_EXIT_CODES.usage : AGENT_EXIT_CODES.failed;
 }
 
-function brokerList(text: string): string[] {
+function parseBrokersFlag(text: string): string[] {
   try {
-    return parseBrokers(text);
+    return parseBrokerList(text);
   } catch (error) {
-    throw new InvalidArgumentError(messageOf(error));
+    throw new InvalidArgumentError(getErrorMessage(error));
   }
 }
 
-/** Its fields are not checked: a pod names its agent by digest, so the program that wrote the order also built the agent. */
-function parseOrder(text: string): unknown {
+/**
+ * Parses a command's JSON input. The fields are not validated, because a pod refers to its agent by digest, so the same
+ * program wrote the input and built the agent.
+ */
+function parseJsonInput(text: string): unknown {
   try {
     if (text.trimStart().startsWith("{")) return JSON.parse(text);
   } catch {
-    // Refused below.
+    // Invalid JSON is rejected below.
   }
   throw new InvalidArgumentError("expected a JSON object");
 }

@@ -1,9 +1,11 @@
-/** Which components have roles. In the bundle this module is replaced by its result, see bundle.ts. */
+/**
+ * Lists the components that have agent commands. In the bundle, agent/bundle.ts replaces this module with its result.
+ */
 import { existsSync, readdirSync } from "node:fs";
 
-const FOLDER = new URL("../components/", import.meta.url);
+const COMPONENTS_DIR = new URL("../components/", import.meta.url);
 
 export const componentsWithJobs = (): string[] =>
-  readdirSync(FOLDER)
-    .filter((name) => existsSync(new URL(`${name}/job.ts`, FOLDER)))
+  readdirSync(COMPONENTS_DIR)
+    .filter((name) => existsSync(new URL(`${name}/job/index.ts`, COMPONENTS_DIR)))
     .sort();

@@ -1,8 +1,11 @@
-/** Entry: runs the role and ends the process, so that no open socket keeps a Job's pod running. */
-import { run } from "./cli.ts";
+/**
+ * The agent's entry point. It runs the command and then exits explicitly, so that an open socket cannot keep a Job's
+ * pod running.
+ */
+import { runAgentCli } from "./cli.ts";
 
-const code = await run(process.argv.slice(2));
-// A pipe takes a long document in pieces; leaving before the last one would cut it off.
+const code = await runAgentCli(process.argv.slice(2));
+// Wait for the streams to flush, because a pipe takes a long document in pieces and exiting early would truncate it.
 for (const stream of [process.stdout, process.stderr]) {
   await new Promise<void>((resolve) => {
     stream.write("", () => {

@@ -1,15 +1,19 @@
 /**
- * A program as a third of its text: it stands in the ConfigMap, and three times in the state of a stack, which the engine writes after
- * each step. What comes out is a module that writes the program to where the pod may write, and runs it there.
+ * Compresses a program to a third of its size. That matters because it is stored in a ConfigMap and three times in the
+ * stack's state, which the engine rewrites after each step. The result is a module that extracts the program to a
+ * temporary folder and runs it.
  */
 import { brotliCompressSync, constants } from "node:zlib";
 
-/** Beyond it a build takes seconds, for a few percent. */
-const QUALITY = 9;
+/** A higher quality would take seconds and save only a few percent. */
+const BROTLI_QUALITY = 9;
 
-/** @param code ESM; the file that it runs from is the script of its process, so that it can start threads of itself */
-export function pack(code: string): string {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: QUALITY, [constants.BROTLI_PARAM_LGWIN]: 24 };
+/**
+ * Returns a self-extracting module.
+ * @param code ESM source; its extracted file becomes `process.argv[1]`, so that it can start worker threads from itself
+ */
+export function packSelfExtracting(code: string): string {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: BROTLI_QUALITY, [constants.BROTLI_PARAM_LGWIN]: 24 };
   const packed = brotliCompressSync(code, { params }).toString("base64");
   return [
     'import { mkdtempSync, writeFileSync } from "node:fs";',

@@ -1,2 +1,5 @@
-/** Stands for the client library's own client of schema registries, which the agent does not use: it brings packages of its own. */
+/**
+ * A stub that replaces the Kafka library's schema registry client, which the agent does not use and which would pull in
+ * more packages.
+ */
 export default {};

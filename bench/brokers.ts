@@ -1,6 +1,6 @@
 /**
- * Real KRaft brokers as plain processes on loopback, for measurements that a Kubernetes in between would blur. The first
- * node is also the controller.
+ * Runs real KRaft brokers as plain processes on loopback, for measurements that Kubernetes would distort. The first
+ * broker is also the controller.
  */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -9,47 +9,47 @@ import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
-export interface BrokerOptions {
-  /** Folder that takes data and logs; emptied first and removed by `stop`. */
+export interface LocalBrokerOptions {
+  /** The folder for data and logs. It is emptied at the start and removed by `stop`. */
   readonly folder: string;
-  /** Folder of Kafka's jars. */
+  /** The folder that contains Kafka's jars. */
   readonly libs: string;
-  /** Address of this machine that clients connect to; default loopback. */
+  /** The address on this machine that clients connect to. Defaults to loopback. */
   readonly host?: string;
-  /** Nodes; default 1. */
+  /** The number of brokers. Defaults to 1. */
   readonly count?: number;
-  /** JVM heap of a node; default `1g`. */
+  /** The JVM heap size of each broker. Defaults to `1g`. */
   readonly heap?: string;
-  /** Further broker properties. */
+  /** Additional broker properties. */
   readonly properties?: Readonly<Record<string, string>>;
-  /** Further listeners by name, each with its protocol; default none. */
+  /** Additional listeners, as a map from name to security protocol. */
   readonly listeners?: Readonly<Record<string, string>>;
-  /** Level of `metadata.version` that the storage starts with; default that of the jars. */
+  /** The `metadata.version` that the storage is formatted with. Defaults to the version of the jars. */
   readonly metadataVersion?: string;
-  /** Names and passwords that may log in by SCRAM-SHA-512 from the first start on; default none. */
+  /** The names and passwords of users that can authenticate with SCRAM-SHA-512 from the first start. */
   readonly users?: Readonly<Record<string, string>>;
 }
 
-export interface Brokers {
-  /** `host:port` of every node, by ordinal. */
+export interface LocalBrokers {
+  /** The `host:port` of each broker, indexed by ordinal. */
   readonly addresses: readonly string[];
-  /** The same of each further listener, by its name. */
+  /** The brokers' addresses for each additional listener, keyed by listener name. */
   readonly further: Readonly<Record<string, readonly string[]>>;
   readonly processes: readonly ChildProcess[];
-  /** Starts a node again on its old data. */
+  /** Restarts a broker with its existing data. */
   start(ordinal: number): Promise<void>;
-  /** Ends all nodes and removes their data. */
+  /** Stops all brokers and removes their data. */
   stop(): Promise<void>;
 }
 
 const clusterId = "4L6g3nShT-eMCtK--X86sw";
 
-/** Formats and starts the nodes and waits until each one's port answers. */
-export async function startBrokers(options: BrokerOptions): Promise<Brokers> {
+/** Formats and starts the brokers, and waits until each of them accepts connections. */
+export async function startLocalBrokers(options: LocalBrokerOptions): Promise<LocalBrokers> {
   const { folder, libs, host = "127.0.0.1", count = 1, heap = "1g" } = options;
   rmSync(folder, { recursive: true, force: true });
   const names = Object.keys(options.listeners ?? {});
-  const [controller = 0, ...free] = await freePorts(1 + count * (1 + names.length));
+  const [controller = 0, ...free] = await findFreePorts(1 + count * (1 + names.length));
   const ports = free.slice(0, count);
   const addresses = ports.map((port) => `${host}:${port}`);
   const further = Object.fromEntries(
@@ -69,15 +69,15 @@ export async function startBrokers(options: BrokerOptions): Promise<Brokers> {
       stdio: ["ignore", log, log],
     });
     processes[ordinal] = child;
-    await answers(host, ports[ordinal] ?? 0, child, join(home, "log"));
+    await waitForPort(host, ports[ordinal] ?? 0, child, join(home, "log"));
   }
 
   async function stop(): Promise<void> {
     for (const child of processes) {
       if (child.exitCode !== null || child.signalCode !== null) continue;
-      const ended = once(child, "exit");
+      const exited = once(child, "exit");
       child.kill("SIGKILL");
-      await ended;
+      await exited;
     }
     rmSync(folder, { recursive: true, force: true });
   }
@@ -87,11 +87,11 @@ export async function startBrokers(options: BrokerOptions): Promise<Brokers> {
       const home = join(folder, String(ordinal));
       mkdirSync(home, { recursive: true });
       const properties = nodeProperties(ordinal, home, addresses, controller, {
-        ...withListeners(ordinal, addresses, controller, further, options.listeners ?? {}),
+        ...listenerProperties(ordinal, addresses, controller, further, options.listeners ?? {}),
         ...options.properties,
       });
       writeFileSync(join(home, "server.properties"), properties);
-      format(classpath, home, options);
+      formatStorage(classpath, home, options);
     }
     await Promise.all(ports.map((_, ordinal) => start(ordinal)));
   } catch (error) {
@@ -106,7 +106,7 @@ function nodeProperties(
   home: string,
   addresses: readonly string[],
   controller: number,
-  further: Readonly<Record<string, string>>,
+  overrides: Readonly<Record<string, string>>,
 ): string {
   const combined = ordinal === 0;
   const client = `CLIENT://${addresses[ordinal] ?? ""}`;
@@ -128,32 +128,34 @@ function nodeProperties(
     "transaction.state.log.min.isr": String(Math.max(1, Number(factor) - 1)),
     "group.initial.rebalance.delay.ms": "0",
     "auto.create.topics.enable": "false",
-    ...further,
+    ...overrides,
   };
   return Object.entries(properties)
     .map(([key, value]) => `${key}=${value}\n`)
     .join("");
 }
 
-/** The properties of listeners, where there are further ones. */
-function withListeners(
+/** Returns the listener properties if there are additional listeners, and otherwise an empty object. */
+function listenerProperties(
   ordinal: number,
   addresses: readonly string[],
   controller: number,
-  further: Brokers["further"],
+  extraAddresses: LocalBrokers["further"],
   protocols: Readonly<Record<string, string>>,
 ): Record<string, string> {
-  if (Object.keys(further).length === 0) return {};
-  const own = Object.entries({ CLIENT: addresses, ...further }).map(([name, all]) => `${name}://${all[ordinal] ?? ""}`);
+  if (Object.keys(extraAddresses).length === 0) return {};
+  const advertised = Object.entries({ CLIENT: addresses, ...extraAddresses }).map(
+    ([name, all]) => `${name}://${all[ordinal] ?? ""}`,
+  );
   const map = Object.entries({ CONTROLLER: "PLAINTEXT", CLIENT: "PLAINTEXT", ...protocols });
   return {
-    listeners: [...own, ...(ordinal === 0 ? [`CONTROLLER://127.0.0.1:${controller}`] : [])].join(","),
-    "advertised.listeners": own.join(","),
+    listeners: [...advertised, ...(ordinal === 0 ? [`CONTROLLER://127.0.0.1:${controller}`] : [])].join(","),
+    "advertised.listeners": advertised.join(","),
     "listener.security.protocol.map": map.map((entry) => entry.join(":")).join(","),
   };
 }
 
-function format(classpath: string, home: string, { metadataVersion, users = {} }: BrokerOptions): void {
+function formatStorage(classpath: string, home: string, { metadataVersion, users = {} }: LocalBrokerOptions): void {
   const release = metadataVersion === undefined ? [] : ["--release-version", metadataVersion];
   const scram = Object.entries(users).flatMap(([name, password]) => [
     "--add-scram",
@@ -166,9 +168,9 @@ function format(classpath: string, home: string, { metadataVersion, users = {} }
   if (status !== 0) throw new Error(`Kafka's StorageTool could not format ${home}: ${stdout}${stderr}`);
 }
 
-async function answers(host: string, port: number, child: ChildProcess, log: string): Promise<void> {
-  const limit = Date.now() + 60_000;
-  while (Date.now() < limit) {
+async function waitForPort(host: string, port: number, child: ChildProcess, log: string): Promise<void> {
+  const deadline = Date.now() + 60_000;
+  while (Date.now() < deadline) {
     if (child.exitCode !== null) break;
     const socket = connect(port, host);
     const open = await Promise.race([
@@ -182,7 +184,7 @@ async function answers(host: string, port: number, child: ChildProcess, log: str
   throw new Error(`no broker on ${host}:${port}; the end of its log:\n${readFileSync(log, "utf8").slice(-2000)}`);
 }
 
-export async function freePorts(count: number): Promise<number[]> {
+export async function findFreePorts(count: number): Promise<number[]> {
   const servers = await Promise.all(
     Array.from({ length: count }, async () => {
       const server = createServer().listen(0, "127.0.0.1");

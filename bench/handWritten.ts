@@ -1,34 +1,37 @@
-/** Writes what a stack registers as the program that somebody would write for this one stack by hand: resource after resource, plain. */
+/**
+ * Generates the program that someone would write by hand for a single stack. It declares the stack's resources one
+ * after another, with literal inputs.
+ */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bundlePrograms } from "../agent/bundle.ts";
 import type { Settings } from "../components/settings.ts";
-import { platform } from "../stacks/platform.ts";
-import { providers } from "../stacks/provider.ts";
-import { record } from "../test/support/record.ts";
-import type { RecordedResource } from "../test/support/registration.ts";
+import { registerPlatform } from "../stacks/platform.ts";
+import { createProviders } from "../stacks/provider.ts";
+import { recordProgram } from "../test/support/mocks/record.ts";
+import type { RecordedResource } from "../test/support/mocks/registration.ts";
 
-/** Longer texts are files beside a program. */
-const INLINE = 2_000;
-/** Groups whose classes the SDK has under a shorter name. */
-const GROUPS: Readonly<Record<string, string>> = {
+/** Longer strings are stored in files next to the program. */
+const MAX_INLINE_LENGTH = 2_000;
+/** The API groups that have a shorter name in the SDK. */
+const SDK_GROUP_NAMES: Readonly<Record<string, string>> = {
   "networking.k8s.io": "networking",
   "rbac.authorization.k8s.io": "rbac",
 };
 
-export interface HandWritten {
+export interface BaselineProgramSummary {
   readonly resources: number;
 }
 
-/** @param folder of the program, where its index.ts and data go */
-export async function writeByHand(folder: string, settings: Settings): Promise<HandWritten> {
+/** @param folder the program's folder, which receives its index.ts and its data files */
+export async function writeBaselineProgram(folder: string, settings: Settings): Promise<BaselineProgramSummary> {
   const programs = await bundlePrograms();
-  const { resources } = await record(() => platform(settings, providers(settings), programs));
+  const { resources } = await recordProgram(() => registerPlatform(settings, createProviders(settings), programs));
   const files: string[] = [];
   mkdirSync(join(folder, "files"), { recursive: true });
 
   const literal = (value: unknown): string => {
-    if (typeof value === "string" && value.length > INLINE) {
+    if (typeof value === "string" && value.length > MAX_INLINE_LENGTH) {
       files.push(value);
       const file = `files/${files.length}.txt`;
       writeFileSync(join(folder, file), value);
@@ -36,17 +39,17 @@ export async function writeByHand(folder: string, settings: Settings): Promise<H
     }
     if (Array.isArray(value)) return `[${value.map(literal).join(", ")}]`;
     if (typeof value === "object" && value !== null) {
-      const entries = Object.entries(value).map(([key, one]) => `${JSON.stringify(key)}: ${literal(one)}`);
+      const entries = Object.entries(value).map(([key, item]) => `${JSON.stringify(key)}: ${literal(item)}`);
       return `{ ${entries.join(", ")} }`;
     }
     return JSON.stringify(value);
   };
-  const written = resources.flatMap((resource) => {
-    const made = constructorOf(resource);
-    return made === undefined
+  const statements = resources.flatMap((resource) => {
+    const className = sdkClassName(resource);
+    return className === undefined
       ? []
       : [
-          `new ${made}(${JSON.stringify(resource.name)}, ${literal(resource.inputs)}, ${made.startsWith("random") ? "{}" : "options"});`,
+          `new ${className}(${JSON.stringify(resource.name)}, ${literal(resource.inputs)}, ${className.startsWith("random") ? "{}" : "options"});`,
         ];
   });
   writeFileSync(
@@ -57,18 +60,18 @@ export async function writeByHand(folder: string, settings: Settings): Promise<H
       'import * as random from "@pulumi/random";',
       'const provider = new kubernetes.Provider("kubernetes", {});',
       "const options = { provider };",
-      ...written,
+      ...statements,
     ].join("\n"),
   );
-  return { resources: written.length };
+  return { resources: statements.length };
 }
 
-function constructorOf({ type, custom }: RecordedResource): string | undefined {
+function sdkClassName({ type, custom }: RecordedResource): string | undefined {
   if (!custom) return undefined;
   const [owner = "", group = "", kind = ""] = type.split(":");
   if (owner === "random") return `random.${kind}`;
   const [api = "", version = ""] = group.split("/");
   if (owner !== "kubernetes") return undefined;
-  const short = GROUPS[api] ?? api;
+  const short = SDK_GROUP_NAMES[api] ?? api;
   return short.includes(".") ? "kubernetes.apiextensions.CustomResource" : `kubernetes.${short}.${version}.${kind}`;
 }

@@ -1,16 +1,16 @@
-/** A stack of thousands of topics and users, as a platform has it that many teams share. */
+/** Generates a stack with thousands of topics and users, like a platform that many teams share. */
 import type { SettingsInput } from "../components/schema.ts";
 
 const range = (count: number) => Array.from({ length: count }, (_, index) => index);
 
-export function largeStack(topics: number, users = topics / 10): SettingsInput {
+export function largeStackSettings(topics: number, users = topics / 10): SettingsInput {
   const topic = (index: number) => `area-${index % 50}.events.${index % topics}`;
   return {
     preset: "none",
     environment: "prod",
     security: { mode: "scram-tls" },
     rackAwareness: { enabled: true },
-    // At most 4,000 replicas a broker.
+    // Use enough brokers that each has at most 4,000 replicas.
     kafka: { replicas: Math.max(3, Math.ceil(topics / 660)) },
     clients: { namespaces: { apps: { create: true } } },
     topics: {

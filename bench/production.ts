@@ -1,15 +1,18 @@
-/** Production with all parts on: the stack that the rows about the program itself are measured with. */
+/** The production stack with all components enabled, which the benchmarks of the program itself use. */
 import type { SettingsInput } from "../components/schema.ts";
 
-export const WHOLE: SettingsInput = {
+export const FULL_PRODUCTION_SETTINGS: SettingsInput = {
   preset: "selfmonitor",
   environment: "prod",
   mirrorMaker: { enabled: true, clusters: { dr: { brokers: "kafka.example.com:9093", secret: "dr" } } },
   backup: { enabled: true, endpoint: "https://s3.example.com", bucket: "kafka", secret: "backup" },
 };
 
-/** As arguments of a command. */
-export const WHOLE_ARGS: readonly string[] = [
+/** {@link FULL_PRODUCTION_SETTINGS}, written as command-line arguments. */
+export const FULL_PRODUCTION_CLI_ARGS: readonly string[] = [
   ...["--preset", "selfmonitor", "--env", "prod"],
-  ...(["mirrorMaker", "backup"] as const).flatMap((part) => ["--set", `${part}=${JSON.stringify(WHOLE[part])}`]),
+  ...(["mirrorMaker", "backup"] as const).flatMap((component) => [
+    "--set",
+    `${component}=${JSON.stringify(FULL_PRODUCTION_SETTINGS[component])}`,
+  ]),
 ];

@@ -1,13 +1,13 @@
-/** The table of bench/results.md: a measured row replaces its line, the others stay. */
+/** Updates the table in bench/results.md. Each new measurement replaces its row, and the other rows are kept. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { withRows } from "../tools/docs/table.ts";
-import type { Measurement } from "./row.ts";
+import { upsertMarkedTableRows } from "../tools/docs/table.ts";
+import type { BenchMeasurement } from "./row.ts";
 
 const FILE = join(import.meta.dirname, "results.md");
 
-/** Puts the measurements into the table between the two `bench` comments. */
-export function writeTable(measured: readonly Measurement[]): void {
+/** Writes the measurements into the table between the two `bench` comments. */
+export function writeBenchResultsTable(measured: readonly BenchMeasurement[]): void {
   const rows = measured.map(({ what, figure, goal, met, how }) => [
     what,
     figure,
@@ -16,5 +16,5 @@ export function writeTable(measured: readonly Measurement[]): void {
     how,
   ]);
   const head = ["| what | measured | goal | | how |", "|---|---|---|---|---|"] as const;
-  writeFileSync(FILE, withRows(readFileSync(FILE, "utf8"), "bench", head, rows));
+  writeFileSync(FILE, upsertMarkedTableRows(readFileSync(FILE, "utf8"), "bench", head, rows));
 }

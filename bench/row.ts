@@ -1,21 +1,24 @@
-/** What a row of the table is: one goal, measured side by side in one run; a baseline that isn't says so in `how`. */
+/**
+ * Shared types and helpers for the benchmarks. Each row of the table has one goal and is measured against its baseline
+ * in the same run, unless `how` says otherwise.
+ */
 
-export interface Measurement {
-  /** What was measured, as the table says it. */
+export interface BenchMeasurement {
+  /** The description of what was measured, as it appears in the table. */
   readonly what: string;
-  /** The figure and what it came from, such as `1.32× (1.82 s against 1.38 s)`. */
+  /** The result and the values it is derived from, such as `1.32× (1.82 s against 1.38 s)`. */
   readonly figure: string;
-  /** Undefined where there is none: the figure says what something costs. */
+  /** The target, or undefined if the row only reports a cost. */
   readonly goal?: string;
   readonly met?: boolean;
   /** How it was measured, in one or two sentences. */
   readonly how: string;
 }
 
-export interface Row {
-  /** Name on the command line. */
+export interface BenchScenario {
+  /** The name that selects this benchmark on the command line. */
   readonly name: string;
-  run(say: (line: string) => void): Promise<Measurement[]>;
+  run(say: (line: string) => void): Promise<BenchMeasurement[]>;
 }
 
 export function median(values: readonly number[]): number {
@@ -25,8 +28,11 @@ export function median(values: readonly number[]): number {
   return (low + high) / 2;
 }
 
-/** Runs things in turns, every other round backwards, so that a noisy moment hits all, and gives each one's figures. */
-export async function inTurns<Sides extends readonly ((round: number) => Promise<unknown>)[]>(
+/**
+ * Runs the functions in turn and returns the results of each. The order is reversed in every other round, so that noise
+ * affects all of them equally.
+ */
+export async function runAlternating<Sides extends readonly ((round: number) => Promise<unknown>)[]>(
   rounds: number,
   ...sides: Sides
 ): Promise<{ [Index in keyof Sides]: Awaited<ReturnType<Sides[Index]>>[] }> {
@@ -36,8 +42,8 @@ export async function inTurns<Sides extends readonly ((round: number) => Promise
   return all.map(({ figures }) => figures) as never;
 }
 
-export const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(2)} s`;
+export const formatMsAsSeconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(2)} s`;
 
-/** `1.32× (1.82 s against 1.38 s)` */
-export const ratio = (ours: number, theirs: number): string =>
-  `${(ours / theirs).toFixed(2)}× (${seconds(ours)} against ${seconds(theirs)})`;
+/** Formats two durations in milliseconds as, for example, `1.32× (1.82 s against 1.38 s)`. */
+export const formatTimeRatio = (ours: number, theirs: number): string =>
+  `${(ours / theirs).toFixed(2)}× (${formatMsAsSeconds(ours)} against ${formatMsAsSeconds(theirs)})`;

@@ -1,29 +1,29 @@
-/** `npm run bench [-- row …]`: measures, prints the table and writes it into bench/results.md. */
+/** `npm run bench [-- row …]` runs the benchmarks, prints the results and writes them to bench/results.md. */
 import { Command } from "commander";
-import { writeTable } from "./report.ts";
-import type { Measurement, Row } from "./row.ts";
-import { commands } from "./rows/commands.ts";
-import { createTopics } from "./rows/createTopics.ts";
-import { edit } from "./rows/edit.ts";
-import { noChange } from "./rows/noChange.ts";
-import { preview } from "./rows/preview.ts";
-import { reassign } from "./rows/reassign.ts";
-import { roll } from "./rows/roll.ts";
-import { security } from "./rows/security.ts";
-import { sidecar } from "./rows/sidecar.ts";
-import { start } from "./rows/start.ts";
+import { writeBenchResultsTable } from "./report.ts";
+import type { BenchMeasurement, BenchScenario } from "./row.ts";
+import { cliCommandsBenchmark } from "./rows/commands.ts";
+import { createTopicsBenchmark } from "./rows/createTopics.ts";
+import { stackEditBenchmark } from "./rows/edit.ts";
+import { noOpReconcileBenchmark } from "./rows/noChange.ts";
+import { previewBenchmark } from "./rows/preview.ts";
+import { reassignmentBenchmark } from "./rows/reassign.ts";
+import { rollingRestartBenchmark } from "./rows/roll.ts";
+import { securityOverheadBenchmark } from "./rows/security.ts";
+import { sidecarBenchmark } from "./rows/sidecar.ts";
+import { npmStartBenchmark } from "./rows/start.ts";
 
-const rows: readonly Row[] = [
-  start,
-  preview,
-  commands,
-  createTopics,
-  noChange,
-  sidecar,
-  security,
-  reassign,
-  roll,
-  edit,
+const rows: readonly BenchScenario[] = [
+  npmStartBenchmark,
+  previewBenchmark,
+  cliCommandsBenchmark,
+  createTopicsBenchmark,
+  noOpReconcileBenchmark,
+  sidecarBenchmark,
+  securityOverheadBenchmark,
+  reassignmentBenchmark,
+  rollingRestartBenchmark,
+  stackEditBenchmark,
 ];
 
 const program = new Command("bench")
@@ -37,7 +37,7 @@ const unknown = program.args.filter((name) => !rows.some((row) => row.name === n
 if (unknown.length > 0)
   program.error(`error: no row ${unknown.join(", ")}; expected ${rows.map((row) => row.name).join(", ")}`);
 
-const measured: Measurement[] = [];
+const measured: BenchMeasurement[] = [];
 for (const row of rows.filter(({ name }) => program.args.length === 0 || program.args.includes(name))) {
   console.log(`${row.name} …`);
   measured.push(
@@ -49,4 +49,4 @@ for (const row of rows.filter(({ name }) => program.args.length === 0 || program
 for (const { what, figure, goal, met } of measured) {
   console.log(goal === undefined ? `  ${what}: ${figure}` : `${met ? "✓" : "✗"} ${what}: ${figure}, goal ${goal}`);
 }
-if (write) writeTable(measured);
+if (write) writeBenchResultsTable(measured);

@@ -1,4 +1,9 @@
-/** What a stack gets where neither its preset nor its file says anything; each `settings.ts` has those of its own key. */
-import { SECTIONS, type SettingsInput } from "./schema.ts";
+/**
+ * Collects the values that apply if neither the preset nor the stack file sets them. Each `settings.ts` defines the
+ * defaults of its own section.
+ */
+import { SETTINGS_SECTIONS, type SettingsInput } from "./schema.ts";
 
-export const DEFAULTS: SettingsInput = Object.fromEntries(SECTIONS.map(({ key, defaults }) => [key, defaults]));
+export const DEFAULT_SETTINGS: SettingsInput = Object.fromEntries(
+  SETTINGS_SECTIONS.map(({ key, defaults }) => [key, defaults]),
+);

@@ -1,38 +1,48 @@
-/** Rules that see all settings, and their helpers. Those of an optional component see its own part: `PartRule`. */
+/**
+ * Defines the type of rules that can read all settings, and helpers for them. An optional component uses
+ * `ComponentRule` instead, which reads only its own view of the settings.
+ */
 
-import { phaseFacts } from "../kafka/coordination.ts";
+import { migrationPhaseLayout } from "../kafka/coordination.ts";
 import { groupBy } from "../kafka/values/lists.ts";
-import { heapBytes, quantityBytes } from "../kafka/values/units.ts";
+import { parseHeapBytes, parseQuantityBytes } from "../kafka/values/units.ts";
 import type { ParsedSettings } from "./schema.ts";
 import type { Settings, TopicSettings, UserSettings } from "./settings.ts";
-import type { RuleOn } from "./shared/rule.ts";
-import { formatPath } from "./shared/settings/path.ts";
+import type { RuleDefinition } from "./shared/rule.ts";
+import { formatSettingPath } from "./shared/settings/path.ts";
 
-export { ERROR, PRODUCTION_ERROR, PRODUCTION_WARNING, STRICT, WARNING } from "./shared/rule.ts";
+export {
+  ALWAYS_ERROR,
+  ALWAYS_WARNING,
+  PRODUCTION_ONLY_ERROR,
+  PRODUCTION_ONLY_WARNING,
+  WARN_IN_DEV_ERROR_IN_PROD,
+} from "./shared/rule.ts";
 
-export interface RuleContext {
-  /** The tree before derived values: what was written. */
+export interface SettingsRuleContext {
+  /** The settings as they were written, before derived values are filled in. */
   readonly parsed: ParsedSettings;
-  /** The day of the run, `YYYY-MM-DD`. */
+  /** Today's date, as `YYYY-MM-DD`. */
   readonly today: string;
-  /** What defaults and preset have at a path, before the stack's own file. */
+  /** Returns the value at a path after the defaults and the preset are applied, but before the stack file. */
   readonly preset: (path: readonly string[]) => unknown;
-  /** What that file and --set have there. */
+  /** Returns the value that the stack file or --set gives at a path. */
   readonly own: (path: readonly string[]) => unknown;
-  /** What the last `up` applied; undefined where there was none, or nobody can tell. */
+  /** Returns the settings of the previous deployment, or undefined if there was none or they are unknown. */
   readonly running: () => Settings | undefined;
 }
 
-export type Rule = RuleOn<Settings, RuleContext>;
+export type SettingsRule = RuleDefinition<Settings, SettingsRuleContext>;
 
-/** Bytes of a size or heap that the schema accepted. */
-export const bytes = (text: string): number => quantityBytes(text) ?? heapBytes(text) ?? 0;
+/** Converts a size or heap size that the schema has accepted to bytes. */
+export const sizeInBytes = (text: string): number => parseQuantityBytes(text) ?? parseHeapBytes(text) ?? 0;
 
-/** Path of a topic's setting. */
-export const topicPath = (name: string, setting: string): string => formatPath(["topics", "items", name, setting]);
+/** Returns the path of one setting of a topic. */
+export const topicSettingPath = (name: string, setting: string): string =>
+  formatSettingPath(["topics", "items", name, setting]);
 
-/** Topics that are to exist. */
-export const presentTopics = (settings: Settings): readonly TopicSettings[] =>
+/** Returns the topics that should exist. */
+export const listPresentTopics = (settings: Settings): readonly TopicSettings[] =>
   settings.topics.items.filter(({ state }) => state === "present");
 
 export interface NamedUser {
@@ -40,30 +50,33 @@ export interface NamedUser {
   readonly user: UserSettings;
 }
 
-/** Path of a user's setting, or of something in it. */
-export const userPath = (name: string, ...rest: (string | number)[]): string =>
-  formatPath(["users", "items", name, ...rest]);
+/** Returns the path of a user's setting, or of a value nested in it. */
+export const userSettingPath = (name: string, ...rest: (string | number)[]): string =>
+  formatSettingPath(["users", "items", name, ...rest]);
 
-export const usersOf = ({ users }: Settings): NamedUser[] =>
+export const listUsers = ({ users }: Settings): NamedUser[] =>
   Object.entries(users.items).map(([name, user]) => ({ name, user }));
 
-/** Users that are to exist, be they locked. */
-export const presentUsers = (settings: Settings): NamedUser[] =>
-  usersOf(settings).filter(({ user }) => user.state !== "absent");
+/** Returns the users that should exist, including locked users. */
+export const listPresentUsers = (settings: Settings): NamedUser[] =>
+  listUsers(settings).filter(({ user }) => user.state !== "absent");
 
-/** What runs beside the brokers for coordination, with the paths of its settings. */
-export function votingSet(settings: Settings): "brokers" | "controllers" | "zookeeper" {
+/** Returns the node set that forms the metadata quorum or the ZooKeeper ensemble. */
+export function quorumNodeSet(settings: Settings): "brokers" | "controllers" | "zookeeper" {
   if (settings.coordination.mode === "zookeeper") return "zookeeper";
   return settings.controllers.mode === "combined" ? "brokers" : "controllers";
 }
 
-/** The sets of pods that run beside the brokers: on the way from ZooKeeper to KRaft there are two. */
-export function coordinationSets(settings: Settings): ("controllers" | "zookeeper")[] {
-  const facts = phaseFacts(settings.coordination);
+/**
+ * Returns the coordination node sets that run in addition to the brokers. During a migration from ZooKeeper to KRaft
+ * there are two.
+ */
+export function coordinationNodeSets(settings: Settings): ("controllers" | "zookeeper")[] {
+  const facts = migrationPhaseLayout(settings.coordination);
   const controllers = facts.controllers !== "none" && settings.controllers.mode === "dedicated";
   return [...(controllers ? ["controllers" as const] : []), ...(facts.ensemble ? ["zookeeper" as const] : [])];
 }
 
-/** Things that share a key, where there are at least two of them. */
-export const alike = <T>(things: readonly T[], keyOf: (thing: T) => string): T[][] =>
-  [...groupBy(things, keyOf).values()].filter((group) => group.length > 1);
+/** Groups items by key and returns the groups that have more than one item. */
+export const findDuplicateGroups = <T>(items: readonly T[], keyOf: (item: T) => string): T[][] =>
+  [...groupBy(items, keyOf).values()].filter((group) => group.length > 1);

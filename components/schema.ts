@@ -1,11 +1,11 @@
 /**
- * The one schema of a stack file, collected from the `settings.ts` of each component; keys that concern all components are defined here.
- * It describes the merged tree (defaults ← preset ← its environment ← stack file). Unknown keys are refused everywhere but in the free
- * property maps.
+ * Assembles the schema of a stack file from each component's `settings.ts`, and defines the sections that concern all
+ * components. The schema describes the merged settings: defaults, then the preset, its environment and the stack file.
+ * Unknown keys are rejected everywhere except in free-form property maps.
  */
-import "./shared/settings/notCompiled.ts";
+import "./shared/settings/disableZodJit.ts";
 import * as z from "zod";
-import { PASSWORD_ROTATIONS } from "../kafka/access/platformLogins.ts";
+import { PASSWORD_ROTATION_STEPS } from "../kafka/access/platformLogins.ts";
 import { additionsSettings } from "./additions/settings.ts";
 import { agentSettings } from "./agent/settings.ts";
 import { benchmarkSettings } from "./benchmark/settings.ts";
@@ -13,27 +13,27 @@ import {
   controllersSettings,
   coordinationSettings,
   kafkaSettings,
-  listeners,
+  listenersSchema,
   listenersSettings,
   rackAwarenessSettings,
 } from "./brokers/settings.ts";
 import { certificatesSettings } from "./certificates/settings.ts";
 import { clientsSettings } from "./clients/settings.ts";
 import { externalAccessSettings } from "./externalAccess/settings.ts";
-import { COMPONENTS } from "./index.ts";
+import { COMPONENT_TABLE } from "./index.ts";
 import { monitoringSettings } from "./monitoring/settings.ts";
 import { namespaceSettings } from "./namespace/settings.ts";
-import { type Section, type SettingsOf, section } from "./shared/settings/section.ts";
-import { sharedByNodes } from "./shared/settings/sharedByNodes.ts";
-import { className, labels } from "./shared/settings/values.ts";
+import { defineSettingsSection, type SectionSettings, type SettingsSection } from "./shared/settings/section.ts";
+import { markSharedByNodes } from "./shared/settings/sharedByNodes.ts";
+import { classNameSchema, labelsSchema } from "./shared/settings/values.ts";
 import { teamsSettings } from "./teams/settings.ts";
 import { topicsSettings } from "./topics/settings.ts";
 import { usersSettings } from "./users/settings.ts";
-import { tokens } from "./users/tokenSettings.ts";
+import { tokenAuthSchema } from "./users/tokenSettings.ts";
 import { verifySettings } from "./verify/settings.ts";
 import { zookeeperSettings } from "./zookeeper/settings.ts";
 
-const names = section({
+const namesSettings = defineSettingsSection({
   key: "names",
   description: "Names of Kubernetes objects",
   schema: z.strictObject({
@@ -72,7 +72,7 @@ const names = section({
   },
 });
 
-const scheduling = section({
+const schedulingSettings = defineSettingsSection({
   key: "scheduling",
   description: "Placement of pods",
   schema: z.strictObject({
@@ -80,7 +80,7 @@ const scheduling = section({
       .enum(["required", "preferred", "none"])
       .meta({ description: "Whether two pods of a role may share a host" }),
     zoneSpread: z.enum(["required", "preferred", "none"]).meta({ description: "Pods of a role spread over zones" }),
-    nodeSelector: labels.meta({ description: "Labels that a node must have" }),
+    nodeSelector: labelsSchema.meta({ description: "Labels that a node must have" }),
     tolerations: z
       .array(
         z.strictObject({
@@ -92,7 +92,7 @@ const scheduling = section({
         }),
       )
       .meta({ description: "Tolerations of brokers and controllers, as Kubernetes writes them" }),
-    priorityClass: className
+    priorityClass: classNameSchema
       .nullable()
       .meta({ description: "PriorityClass of brokers and controllers; null for none" }),
   }),
@@ -107,26 +107,26 @@ const scheduling = section({
 
 const securityMode = z.enum(["plaintext", "scram", "scram-tls"]);
 
-const security = section({
+const securitySettings = defineSettingsSection({
   key: "security",
   description: "Authentication, encryption and network policies",
   schema: z.strictObject({
-    mode: sharedByNodes(
+    mode: markSharedByNodes(
       securityMode.meta({
         description: "Authentication by SCRAM-SHA-512 and encryption by TLS, on every listener",
       }),
     ),
-    betweenNodes: sharedByNodes(
+    betweenNodes: markSharedByNodes(
       z.enum(["tls", "scram"]).meta({
         description:
           "scram-tls: nodes authenticate by mutual TLS (tls), or by passwords over TLS, so that every listener is SASL_SSL",
       }),
     ),
-    alongside: sharedByNodes(
+    alongside: markSharedByNodes(
       z
         .strictObject({
           mode: securityMode.meta({ description: "Mode of the additional listeners; not the same as security.mode" }),
-          listeners,
+          listeners: listenersSchema,
         })
         .nullable()
         .meta({
@@ -134,7 +134,7 @@ const security = section({
             "Additional listeners with another mode, while a running stack changes its security mode; null for none",
         }),
     ),
-    platformPasswords: sharedByNodes(
+    platformPasswords: markSharedByNodes(
       z
         .strictObject({
           generation: z
@@ -142,7 +142,7 @@ const security = section({
             .int()
             .min(1)
             .meta({ description: "Number of the passwords; a new number creates new ones" }),
-          rotation: z.enum(PASSWORD_ROTATIONS).meta({
+          rotation: z.enum(PASSWORD_ROTATION_STEPS).meta({
             description:
               "trust: the former ones are valid too, and still used; use: these are used; done: the former ones are revoked",
           }),
@@ -151,7 +151,7 @@ const security = section({
           description: "Passwords of the platform's own users, replaced in steps, one for each up",
         }),
     ),
-    tokens,
+    tokens: tokenAuthSchema,
     networkPolicies: z.boolean().meta({ description: "Restrict ingress to client namespaces and the platform itself" }),
   }),
   defaults: {
@@ -163,9 +163,9 @@ const security = section({
   },
 });
 
-/** In the order of docs/settings.md. */
-const ALL = [
-  section({
+/** All sections, in the order in which docs/settings.md lists them. */
+const TYPED_SECTIONS = [
+  defineSettingsSection({
     key: "preset",
     description: "System to start from",
     schema: z
@@ -173,13 +173,13 @@ const ALL = [
       .meta({ description: "System to start from" }),
     defaults: "none",
   }),
-  section({
+  defineSettingsSection({
     key: "environment",
     description: "Size of the system",
     schema: z.enum(["dev", "staging", "prod"]).meta({ description: "Size of the system" }),
     defaults: "dev",
   }),
-  section({
+  defineSettingsSection({
     key: "profile",
     description: "Strictness of the rules, by default that of the environment",
     schema: z
@@ -187,13 +187,13 @@ const ALL = [
       .meta({ description: "production turns warnings of the safety rules into errors" }),
     defaults: "development",
   }),
-  section({
+  defineSettingsSection({
     key: "labels",
     description: "Additional labels of every object",
-    schema: labels.meta({ description: "Additional labels of every object" }),
+    schema: labelsSchema.meta({ description: "Additional labels of every object" }),
     defaults: {},
   }),
-  section({
+  defineSettingsSection({
     key: "kubernetes",
     description: "Kubernetes cluster to deploy to",
     schema: z.strictObject({
@@ -209,28 +209,28 @@ const ALL = [
   controllersSettings,
   zookeeperSettings,
   topicsSettings,
-  names,
-  security,
+  namesSettings,
+  securitySettings,
   certificatesSettings,
   usersSettings,
   teamsSettings,
   externalAccessSettings,
   rackAwarenessSettings,
   monitoringSettings,
-  ...COMPONENTS.flatMap((part) => ("settings" in part ? [part.settings] : [])),
+  ...COMPONENT_TABLE.flatMap((component) => ("settings" in component ? [component.settings] : [])),
   benchmarkSettings,
   clientsSettings,
-  scheduling,
+  schedulingSettings,
   additionsSettings,
   agentSettings,
   verifySettings,
-  section({
+  defineSettingsSection({
     key: "deletionProtection",
     description: "true: Pulumi refuses to delete what holds data; empty as the environment has it",
     schema: z.boolean().meta({ description: "Pulumi refuses to delete what holds data" }),
     defaults: true,
   }),
-  section({
+  defineSettingsSection({
     key: "allowUnsafe",
     description: "Rules that this stack breaks on purpose",
     schema: z
@@ -248,36 +248,41 @@ const ALL = [
     defaults: [],
   }),
 ];
-type AnySection = (typeof ALL)[number];
+type AnySection = (typeof TYPED_SECTIONS)[number];
 
-export const SECTIONS: readonly Section[] = ALL;
+export const SETTINGS_SECTIONS: readonly SettingsSection[] = TYPED_SECTIONS;
 
 export const SettingsSchema = z.strictObject(
-  Object.fromEntries(SECTIONS.map(({ key, schema }) => [key, schema])) as {
-    [One in AnySection as One["key"]]: One["schema"];
+  Object.fromEntries(SETTINGS_SECTIONS.map(({ key, schema }) => [key, schema])) as {
+    [S in AnySection as S["key"]]: S["schema"];
   },
 );
 
-/** Each section with its own derived values; stacks/settings/resolve.ts adds those that span sections. */
-export type ResolvedSections = { readonly [One in AnySection as One["key"]]: SettingsOf<One> };
+/**
+ * All sections with their derived values. stacks/settings/resolve.ts adds the values that depend on several sections.
+ */
+export type ResolvedSections = { readonly [S in AnySection as S["key"]]: SectionSettings<S> };
 
-export function resolveSections(parsed: ParsedSettings): ResolvedSections {
-  const resolved = SECTIONS.map((one) => {
-    const own = parsed[one.key as keyof ParsedSettings];
-    return [one.key, one.resolve ? one.resolve(own, parsed) : own];
+export function resolveSettingsSections(parsed: ParsedSettings): ResolvedSections {
+  const resolved = SETTINGS_SECTIONS.map((settingsSection) => {
+    const value = parsed[settingsSection.key as keyof ParsedSettings];
+    return [settingsSection.key, settingsSection.resolve ? settingsSection.resolve(value, parsed) : value];
   });
   return Object.fromEntries(resolved) as ResolvedSections;
 }
 
-/** What a stack file may say: the tree before merging, every key optional. */
+/** The content of a stack file before merging, in which every key is optional. */
 export type SettingsInput = DeepPartial<z.input<typeof SettingsSchema>>;
-/** The merged tree after parsing, before derived values. */
+/** The merged and parsed settings, before derived values are filled in. */
 export type ParsedSettings = z.output<typeof SettingsSchema>;
 
-/** Every key optional; null where it takes back what a preset says: entries of free maps and values that may be missing. */
+/**
+ * Makes every key optional. Map entries and optional values may also be null, which removes a value that the preset
+ * sets.
+ */
 export type DeepPartial<T> = T extends readonly unknown[] | null | string | number | boolean
   ? T
   : T extends object
-    ? { [K in keyof T]?: DeepPartial<T[K]> | undefined | TakenBack<T, K> }
+    ? { [K in keyof T]?: DeepPartial<T[K]> | undefined | NullIfRemovable<T, K> }
     : T;
-type TakenBack<T, K extends keyof T> = string extends K ? null : undefined extends T[K] ? null : never;
+type NullIfRemovable<T, K extends keyof T> = string extends K ? null : undefined extends T[K] ? null : never;

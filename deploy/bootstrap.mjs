@@ -1,6 +1,7 @@
 /**
- * Runs before `npm start`, `npm test` and their like, under whatever Node the machine has and with nothing installed: puts
- * the packages of package-lock.json in place where they are missing or others. Installs nothing where they are right.
+ * Installs the packages of package-lock.json if any are missing or have the wrong version, and does nothing otherwise.
+ * It runs before `npm start`, `npm test` and similar scripts, so it must work on whichever Node the machine has, with
+ * no packages installed.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
@@ -11,22 +12,25 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const modules = join(root, "node_modules");
 const node = join(modules, ".bin", process.platform === "win32" ? "node.cmd" : "node");
 
-/** What npm has put in place, by path; undefined where it has not finished. */
-function packages(file) {
+/**
+ * Returns the packages of a lock file by path. Returns undefined if the file is missing, as it is after an unfinished
+ * install.
+ */
+function readLockedPackages(file) {
   return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")).packages : undefined;
 }
 
-/** Why the packages must be installed; undefined where they are right. */
-function reason() {
-  const installed = packages(join(modules, ".package-lock.json"));
+/** Returns the reason why the packages must be installed, or undefined if they are up to date. */
+function findInstallReason() {
+  const installed = readLockedPackages(join(modules, ".package-lock.json"));
   if (installed === undefined) return "none are installed";
-  const wanted = packages(join(root, "package-lock.json"));
-  const stray = Object.keys(wanted).find((path) => {
-    // Optional ones depend on the platform: what is not there was not wanted here.
+  const wanted = readLockedPackages(join(root, "package-lock.json"));
+  const mismatch = Object.keys(wanted).find((path) => {
+    // Optional packages depend on the operating system, so a missing optional package is not a mismatch.
     if (path === "" || (installed[path] === undefined && wanted[path].optional)) return false;
     return installed[path]?.version !== wanted[path].version;
   });
-  if (stray !== undefined) return `${stray} is not the one of package-lock.json`;
+  if (mismatch !== undefined) return `${mismatch} is not the one of package-lock.json`;
   return existsSync(node) ? undefined : "the Node that the project brings is missing";
 }
 
@@ -37,14 +41,14 @@ if (major < 20 || (major === 20 && minor < 19)) {
   );
   process.exit(1);
 }
-const why = reason();
-if (why !== undefined) {
-  console.error(`Installing packages: ${why} …`);
+const installReason = findInstallReason();
+if (installReason !== undefined) {
+  console.error(`Installing packages: ${installReason} …`);
   const npm = process.env.npm_execpath;
-  // npm warns of packages that need a newer Node than the one it runs under: they run under the one that comes with them.
-  // The Node that the project brings is a development dependency, which NODE_ENV=production would leave out.
+  // The log level hides npm's warnings about packages that need a newer Node, because those packages run on the bundled
+  // Node. The bundled Node is a development dependency, which NODE_ENV=production would omit without --include=dev.
   const args = ["ci", "--include=dev", "--no-audit", "--no-fund", "--loglevel=error"];
-  // Standard output belongs to the command that comes next: its --json, or what a shell evaluates.
+  // Standard output is reserved for the next command, whose output may be parsed as JSON or evaluated by a shell.
   const options = { cwd: root, stdio: ["inherit", 2, "inherit"] };
   const { status } = npm
     ? spawnSync(process.execPath, [npm, ...args], options)

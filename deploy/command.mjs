@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** `kafka-platform`, the one command of the installed package: what the npm scripts of the checkout do, each as a sub-command. */
+/** The `kafka-platform` executable of the installed package. Its subcommands match the npm scripts of a checkout. */
 import { readFileSync } from "node:fs";
 import { load } from "./load.mjs";
 
@@ -31,11 +31,11 @@ if (name === "--version") {
 } else if (module === undefined) {
   const width = Math.max(...Object.keys(COMMANDS).map(({ length }) => length));
   const lines = Object.entries(COMMANDS).map(([command, [, text]]) => `  ${command.padEnd(width)}  ${text}`);
-  const asked = name === "" || name === "help" || name.startsWith("-");
+  const wantsHelp = name === "" || name === "help" || name.startsWith("-");
   const text = `Usage: kafka-platform <command> [options]\n\n${lines.join("\n")}\n\n\`kafka-platform <command> --help\` says more; \`kafka-platform --version\` prints the version.`;
-  if (asked) console.log(text);
+  if (wantsHelp) console.log(text);
   else console.error(`There is no command ${JSON.stringify(name)}.\n\n${text}`);
-  process.exitCode = asked ? 0 : 1;
+  process.exitCode = wantsHelp ? 0 : 1;
 } else {
   process.argv = [process.execPath, `kafka-platform ${name}`, ...rest];
   await load(module);

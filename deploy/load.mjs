@@ -1,21 +1,25 @@
-/** Loads modules of the program as this Node can read them. */
+/** Loads the program's modules in a form that the running Node version supports. */
 import { existsSync } from "node:fs";
 import module from "node:module";
 
 const isPackage = import.meta.url.includes("/node_modules/");
-/** An archive may be unpacked anywhere, as a plugin of Pulumi is. JavaScript in a checkout is left over from an `npm pack`. */
+/**
+ * A checkout is recognised by its tsconfig.json, because an archive such as a Pulumi plugin can be unpacked anywhere.
+ * Any compiled JavaScript in a checkout is left over from `npm pack`.
+ */
 const isCheckout = existsSync(new URL("../tsconfig.json", import.meta.url));
 
 /**
- * An installed package has them as JavaScript. In a checkout Node takes them as they are, from 22.18 on; tsx reads them for an older one,
- * and for a package that was installed without its scripts, as Node reads no types there.
- * @param path of the module below the program's folder, without its ending
+ * Imports a module of the program. An installed package contains compiled JavaScript, and in a checkout Node 22.18 or
+ * later runs the TypeScript directly. tsx is used on older versions, and for a package that was installed without its
+ * scripts, because Node does not strip types under node_modules.
+ * @param path the module's path relative to the program's folder, without the extension
  */
 export async function load(path) {
   const compiled = new URL(`../${path}.js`, import.meta.url);
-  const made = !isCheckout && existsSync(compiled);
-  if (made || (process.features.typescript && !isPackage)) {
-    // Node 20 has neither.
+  const useCompiled = !isCheckout && existsSync(compiled);
+  if (useCompiled || (process.features.typescript && !isPackage)) {
+    // Node 20 has neither of these functions.
     module.enableCompileCache?.();
     module.registerHooks?.({ resolve });
   } else {
@@ -23,14 +27,18 @@ export async function load(path) {
     register();
     process.setSourceMapsEnabled(false);
   }
-  return import(made ? compiled.href : new URL(`../${path}.ts`, import.meta.url).href);
+  return import(useCompiled ? compiled.href : new URL(`../${path}.ts`, import.meta.url).href);
 }
 
-/** Half of the time for hundreds of small files would be Node's search for each, though a relative import names the very file. */
+/**
+ * Resolves relative imports directly, because they already specify the exact file. Node's own resolver would take half
+ * of the load time for the hundreds of small files.
+ */
 function resolve(specifier, context, next) {
   if (!specifier.startsWith(".") || !context.conditions.includes("import")) return next(specifier, context);
   const url = new URL(specifier, context.parentURL);
-  // One that is not there gets Node's own error, by which an optional module is told from a broken one.
+  // Node reports a missing file itself, because callers use its error to distinguish an optional module from a broken
+  // module.
   if (!existsSync(url)) return next(specifier, context);
   return { url: url.href, shortCircuit: true, ...(url.href.endsWith(".ts") ? { format: "module-typescript" } : {}) };
 }

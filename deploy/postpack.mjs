@@ -1,4 +1,4 @@
-/** Takes the JavaScript and the types away that `npm pack` has made of the sources for the package. */
+/** Removes the JavaScript and type declarations that `npm pack` compiled for the package. */
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 

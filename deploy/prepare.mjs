@@ -1,4 +1,6 @@
-/** Compiles the program for a package that npm makes of a git address. In a checkout, where `npm ci` calls it too, it does nothing. */
+/**
+ * Compiles the program when npm installs it from a git URL. It does nothing in a checkout, where `npm ci` also runs it.
+ */
 import { spawnSync } from "node:child_process";
 
 if (process.env.INIT_CWD !== process.cwd()) {

@@ -1,13 +1,14 @@
-/** What `pulumi` runs: index.ts. */
+/** The entry point that `pulumi` runs. It loads index.ts. */
 import { load } from "./load.mjs";
 
 if (Number.parseInt(process.versions.node, 10) < 20) {
   throw new Error(`Node ${process.versions.node} is too old: put Node 20.19 or later before it in PATH`);
 }
-// The SDK asks for a trace with every resource, and has it mapped to other sources, which takes longer than all else.
+// The SDK captures a stack trace for every resource, and applying source maps to them takes longer than all other work.
 Error.prepareStackTrace = undefined;
 
-// Whoever killed the engine has closed both: the SDK would report that on them, fail at it, and report that, for ever.
+// Both streams close if the engine is killed. The SDK would then loop forever, trying to report the write error on
+// them.
 for (const stream of [process.stdout, process.stderr]) stream.on("error", () => process.exit(1));
 
 export default async () => (await load("index")).default();

@@ -1,42 +1,46 @@
-/** The settings of a stack, as every command loads them: its stack file, its teams' files, and `--set` on top. */
+/** Loads a stack's settings for all commands: the stack file, then the teams' files, then any `--set` overrides. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parse } from "yaml";
 import { PROJECT_ROOT } from "../stacks/projectFolder.ts";
-import { stackFileInput } from "../stacks/settings/files/stackFile.ts";
-import type { SetValues } from "../stacks/settings/layers.ts";
+import { readStackFileSettings } from "../stacks/settings/files/stackFile.ts";
+import type { SettingOverrides } from "../stacks/settings/layers.ts";
 import { type LoadedSettings, loadSettings } from "../stacks/settings/load.ts";
-import { teamFilesOf } from "../stacks/settings/teams/files.ts";
+import { createTeamFileReader } from "../stacks/settings/teams/files.ts";
 
-export interface StackSource {
-  /** Folder of Pulumi.yaml; default the project's. */
+export interface StackSettingsSource {
+  /** The folder that contains Pulumi.yaml. Defaults to the project root. */
   readonly dir?: string | undefined;
-  /** Default Pulumi.<stack>.yaml there. */
+  /** The stack file. Defaults to Pulumi.<stack>.yaml in that folder. */
   readonly file?: string | undefined;
-  readonly set?: SetValues;
-  /** Checks as strictly as for a first `up`. Default false: what a running stack may keep is accepted. */
+  readonly set?: SettingOverrides;
+  /**
+   * Validates as strictly as for a first deployment. Defaults to false, which accepts values that a running stack may
+   * keep.
+   */
   readonly isNew?: boolean;
 }
 
-/** Keys of settings in a stack file begin with it. */
-export const projectName = (): string =>
+/** Returns the Pulumi project's name, which is the prefix of the setting keys in a stack file. */
+export const readProjectName = (): string =>
   (parse(readFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), "utf8")) as { name: string }).name;
 
-/** Overrides of rules end by this date. */
-export const today = (): string => new Date().toISOString().slice(0, 10);
+/** Returns today's date as YYYY-MM-DD. Rule overrides are checked against it for expiry. */
+export const currentIsoDate = (): string => new Date().toISOString().slice(0, 10);
 
 /**
- * @param stack its name, also as `organization/project/dev`
- * @throws SettingsError with every problem at once
+ * Loads and validates the settings of a stack.
+ * @param stack the stack's name, which may be fully qualified, such as `organization/project/dev`
+ * @throws SettingsError that lists all problems
  */
-export function stackSettings(
+export function loadStackSettings(
   stack: string,
-  { dir = PROJECT_ROOT, file, set = [], isNew = false }: StackSource = {},
+  { dir = PROJECT_ROOT, file, set = [], isNew = false }: StackSettingsSource = {},
 ): LoadedSettings {
-  return loadSettings(stackFileInput(dir, basename(stack), file, isNew), {
-    today: today(),
+  return loadSettings(readStackFileSettings(dir, basename(stack), file, isNew), {
+    today: currentIsoDate(),
     set,
     running: (next) => (isNew ? undefined : next),
-    teamFiles: teamFilesOf(dir, stack),
+    teamFiles: createTeamFileReader(dir, stack),
   });
 }

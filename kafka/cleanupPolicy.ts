@@ -1,16 +1,19 @@
-/** What a change of a topic's configs costs where it is compacted, or becomes so. */
+/** Detects changes to a topic's cleanup policy that would lose data. */
 
 type Config = Readonly<Record<string, string>>;
 
-const policies = (config: Config): readonly string[] =>
-  (config["cleanup.policy"] ?? "delete").split(",").map((one) => one.trim());
-const limited = (config: Config): boolean =>
+const cleanupPolicies = (config: Config): readonly string[] =>
+  (config["cleanup.policy"] ?? "delete").split(",").map((policy) => policy.trim());
+const hasRetentionLimit = (config: Config): boolean =>
   config["retention.ms"] !== "-1" || Number(config["retention.bytes"] ?? -1) >= 0;
 
-/** Whether brokers would delete the last record of a key by age or size, which they keep for ever by the former configs. */
-export const losesLastRecords = (former: Config, next: Config): boolean =>
-  !policies(former).includes("delete") && policies(next).includes("delete") && limited(next);
+/**
+ * Returns whether brokers would start deleting each key's latest record by age or size, when the previous config kept
+ * it forever.
+ */
+export const startsDeletingCompactedRecords = (previous: Config, next: Config): boolean =>
+  !cleanupPolicies(previous).includes("delete") && cleanupPolicies(next).includes("delete") && hasRetentionLimit(next);
 
-/** Whether brokers would begin to delete all but the last record of each key, and to take no record without one. */
-export const beginsToCompact = (former: Config, next: Config): boolean =>
-  !policies(former).includes("compact") && policies(next).includes("compact");
+/** Returns whether brokers would start to keep only each key's latest record, and to reject records without a key. */
+export const enablesCompaction = (previous: Config, next: Config): boolean =>
+  !cleanupPolicies(previous).includes("compact") && cleanupPolicies(next).includes("compact");

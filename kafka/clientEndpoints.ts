@@ -1,43 +1,53 @@
-/** Where clients connect, with and without a login. */
+/** Determines the endpoints that clients connect to, with and without authentication. */
 import type { SecurityProtocol } from "./listeners.ts";
 import {
-  asksForLogin,
-  type ModeListeners,
-  openListeners,
-  protocolsOf,
-  type Security,
-  type SecurityInput,
+  enabledModeListeners,
+  modeRequiresSasl,
+  protocolsForSecurityMode,
+  type SecurityModeListeners,
+  type SecuritySectionView,
+  type SecuritySettingsView,
 } from "./security/modes.ts";
 
-/** Where clients connect. */
+/** The protocol and port that clients connect with. */
 export interface ClientEndpoint {
   readonly protocol: SecurityProtocol;
-  /** Client port of the brokers. */
+  /** The brokers' client port. */
   readonly port: number;
 }
 
-/** Where clients log in. */
-export interface LoginEndpoint extends ClientEndpoint {
-  /** Whether nodes and the platform log in there too. Else they still use the listeners without a login. */
+/** An endpoint at which clients authenticate. */
+export interface SaslEndpoint extends ClientEndpoint {
+  /**
+   * Whether the nodes and the platform authenticate there too. If not, they still use the unauthenticated listeners.
+   */
   readonly used: boolean;
 }
 
-const endpointOf = ({ mode, listeners }: ModeListeners, { security }: Security): ClientEndpoint => ({
-  protocol: protocolsOf(mode, security.betweenNodes).CLIENT,
+const toClientEndpoint = (
+  { mode, listeners }: SecurityModeListeners,
+  { security }: SecuritySectionView,
+): ClientEndpoint => ({
+  protocol: protocolsForSecurityMode(mode, security.betweenNodes).CLIENT,
   port: listeners.client.port,
 });
 
-/** Of the listeners in use if these ask for a login, else of those that are open beside them; undefined without any. */
-export function saslEndpoint(input: Pick<SecurityInput, "security" | "listeners">): LoginEndpoint | undefined {
-  const found = openListeners(input).find(({ mode }) => asksForLogin(mode));
-  return found && { ...endpointOf(found, input), used: found.mode === input.security.mode };
+/**
+ * Returns the endpoint of the active listeners if they require authentication, or else of the additional listeners.
+ * Returns undefined if neither does.
+ */
+export function findSaslEndpoint(
+  input: Pick<SecuritySettingsView, "security" | "listeners">,
+): SaslEndpoint | undefined {
+  const found = enabledModeListeners(input).find(({ mode }) => modeRequiresSasl(mode));
+  return found && { ...toClientEndpoint(found, input), used: found.mode === input.security.mode };
 }
 
 /**
- * Where applications connect that know of no login: without one for as long as such listeners are open, so that whoever has not
- * moved yet may restart; else at the listeners in use.
+ * Returns the endpoint for applications that have no credentials. It is the unauthenticated listener while one is open,
+ * so that applications that have not migrated yet can still restart. Otherwise it is the active listener.
  */
-export function defaultEndpoint(input: Pick<SecurityInput, "security" | "listeners">): ClientEndpoint {
-  const open = openListeners(input);
-  return endpointOf(open.find(({ mode }) => !asksForLogin(mode)) ?? open[0], input);
+export function defaultClientEndpoint(input: Pick<SecuritySettingsView, "security" | "listeners">): ClientEndpoint {
+  const open = enabledModeListeners(input);
+  return toClientEndpoint(open.find(({ mode }) => !modeRequiresSasl(mode)) ?? open[0], input);
 }

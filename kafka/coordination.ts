@@ -1,49 +1,61 @@
 /**
- * Where cluster metadata lives, and the way from ZooKeeper to KRaft: one phase a run, each with what runs in it and how.
- * Source: Kafka 3.9's documentation, "ZooKeeper to KRaft Migration" (KIP-866).
+ * Describes where cluster metadata is stored, and the phases of the migration from ZooKeeper to KRaft. Each deployment
+ * advances by one phase. The phases follow "ZooKeeper to KRaft Migration" in the Kafka 3.9 documentation (KIP-866).
  */
 import type { CoordinationMode } from "./versions.ts";
 
 /**
- * Phases of a cluster that started on ZooKeeper, in their order; `rollback` is the way back. After `kraft` the mode itself
- * becomes kraft, which takes ZooKeeper away.
+ * The phases of a cluster that started on ZooKeeper, in order, followed by `rollback`. After the `kraft` phase the mode
+ * itself changes to kraft, which removes ZooKeeper.
  */
-export const PHASES = ["zookeeper", "controllers", "dual-write", "brokers-kraft", "kraft", "rollback"] as const;
-export type Phase = (typeof PHASES)[number];
+export const MIGRATION_PHASES = [
+  "zookeeper",
+  "controllers",
+  "dual-write",
+  "brokers-kraft",
+  "kraft",
+  "rollback",
+] as const;
+export type MigrationPhase = (typeof MIGRATION_PHASES)[number];
 
-/** {@link Settings}.coordination fits. */
-export interface CoordinationInput {
+/** The fields of the `coordination` settings that determine the phase. */
+export interface CoordinationSettingsView {
   readonly mode: CoordinationMode;
-  /** Counts with mode zookeeper only. */
-  readonly phase: Phase;
+  /** The phase only applies if the mode is zookeeper. */
+  readonly phase: MigrationPhase;
 }
 
-/** How the pods of one set take part in coordination. */
-export type NodeCoordination =
-  /** Metadata from the quorum; storage is formatted. */
+/** The way in which the pods of one node set take part in coordination. */
+export type NodeCoordinationMode =
+  /** A node that gets its metadata from the quorum and has formatted storage. */
   | "kraft"
-  /** A controller that waits for the brokers of a ZooKeeper cluster to register, and has copied nothing yet. */
+  /**
+   * A controller that waits for the brokers of a ZooKeeper cluster to register, and has not copied any metadata yet.
+   */
   | "kraft-waiting"
-  /** A controller that writes to ZooKeeper too. */
+  /** A controller that also writes to ZooKeeper. */
   | "kraft-dual-write"
-  /** A broker that knows ZooKeeper alone. */
+  /** A broker that only uses ZooKeeper. */
   | "zookeeper"
-  /** A broker on ZooKeeper that a quorum of controllers leads. */
+  /** A broker that still uses ZooKeeper but is led by the KRaft controllers. */
   | "zookeeper-migrating";
 
-/** What a phase consists of. */
-export interface PhaseFacts {
+/** Describes which node sets run in a phase, and in which mode. */
+export interface MigrationPhaseLayout {
   readonly ensemble: boolean;
-  /** `none`: not there; `stopped`: there without pods. */
-  readonly controllers: "none" | "stopped" | Extract<NodeCoordination, `kraft${string}`>;
-  readonly brokers: Exclude<NodeCoordination, "kraft-waiting" | "kraft-dual-write">;
-  /** Whether the ensemble, or the controllers, may be deleted by the next step. */
+  /** `none` means that the StatefulSet does not exist, and `stopped` means that it has no pods. */
+  readonly controllers: "none" | "stopped" | Extract<NodeCoordinationMode, `kraft${string}`>;
+  readonly brokers: Exclude<NodeCoordinationMode, "kraft-waiting" | "kraft-dual-write">;
+  /** The node set that the next step may delete, if any. */
   readonly expendable: "ensemble" | "controllers" | "nothing";
-  /** What the program waits for or does in ZooKeeper during this phase. */
+  /**
+   * The ZooKeeper step of this phase: `copied` waits until the metadata is copied, and `return` makes a broker the
+   * controller again.
+   */
   readonly step?: "copied" | "return";
 }
 
-const FACTS: Readonly<Record<Phase, PhaseFacts>> = {
+const LAYOUT_BY_PHASE: Readonly<Record<MigrationPhase, MigrationPhaseLayout>> = {
   zookeeper: { ensemble: true, controllers: "none", brokers: "zookeeper", expendable: "nothing" },
   controllers: { ensemble: true, controllers: "kraft-waiting", brokers: "zookeeper", expendable: "controllers" },
   "dual-write": {
@@ -63,31 +75,39 @@ const FACTS: Readonly<Record<Phase, PhaseFacts>> = {
     step: "return",
   },
 };
-const ON_KRAFT: PhaseFacts = { ensemble: false, controllers: "kraft", brokers: "kraft", expendable: "nothing" };
+const KRAFT_LAYOUT: MigrationPhaseLayout = {
+  ensemble: false,
+  controllers: "kraft",
+  brokers: "kraft",
+  expendable: "nothing",
+};
 
-/** What runs, and how; a cluster that never saw ZooKeeper, or left it, has none of it. */
-export function phaseFacts({ mode, phase }: CoordinationInput): PhaseFacts {
-  return mode === "kraft" ? ON_KRAFT : FACTS[phase];
+/** Returns which node sets run, and in which mode. A cluster in kraft mode has no ZooKeeper ensemble. */
+export function migrationPhaseLayout({ mode, phase }: CoordinationSettingsView): MigrationPhaseLayout {
+  return mode === "kraft" ? KRAFT_LAYOUT : LAYOUT_BY_PHASE[phase];
 }
 
-/** Whether nodes of this kind talk to ZooKeeper. */
-export function usesZooKeeper(node: NodeCoordination): boolean {
+/** Returns whether nodes in this mode connect to ZooKeeper. */
+export function usesZooKeeper(node: NodeCoordinationMode): boolean {
   return node !== "kraft";
 }
 
-/** Where a cluster is on its way: a phase, or `done` once the mode itself is kraft. */
-export type Stage = Phase | "done";
+/** The progress of a migration, which is a phase, or `done` once the mode itself is kraft. */
+export type MigrationStage = MigrationPhase | "done";
 
-/** What one run may do next. */
-export interface Steps {
-  readonly forward?: Stage;
-  readonly back?: Stage;
-  /** The step forward cannot be taken back. */
+/** The stages that the next deployment may move to. */
+export interface MigrationTransitions {
+  readonly forward?: MigrationStage;
+  readonly back?: MigrationStage;
+  /** Whether the forward step is irreversible. */
   readonly forGood?: true;
 }
 
-/** The legal steps: one phase a run, and a way back as long as ZooKeeper is kept up to date. */
-export const STEPS: Readonly<Record<Stage, Steps>> = {
+/**
+ * The allowed transitions. Each deployment moves by one phase, and a rollback is possible as long as ZooKeeper is kept
+ * up to date.
+ */
+export const MIGRATION_TRANSITIONS: Readonly<Record<MigrationStage, MigrationTransitions>> = {
   zookeeper: { forward: "controllers" },
   controllers: { forward: "dual-write", back: "zookeeper" },
   "dual-write": { forward: "brokers-kraft", back: "rollback" },
@@ -97,21 +117,27 @@ export const STEPS: Readonly<Record<Stage, Steps>> = {
   done: {},
 };
 
-/** A stack of before the phases has none. */
-export function stageOf(coordination: { readonly mode: CoordinationMode; readonly phase?: Phase }): Stage {
+/** Returns the migration stage. Stacks that predate the phases have no `phase` setting and count as `zookeeper`. */
+export function currentMigrationStage(coordination: {
+  readonly mode: CoordinationMode;
+  readonly phase?: MigrationPhase;
+}): MigrationStage {
   return coordination.mode === "kraft" ? "done" : (coordination.phase ?? "zookeeper");
 }
 
-/** The setting that a stage is written as. */
-export function stageSetting(stage: Stage): string {
+/** Returns the setting that selects a stage, as `key=value`. */
+export function formatStageSetting(stage: MigrationStage): string {
   return stage === "done" ? "coordination.mode=kraft" : `coordination.phase=${stage}`;
 }
 
-/** One line for the preview: where the cluster is, what may come next, and whether there is a way back from there. */
-export function stageAdvice(stage: Stage): string {
-  const { forward, back, forGood } = STEPS[stage];
-  const next = forward === undefined ? "" : `; next ${stageSetting(forward)}`;
+/**
+ * Returns one line for the preview with the current stage, the possible next stages, and whether the next step is
+ * reversible.
+ */
+export function describeMigrationStage(stage: MigrationStage): string {
+  const { forward, back, forGood } = MIGRATION_TRANSITIONS[stage];
+  const next = forward === undefined ? "" : `; next ${formatStageSetting(forward)}`;
   const warning = forGood ? ", the point of no return: from there on nothing leads back to ZooKeeper" : "";
-  const wayBack = back === undefined ? "" : `; back ${stageSetting(back)}`;
-  return `${stage}${next}${warning}${wayBack}`;
+  const rollback = back === undefined ? "" : `; back ${formatStageSetting(back)}`;
+  return `${stage}${next}${warning}${rollback}`;
 }

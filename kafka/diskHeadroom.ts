@@ -4,21 +4,22 @@
  */
 
 /** The disk guard stops throttling when this many times its threshold is free again. */
-export const RELEASE_FACTOR = 1.5;
+export const DISK_GUARD_RELEASE_FACTOR = 1.5;
 
 /**
  * The percentage of a volume that a reassignment or a replacement must leave free.
  * @param guardFree `diskGuard.free` in percent, or null if the guard throttles nobody
  */
-export function reservedPercent(guardFree: number | null): number {
-  return Math.max(10, RELEASE_FACTOR * (guardFree ?? 0));
+export function reservedDiskPercent(guardFree: number | null): number {
+  return Math.max(10, DISK_GUARD_RELEASE_FACTOR * (guardFree ?? 0));
 }
 
 /**
- * The percentage of free space below which the disk guard expands a volume. It is above `reservedPercent` for every allowed
- * `diskGuard.free` (at most 50), so a volume grows before producers are throttled. The cap keeps an empty volume from growing.
+ * The percentage of free space below which the disk guard expands a volume. It is above {@link reservedDiskPercent} for
+ * every allowed `diskGuard.free` (at most 50), so a volume grows before producers are throttled. The cap keeps an empty
+ * volume from growing.
  * @param guardFree `diskGuard.free` in percent, or null if the guard throttles nobody
  */
-export function expandAtPercent(guardFree: number | null): number {
+export function expandBelowFreePercent(guardFree: number | null): number {
   return Math.min(80, Math.max(25, 2 * (guardFree ?? 0)));
 }

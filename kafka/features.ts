@@ -1,22 +1,22 @@
 /**
- * Features of a KRaft cluster (KIP-584): levels that are finalised for the whole cluster, and so decide which record
- * formats and protocols its nodes may use. Checked against the jars by kafka/catalogue/generate.ts.
+ * Describes the features of a KRaft cluster (KIP-584). Their levels are finalised for the whole cluster and decide
+ * which record formats and protocols its nodes may use. kafka/catalogue/generate.ts checks them against Kafka's jars.
  */
-import { requireVersion, VERSION_LINES } from "./versions.ts";
+import { KAFKA_VERSION_LINES, requireKafkaVersionInfo } from "./versions.ts";
 
-/** The feature that the others follow: the format of cluster metadata. */
-export const METADATA_VERSION = "metadata.version";
+/** The feature that sets the format of cluster metadata. The levels of the other features depend on it. */
+export const METADATA_VERSION_FEATURE = "metadata.version";
 
-/** Levels of `metadata.version` that a release made ready for production, oldest first. */
-export const METADATA_LEVELS: Readonly<Record<string, number>> = Object.fromEntries(
-  VERSION_LINES.flatMap((line) => Object.entries(requireVersion(`${line}.0`).metadataLevels)),
+/** The production-ready levels of `metadata.version`, oldest first. */
+export const METADATA_VERSION_LEVELS: Readonly<Record<string, number>> = Object.fromEntries(
+  KAFKA_VERSION_LINES.flatMap((line) => Object.entries(requireKafkaVersionInfo(`${line}.0`).metadataLevels)),
 );
 
 /**
- * Further features with the metadata version from which Kafka has each on. `kraft.version` is not among them: it decides
- * whether the set of voters is fixed, which is a step of its own (KAFKA-21426).
+ * The other features, each with the metadata version from which Kafka enables it. `kraft.version` is not listed,
+ * because it makes the set of voters dynamic, which is a separate step (KAFKA-21426).
  */
-const FOLLOWERS: readonly (readonly [feature: string, level: number, from: string])[] = [
+const DEPENDENT_FEATURES: readonly (readonly [feature: string, level: number, from: string])[] = [
   ["group.version", 1, "4.0-IV0"], // KIP-848
   ["transaction.version", 2, "4.0-IV2"], // KIP-890
   ["eligible.leader.replicas.version", 1, "4.1-IV0"], // KIP-966
@@ -25,30 +25,36 @@ const FOLLOWERS: readonly (readonly [feature: string, level: number, from: strin
   ["share.version", 2, "4.4-IV0"], // KIP-1191
 ];
 
-/** Number of a level such as `4.3-IV0`; undefined for one that is not in the table. */
-export function metadataLevel(metadataVersion: string): number | undefined {
-  return Object.hasOwn(METADATA_LEVELS, metadataVersion) ? METADATA_LEVELS[metadataVersion] : undefined;
+/** Returns the numeric level of a metadata version such as `4.3-IV0`, or undefined if the version is unknown. */
+export function metadataVersionLevel(metadataVersion: string): number | undefined {
+  return Object.hasOwn(METADATA_VERSION_LEVELS, metadataVersion) ? METADATA_VERSION_LEVELS[metadataVersion] : undefined;
 }
 
 /**
- * What a cluster that was formatted at a metadata version has finalised, by feature.
+ * Returns the feature levels of a cluster that was formatted with a metadata version.
  * @throws RangeError for an unknown metadata version
  */
-export function finalisedFeatures(metadataVersion: string): Record<string, number> {
-  const level = metadataLevel(metadataVersion);
+export function finalisedFeatureLevels(metadataVersion: string): Record<string, number> {
+  const level = metadataVersionLevel(metadataVersion);
   if (level === undefined) {
-    const known = Object.keys(METADATA_LEVELS).join(", ");
+    const known = Object.keys(METADATA_VERSION_LEVELS).join(", ");
     throw new RangeError(`found metadata version ${JSON.stringify(metadataVersion)}, expected one of ${known}`);
   }
-  const following = FOLLOWERS.filter(([, , from]) => (metadataLevel(from) ?? 0) <= level);
-  return { [METADATA_VERSION]: level, ...Object.fromEntries(following.map(([feature, own]) => [feature, own])) };
+  const enabled = DEPENDENT_FEATURES.filter(([, , from]) => (metadataVersionLevel(from) ?? 0) <= level);
+  return {
+    [METADATA_VERSION_FEATURE]: level,
+    ...Object.fromEntries(enabled.map(([feature, featureLevel]) => [feature, featureLevel])),
+  };
 }
 
-/** A feature's level as people know it: `4.3-IV0` for the metadata version, the number for the others. */
-export function featureLevelText(feature: string, level: number): string {
-  const name = Object.entries(METADATA_LEVELS).find(([, own]) => own === level)?.[0];
-  return feature === METADATA_VERSION && name !== undefined ? name : String(level);
+/** Formats a feature level as a name such as `4.3-IV0` for the metadata version, and as a number for other features. */
+export function formatFeatureLevel(feature: string, level: number): string {
+  const name = Object.entries(METADATA_VERSION_LEVELS).find(([, featureLevel]) => featureLevel === level)?.[0];
+  return feature === METADATA_VERSION_FEATURE && name !== undefined ? name : String(level);
 }
 
-/** The level that a release formats new storage with where nobody names another. @throws RangeError for an unknown version. */
-export const defaultMetadataVersion = (version: string): string => requireVersion(version).metadataVersion;
+/**
+ * Returns the metadata version that a release formats new storage with by default.
+ * @throws RangeError for an unknown version
+ */
+export const defaultMetadataVersion = (version: string): string => requireKafkaVersionInfo(version).metadataVersion;

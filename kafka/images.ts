@@ -1,59 +1,75 @@
-/** What the reference of an image says of its content: whose it is, and which Kafka is in it. */
-import { type Distribution, requireVersion, VERSION_LINES, versionFacts } from "./versions.ts";
+/** Works out an image's distribution and Kafka version from its reference. */
+import {
+  findKafkaVersionInfo,
+  KAFKA_VERSION_LINES,
+  type KafkaDistribution,
+  requireKafkaVersionInfo,
+} from "./versions.ts";
 
 export interface ImageReference {
-  /** Last word of the repository, e.g. `cp-kafka`. */
+  /** The last segment of the repository, such as `cp-kafka`. */
   readonly name: string;
   readonly tag: string | undefined;
   readonly digest: boolean;
 }
 
-export function parseImage(reference: string): ImageReference {
+export function parseImageReference(reference: string): ImageReference {
   const [named = "", digest] = reference.split("@");
-  const last = named.split("/").at(-1) ?? "";
-  const [name = "", tag] = last.split(":");
+  const nameAndTag = named.split("/").at(-1) ?? "";
+  const [name = "", tag] = nameAndTag.split(":");
   return { name, tag, digest: digest !== undefined };
 }
 
-/** Repositories whose distribution is certain; a mirror may call an image anything else. */
-const KNOWN_IMAGES: Readonly<Record<string, Distribution>> = {
+/** The image names whose distribution is certain. A mirror may give an image any other name. */
+const KNOWN_IMAGES: Readonly<Record<string, KafkaDistribution>> = {
   kafka: "apache",
   "cp-kafka": "confluent",
   "cp-server": "confluent",
   "confluent-local": "confluent",
 };
 
-export const distributionOf = (name: string): Distribution | undefined =>
+export const imageDistribution = (name: string): KafkaDistribution | undefined =>
   Object.hasOwn(KNOWN_IMAGES, name) ? KNOWN_IMAGES[name] : undefined;
 
-/** Release in an image's tag, by the count of its distribution: `4.3.2` of Kafka, `8.3.0` of Confluent Platform. */
-export const releaseInTag = ({ tag = "" }: ImageReference): string | undefined => /^\d+\.\d+\.\d+/.exec(tag)?.[0];
+/**
+ * Returns the version in an image's tag, in its distribution's own numbering: `4.3.2` for Kafka, or `8.3.0` for
+ * Confluent Platform.
+ */
+export const versionFromImageTag = ({ tag = "" }: ImageReference): string | undefined =>
+  /^\d+\.\d+\.\d+/.exec(tag)?.[0];
 
 /**
- * The Kafka release in an image by its tag, or one of the same line where the tag counts Confluent Platform; `undefined` where the
- * tag names none that is known.
+ * Returns the Kafka version in an image, based on its tag. For a Confluent Platform tag, it returns the newest release
+ * of the matching Kafka line. Returns `undefined` if the tag has no known version.
  */
-export function kafkaRelease(reference: string, distribution: Distribution): string | undefined {
-  const image = parseImage(reference);
-  const release = releaseInTag(image);
-  if (release === undefined || (distributionOf(image.name) ?? distribution) !== distribution) return undefined;
-  if (distribution === "apache") return versionFacts(release) && release;
+export function kafkaVersionFromImage(reference: string, distribution: KafkaDistribution): string | undefined {
+  const image = parseImageReference(reference);
+  const release = versionFromImageTag(image);
+  if (release === undefined || (imageDistribution(image.name) ?? distribution) !== distribution) return undefined;
+  if (distribution === "apache") return findKafkaVersionInfo(release) && release;
   const platform = /^\d+\.\d+/.exec(release)?.[0];
-  const line = VERSION_LINES.find((known) => requireVersion(`${known}.0`).confluentPlatform === platform);
-  return line && requireVersion(`${line}.0`).newest;
+  const line = KAFKA_VERSION_LINES.find(
+    (known) => requireKafkaVersionInfo(`${known}.0`).confluentPlatform === platform,
+  );
+  return line && requireKafkaVersionInfo(`${line}.0`).newest;
 }
 
-/** Docker Hub itself; what another registry has under the same name may have been added to. */
-const OFFICIAL = /^(?:(?:index\.|registry-1\.)?docker\.io\/)?(?:apache\/kafka|confluentinc\/cp-kafka)(?=[:@]|$)/;
+/**
+ * Matches only images on Docker Hub, because an image with the same name in another registry may have been modified.
+ */
+const OFFICIAL_IMAGE = /^(?:(?:index\.|registry-1\.)?docker\.io\/)?(?:apache\/kafka|confluentinc\/cp-kafka)(?=[:@]|$)/;
 
-/** Whether an image is one that Apache or Confluent publish, with nothing added. */
-export const isOfficial = (reference: string): boolean => OFFICIAL.test(reference);
+/** Returns whether an image is an unmodified image from Apache or Confluent. */
+export const isOfficialKafkaImage = (reference: string): boolean => OFFICIAL_IMAGE.test(reference);
 
-/** What Kafka itself asks for from 4.0 on. */
-const LEAST_JAVA = 17;
+/** The oldest Java version that Kafka 4.0 and later support. */
+const MIN_JAVA_VERSION = 17;
 
-/** Java release of the JVM that an image starts a broker with; the least that it can be where nobody but its maker knows. */
-export function javaOf(reference: string, version: string): number {
-  const ofApache = isOfficial(reference) && distributionOf(parseImage(reference).name) === "apache";
-  return (ofApache ? versionFacts(version)?.imageJava : undefined) ?? LEAST_JAVA;
+/**
+ * Returns the Java version that an image runs brokers with. If that is unknown, it returns the oldest possible version.
+ */
+export function imageJavaVersion(reference: string, version: string): number {
+  const isApacheImage =
+    isOfficialKafkaImage(reference) && imageDistribution(parseImageReference(reference).name) === "apache";
+  return (isApacheImage ? findKafkaVersionInfo(version)?.imageJava : undefined) ?? MIN_JAVA_VERSION;
 }

@@ -1,17 +1,19 @@
-/** JVM flags that Java gave up, and what took their place: a JVM does not start over a flag that it does not know. */
+/**
+ * Lists the JVM flags that Java has removed, and their replacements. A JVM does not start if it gets an unknown flag.
+ */
 
-interface Removed {
-  /** Long-term release of Java that has them no more. */
+interface RemovedFlags {
+  /** The first LTS release of Java that no longer has the flags. */
   readonly since: 17 | 21;
-  /** Names of flags as they stand after `-XX:`, without `+` and `-`. */
+  /** Matches the flag names that follow `-XX:`, without `+` or `-`. */
   readonly flags: RegExp;
   readonly remedy: string;
 }
 
-const BY_ITSELF = "take it out: Java does so by itself";
+const NOW_AUTOMATIC_REMEDY = "take it out: Java does so by itself";
 
-/** Those that merely warn are not among them. Tried on OpenJDK 17.0.15 and 21.0.13. */
-const REMOVED: readonly Removed[] = [
+/** Flags that only cause a warning are not listed. The list was tested on OpenJDK 17.0.15 and 21.0.13. */
+const REMOVED_FLAGS: readonly RemovedFlags[] = [
   {
     since: 17,
     flags: /^Use(?:ConcMarkSweep|ParNew|ParallelOld)GC$|CMS/,
@@ -35,7 +37,7 @@ const REMOVED: readonly Removed[] = [
     since: 17,
     flags:
       /^(?:AggressiveOpts|UseFastAccessorMethods|UseCGroupMemoryLimitForHeap|UseAppCDS|UseMembar|UseSplitVerifier|UseStringCache|UnlockCommercialFeatures)$/,
-    remedy: BY_ITSELF,
+    remedy: NOW_AUTOMATIC_REMEDY,
   },
   {
     since: 21,
@@ -55,8 +57,8 @@ const REMOVED: readonly Removed[] = [
   },
 ];
 
-/** What to do about a flag that a release of Java has no more; `undefined` for one that it has, or never had. */
-export function removedFlag(java: number, option: string): string | undefined {
+/** Returns advice for a flag that a Java version has removed, or `undefined` if the flag still exists or never did. */
+export function remedyForRemovedJvmFlag(java: number, option: string): string | undefined {
   const name = /^-XX:[+-]?(\w+)/.exec(option)?.[1] ?? "";
-  return REMOVED.find(({ since, flags }) => since <= java && flags.test(name))?.remedy;
+  return REMOVED_FLAGS.find(({ since, flags }) => since <= java && flags.test(name))?.remedy;
 }

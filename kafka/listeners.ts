@@ -1,66 +1,72 @@
 /**
- * Listeners by purpose, their ports, and what each kind of node listens on and advertises. Addresses are pod names behind
- * the headless Service, never the load-balanced one: a client that was given a broker's address must reach that broker.
+ * Defines the listeners and ports that each kind of Kafka node binds and advertises. Nodes advertise their pod name in
+ * the headless Service, never the load-balanced Service, because a client that is given a broker's address must reach
+ * that exact broker.
  */
-import { type NodeCoordination, usesZooKeeper } from "./coordination.ts";
-import type { Property } from "./properties.ts";
+import { type NodeCoordinationMode, usesZooKeeper } from "./coordination.ts";
+import type { KafkaProperty } from "./properties.ts";
 
-/** What a listener is for. Nodes find each other's by name, so the name follows from this and from the set. */
-export type ListenerPurpose = InnerPurpose | "EXTERNAL" | "MIRROR";
-type InnerPurpose = "CLIENT" | "REPLICATION" | "CONTROLLER";
+/**
+ * The purpose of a listener. Nodes find each other's listeners by name, so the name is derived from the purpose and the
+ * listener set.
+ */
+export type ListenerPurpose = InternalPurpose | "EXTERNAL" | "MIRROR";
+type InternalPurpose = "CLIENT" | "REPLICATION" | "CONTROLLER";
 export type SecurityProtocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
-/** combined: broker and voter in one process; broker and controller: one of the two. */
-export type NodeRole = "combined" | "broker" | "controller";
+/** A `combined` node is both broker and controller in one process. */
+export type KafkaNodeRole = "combined" | "broker" | "controller";
 
-export interface Listener {
+export interface KafkaListener {
   readonly purpose: ListenerPurpose;
-  /** Kafka's name of it, e.g. `REPLICATION_TLS`. */
+  /** The listener's name in Kafka, such as `REPLICATION_TLS`. */
   readonly name: string;
   readonly port: number;
   readonly protocol: SecurityProtocol;
-  /** False for one that is open beside those that nodes use, while a running cluster changes its mode. */
+  /** False for an additional listener that is only open while a running cluster changes its security mode. */
   readonly used: boolean;
 }
 
-/** Ports by listener; {@link Settings}.listeners fits. */
+/** The port of each listener, as in the `listeners` settings. */
 export interface ListenerPorts {
   readonly client: { readonly port: number };
   readonly replication: { readonly port: number };
   readonly controller: { readonly port: number };
 }
 
-/** Listeners that every cluster has, as settings name them. */
-export const LISTENER_KEYS = [
+/** The keys in the settings of the listeners that every cluster has. */
+export const LISTENER_SETTING_KEYS = [
   "client",
   "replication",
   "controller",
 ] as const satisfies readonly (keyof ListenerPorts)[];
 
-/** Which protocol each listener speaks. Clients outside speak as those inside. */
-export type ListenerProtocols = Readonly<Record<InnerPurpose, SecurityProtocol>>;
+/** The protocol of each listener. External clients use the same protocol as internal clients. */
+export type ListenerProtocols = Readonly<Record<InternalPurpose, SecurityProtocol>>;
 
-/** Listeners of one security mode. */
+/** The listeners of one security mode. */
 export interface ListenerSet {
-  /** End of their names: no two modes share one, so that both can be open at a time. */
+  /** The suffix of the listener names. It differs for each mode, so that two modes can be open at once. */
   readonly suffix: string;
   readonly ports: ListenerPorts;
   readonly protocols: ListenerProtocols;
-  /** Port for clients outside the cluster; default: there is none. */
+  /** The port for external clients. By default there is none. */
   readonly external?: number | undefined;
-  /** Port for the MirrorMaker of another cluster, which stays open while `external` is closed; default: there is none. */
+  /**
+   * The port for another cluster's MirrorMaker, which stays open while `external` is closed. By default there is none.
+   */
   readonly mirror?: number | undefined;
 }
-/** The set that nodes use, then those that are open beside it. */
+/** The listener set that the nodes use, followed by any additional sets. */
 export type ListenerSets = readonly [ListenerSet, ...ListenerSet[]];
 
-const PURPOSES: Readonly<Record<NodeRole, readonly InnerPurpose[]>> = {
+const PURPOSES_BY_ROLE: Readonly<Record<KafkaNodeRole, readonly InternalPurpose[]>> = {
   combined: ["CLIENT", "REPLICATION", "CONTROLLER"],
   broker: ["CLIENT", "REPLICATION"],
   controller: ["CONTROLLER"],
 };
 
-/** What the init script puts in for each pod. */
-export const PLACEHOLDERS = {
+/** The placeholders that the init script replaces with each pod's own values. */
+export const POD_CONFIG_PLACEHOLDERS = {
   nodeId: "@NODE_ID@",
   pod: "@POD@",
   zone: "@ZONE@",
@@ -69,84 +75,88 @@ export const PLACEHOLDERS = {
   issuer: "@TOKEN_ISSUER@",
 } as const;
 
-/** What ends every address in a namespace; {@link Settings}.namespace fits. */
-export interface NamespaceAddress {
+/** The fields of the `namespace` settings that make up the end of every DNS name in the namespace. */
+export interface NamespaceDnsSettings {
   readonly name: string;
-  /** DNS domain of the Kubernetes cluster, e.g. `cluster.local`. */
+  /** The DNS domain of the Kubernetes cluster, such as `cluster.local`. */
   readonly clusterDomain: string;
 }
 
-/** Full name of a Service, e.g. `kafka.kafka.svc.cluster.local`. */
-export function serviceHost(service: string, { name, clusterDomain }: NamespaceAddress): string {
+/** Returns the fully qualified name of a Service, such as `kafka.kafka.svc.cluster.local`. */
+export function serviceHostname(service: string, { name, clusterDomain }: NamespaceDnsSettings): string {
   return `${service}.${name}.svc.${clusterDomain}`;
 }
 
-/** Name of a pod behind its headless Service, e.g. `kafka-0.kafka-headless.kafka.svc.cluster.local`. */
-export function podHost(pod: string, headless: string, namespace: NamespaceAddress): string {
-  return `${pod}.${serviceHost(headless, namespace)}`;
+/** Returns a pod's name in its headless Service, such as `kafka-0.kafka-headless.kafka.svc.cluster.local`. */
+export function podHostname(pod: string, headless: string, namespace: NamespaceDnsSettings): string {
+  return `${pod}.${serviceHostname(headless, namespace)}`;
 }
 
-/** The listeners of a node, in a fixed order. */
-export function nodeListeners(role: NodeRole, sets: ListenerSets): Listener[] {
+/** Returns the listeners of a node, in a fixed order. */
+export function nodeListeners(role: KafkaNodeRole, sets: ListenerSets): KafkaListener[] {
   return sets.flatMap((set, index) => {
     const { suffix, ports, protocols, external, mirror } = set;
     const used = index === 0;
     const port = { CLIENT: ports.client.port, REPLICATION: ports.replication.port, CONTROLLER: ports.controller.port };
-    const own = PURPOSES[role].map((purpose): Listener => {
+    const listeners = PURPOSES_BY_ROLE[role].map((purpose): KafkaListener => {
       const name = `${purpose}${suffix}`;
       return { purpose, name, port: port[purpose], protocol: protocols[purpose], used };
     });
-    const outside = (purpose: ListenerPurpose, port: number | undefined): Listener[] =>
+    const externalListener = (purpose: ListenerPurpose, port: number | undefined): KafkaListener[] =>
       port === undefined || role === "controller"
         ? []
         : [{ purpose, name: purpose, port, protocol: protocols.CLIENT, used }];
-    return [...own, ...outside("EXTERNAL", external), ...outside("MIRROR", mirror)];
+    return [...listeners, ...externalListener("EXTERNAL", external), ...externalListener("MIRROR", mirror)];
   });
 }
 
-/** What the external listener binds while it is closed. It stays advertised, so that clients wait for its partitions. */
-export const CLOSED_HOST = "127.0.0.1";
+/**
+ * The address that the external listener binds while it is closed. The listener stays advertised, so that clients wait
+ * for its partitions.
+ */
+export const CLOSED_LISTENER_BIND_HOST = "127.0.0.1";
 
-/** What the listeners for outside advertise. */
-export interface OutsideAddress {
+/** The address that the external listeners advertise. */
+export interface ExternalListenerAddress {
   readonly host: string;
-  /** Of the external listener; that for MirrorMaker advertises its own. */
+  /** The port of the external listener. The MirrorMaker listener advertises its own port. */
   readonly port: string;
   readonly closed: boolean;
 }
 
 /**
- * The listener properties of a node. Each listener binds all interfaces, so that admin commands inside the pod work
- * against localhost, and advertises `host`; since 3.9 controllers advertise too (KIP-853).
+ * Returns the listener properties of a node. Each listener binds all interfaces, so that admin commands in the pod can
+ * use localhost, and advertises `host`. Since Kafka 3.9, controllers advertise their listeners too (KIP-853).
  */
 export function listenerProperties(
-  role: NodeRole,
+  role: KafkaNodeRole,
   host: string,
   sets: ListenerSets,
-  node: NodeCoordination = "kraft",
-  outside?: OutsideAddress,
-): Property[] {
-  const own = nodeListeners(role, sets);
-  const address = ({ purpose, port }: Listener) =>
+  node: NodeCoordinationMode = "kraft",
+  externalAddress?: ExternalListenerAddress,
+): KafkaProperty[] {
+  const listeners = nodeListeners(role, sets);
+  const address = ({ purpose, port }: KafkaListener) =>
     purpose === "EXTERNAL"
-      ? `${outside?.host}:${outside?.port}`
-      : `${purpose === "MIRROR" ? outside?.host : host}:${port}`;
-  const bound = ({ purpose }: Listener) => (purpose === "EXTERNAL" && outside?.closed ? CLOSED_HOST : "");
-  // A broker dials the controllers, so it needs their protocol too; a controller dials nobody but controllers, until it
-  // leads brokers that are still on ZooKeeper: to those it sends requests.
+      ? `${externalAddress?.host}:${externalAddress?.port}`
+      : `${purpose === "MIRROR" ? externalAddress?.host : host}:${port}`;
+  const bindHost = ({ purpose }: KafkaListener) =>
+    purpose === "EXTERNAL" && externalAddress?.closed ? CLOSED_LISTENER_BIND_HOST : "";
+  // A broker connects to the controllers, so it needs their protocol too. A controller only connects to other
+  // controllers, except while it sends requests to brokers that still use ZooKeeper.
   const controllersKnown = node !== "zookeeper";
   const brokersKnown = role !== "controller" || usesZooKeeper(node);
-  const seenAs = brokersKnown && controllersKnown ? "combined" : role;
-  const seen = nodeListeners(seenAs, sets);
-  const named = (purpose: ListenerPurpose) => seen.filter((listener) => listener.purpose === purpose);
-  // The first is the one that nodes dial; a broker that is no controller may name that one alone.
-  const controllers = named("CONTROLLER").filter(({ used }) => used || role !== "broker");
-  const properties: Property[] = [
-    ["listeners", own.map((listener) => `${listener.name}://${bound(listener)}:${listener.port}`).join(",")],
-    ["advertised.listeners", own.map((listener) => `${listener.name}://${address(listener)}`).join(",")],
-    ["listener.security.protocol.map", seen.map(({ name, protocol }) => `${name}:${protocol}`).join(",")],
+  const visibleRole = brokersKnown && controllersKnown ? "combined" : role;
+  const visibleListeners = nodeListeners(visibleRole, sets);
+  const withPurpose = (purpose: ListenerPurpose) => visibleListeners.filter((listener) => listener.purpose === purpose);
+  // Nodes connect to the first controller listener. A broker that is not a controller may list only that one.
+  const controllers = withPurpose("CONTROLLER").filter(({ used }) => used || role !== "broker");
+  const properties: KafkaProperty[] = [
+    ["listeners", listeners.map((listener) => `${listener.name}://${bindHost(listener)}:${listener.port}`).join(",")],
+    ["advertised.listeners", listeners.map((listener) => `${listener.name}://${address(listener)}`).join(",")],
+    ["listener.security.protocol.map", visibleListeners.map(({ name, protocol }) => `${name}:${protocol}`).join(",")],
   ];
   if (controllersKnown) properties.push(["controller.listener.names", controllers.map(({ name }) => name).join(",")]);
-  if (brokersKnown) properties.push(["inter.broker.listener.name", named("REPLICATION")[0]?.name ?? ""]);
+  if (brokersKnown) properties.push(["inter.broker.listener.name", withPurpose("REPLICATION")[0]?.name ?? ""]);
   return properties;
 }

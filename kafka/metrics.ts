@@ -1,66 +1,82 @@
 /**
- * How brokers and controllers tell Prometheus their metrics: by Strimzi's reporter, which knows each metric's name and value at once,
- * or by the JMX exporter. Never by both: they share classes, and each would then answer with an error.
+ * Configures how brokers and controllers expose metrics to Prometheus. They use either Strimzi's reporter, which reads
+ * each metric's name and value directly, or the JMX exporter. They never use both, because the two share classes and
+ * would both return errors.
  */
-import type { Property, PropertyGroup } from "./properties.ts";
+import type { KafkaProperty, PropertyGroup } from "./properties.ts";
 
-/** What it follows from; {@link Settings} fits. */
-export interface MetricsInput {
+/** The subset of {@link Settings} that determines how metrics are exposed. */
+export interface MetricsSettingsView {
   readonly monitoring: {
     readonly enabled: boolean;
     readonly nodes: {
       readonly exporter: "reporter" | "jmx";
-      /** What is told beside what the rules and dashboards of the platform read. */
+      /** The metrics to expose in addition to those that the platform's rules and dashboards use. */
       readonly include: readonly string[];
-      /** Where the JMX exporter's agent is; for `jmx`. */
+      /** The location of the JMX exporter's Java agent. It only applies to the `jmx` exporter. */
       readonly jmx: { readonly image: string | null; readonly jar: string };
     };
   };
 }
 
-/** Name of the port in every pod that Prometheus scrapes. */
-export const METRICS_PORT = "http-metrics";
+/** The name of the port that Prometheus scrapes in every pod. */
+export const METRICS_PORT_NAME = "http-metrics";
 
-export const NODE_METRICS = {
+export const NODE_METRICS_CONFIG = {
   port: 7071,
-  /** Where the ConfigMap with the reporter is mounted. */
+  /** The mount path of the ConfigMap that holds the reporter. */
   folder: "/opt/metrics",
   reporter: "reporter.jar",
   jmxConfig: "jmx.yaml",
-  /** Where the JMX exporter's agent is copied to from its image. */
+  /** The folder into which the JMX exporter's Java agent is copied from its image. */
   agentFolder: "/opt/jmx-exporter",
 } as const;
 
-/** Changes with components/monitoring/reporter/reporter.jar, and rolls the nodes then: a JVM keeps what it has loaded. */
-export const REPORTER_DIGEST = "78caad8a";
+/**
+ * The digest of components/monitoring/reporter/reporter.jar. A change restarts the nodes, because a JVM does not reload
+ * classes.
+ */
+export const REPORTER_JAR_DIGEST = "78caad8a";
 
-/** Name of the ConfigMap that has the reporter. @param brokers name of the brokers' set */
-export const reporterMap = (brokers: string): string => `${brokers}-metrics-${REPORTER_DIGEST}`;
+/**
+ * Returns the name of the ConfigMap that holds the reporter.
+ * @param brokers the name of the brokers' StatefulSet
+ */
+export const reporterConfigMapName = (brokers: string): string => `${brokers}-metrics-${REPORTER_JAR_DIGEST}`;
 
-/** Name of the one that tells the JMX exporter what to tell. */
-export const jmxMap = (brokers: string): string => `${brokers}-metrics-jmx`;
+/** Returns the name of the ConfigMap with the JMX exporter's configuration. */
+export const jmxExporterConfigMapName = (brokers: string): string => `${brokers}-metrics-jmx`;
 
-/** Who is told of: nodes in one of two ways, workers of Kafka Connect always by the reporter. */
-export interface Reporting extends MetricsInput {
+/**
+ * The settings that decide which exporters are needed. Kafka nodes use either exporter, and Kafka Connect workers
+ * always use the reporter.
+ */
+export interface ReporterSettingsView extends MetricsSettingsView {
   readonly connect: { readonly enabled: boolean };
   readonly mirrorMaker: { readonly enabled: boolean };
 }
 
-/** The ConfigMaps of both that a stack has. */
-export function metricsMaps({ monitoring, connect, mirrorMaker }: Reporting, brokers: string): string[] {
+/** Returns the names of the reporter and JMX exporter ConfigMaps that a stack needs. */
+export function metricsConfigMapNames(
+  { monitoring, connect, mirrorMaker }: ReporterSettingsView,
+  brokers: string,
+): string[] {
   if (!monitoring.enabled) return [];
-  if (monitoring.nodes.exporter === "reporter") return [reporterMap(brokers)];
-  return [jmxMap(brokers), ...(connect.enabled || mirrorMaker.enabled ? [reporterMap(brokers)] : [])];
+  if (monitoring.nodes.exporter === "reporter") return [reporterConfigMapName(brokers)];
+  return [
+    jmxExporterConfigMapName(brokers),
+    ...(connect.enabled || mirrorMaker.enabled ? [reporterConfigMapName(brokers)] : []),
+  ];
 }
 
-/** The one metrics key that a running node takes over, for all of them at once. */
-export const ALLOW_LIST = "prometheus.metrics.reporter.allowlist";
+/** The only metrics key that can change without a restart. It applies to all nodes at once. */
+export const METRICS_ALLOWLIST_KEY = "prometheus.metrics.reporter.allowlist";
 
 /**
- * Names that are told, as regular expressions: about 1,600 series a broker. What is left out has one for each partition, or one for each
- * kind of request and stage of it, but for the one stage that alerts read.
+ * Regular expressions for the exposed metrics, which come to about 1,600 series per broker. The omitted metrics have
+ * one series per partition, or per request type and stage. Only the request stage that alerts need is kept.
  */
-const ALLOWED: readonly string[] = [
+const DEFAULT_METRICS_ALLOWLIST: readonly string[] = [
   "kafka_server_replicamanager_.*",
   "kafka_server_brokertopicmetrics_.*",
   "kafka_server_kafkarequesthandlerpool.*",
@@ -78,39 +94,42 @@ const ALLOWED: readonly string[] = [
 ];
 
 const PACKAGE = "io.strimzi.kafka.metrics.prometheus";
-/** The same reporter for whatever is no node, such as a worker of Kafka Connect. */
-export const CLIENT_REPORTER = `${PACKAGE}.ClientMetricsReporter`;
-/** Kafka has two registries of metrics; a list of reporters for each. */
+/** The reporter class for processes other than Kafka nodes, such as Kafka Connect workers. */
+export const CLIENT_METRICS_REPORTER_CLASS = `${PACKAGE}.ClientMetricsReporter`;
+/** The reporter classes for each of Kafka's two metrics registries. */
 const REPORTERS: Readonly<Record<string, readonly string[]>> = {
-  // The second is Kafka's default, and what tools for JMX look for.
+  // JmxReporter is Kafka's default, and JMX tools depend on it.
   "metric.reporters": [`${PACKAGE}.ServerKafkaMetricsReporter`, "org.apache.kafka.common.metrics.JmxReporter"],
   "kafka.metrics.reporters": [`${PACKAGE}.ServerYammerMetricsReporter`],
 };
 
-/** Whether a value names classes that only a pod has which was made for them: a running node could not take it over. */
-export const needsReporter = (value: string): boolean => value.includes(`${PACKAGE}.`);
+/**
+ * Returns whether a value refers to the reporter's classes. A running node cannot apply such a value unless its pod was
+ * started with the reporter.
+ */
+export const referencesReporterClass = (value: string): boolean => value.includes(`${PACKAGE}.`);
 
-const reports = ({ monitoring }: MetricsInput): boolean =>
+const usesReporter = ({ monitoring }: MetricsSettingsView): boolean =>
   monitoring.enabled && monitoring.nodes.exporter === "reporter";
 
-/** Properties of the reporter. */
-export function metricsGroup(input: MetricsInput): PropertyGroup {
-  const lists = Object.entries(REPORTERS).map(([key, classes]): Property => [key, classes.join(",")]);
+/** Returns the broker properties that configure the reporter. */
+export function metricsReporterProperties(input: MetricsSettingsView): PropertyGroup {
+  const lists = Object.entries(REPORTERS).map(([key, classes]): KafkaProperty => [key, classes.join(",")]);
   return {
     why: "Metrics: what rules and dashboards read, and nothing that there is one of for each partition.",
-    entries: reports(input)
+    entries: usesReporter(input)
       ? [
           ...lists,
-          ["prometheus.metrics.reporter.listener", `http://:${NODE_METRICS.port}`],
-          [ALLOW_LIST, [...ALLOWED, ...input.monitoring.nodes.include].join(",")],
+          ["prometheus.metrics.reporter.listener", `http://:${NODE_METRICS_CONFIG.port}`],
+          [METRICS_ALLOWLIST_KEY, [...DEFAULT_METRICS_ALLOWLIST, ...input.monitoring.nodes.include].join(",")],
         ]
       : [],
   };
 }
 
-/** The stack's own reporters stand beside the platform's. */
-export function withReporter(input: MetricsInput, [key, value]: Property): Property {
-  const own = value.split(",").map((name) => name.trim());
-  const missing = (REPORTERS[key] ?? []).filter((name) => !own.includes(name));
-  return reports(input) && missing.length > 0 ? [key, [...own, ...missing].join(",")] : [key, value];
+/** Adds the platform's reporters to a property that lists the stack's custom reporters. */
+export function withPlatformReporters(input: MetricsSettingsView, [key, value]: KafkaProperty): KafkaProperty {
+  const configured = value.split(",").map((name) => name.trim());
+  const missing = (REPORTERS[key] ?? []).filter((name) => !configured.includes(name));
+  return usesReporter(input) && missing.length > 0 ? [key, [...configured, ...missing].join(",")] : [key, value];
 }

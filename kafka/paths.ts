@@ -1,24 +1,30 @@
-/** Where the Kafka pods keep what they write; everything else is a read-only root file system. */
-export interface NodePaths {
-  /** Volume of the node; logs and metadata are sub-directories, so that lost+found is never taken for a partition. */
+/** The directories that are mounted in a Kafka pod. The rest of its file system is read-only. */
+export interface KafkaNodePaths {
+  /**
+   * The node's data volume. Partitions and metadata are in subdirectories, so that Kafka never mistakes lost+found for
+   * a partition.
+   */
   readonly data: string;
-  /** Application, GC and audit logs; the second volume where a stack has one, else scratch space. */
+  /**
+   * The directory for application, GC and audit logs. It is the log volume if the stack has one, and otherwise
+   * temporary storage.
+   */
   readonly logs: string;
-  /** The ConfigMap: server.properties with placeholders, log4j config, scripts. Read-only. */
+  /** The read-only ConfigMap with the server.properties template, the log4j configuration and the scripts. */
   readonly config: string;
-  /** Scratch space for server.properties with this pod's values. */
+  /** Temporary storage for the server.properties that has this pod's values filled in. */
   readonly rendered: string;
-  /** The Secret of the nodes: one file a password. Read-only. */
+  /** The read-only Secret of the nodes, with one file per password. */
   readonly secrets: string;
-  /** The Secret of the set's certificate, which changes while the node runs. Read-only. */
+  /** The read-only Secret with the node set's certificate, which can change while the node runs. */
   readonly certificates: string;
-  /** Keys by which tokens are verified, which the sidecar keeps and the server reads. */
+  /** The keys for verifying tokens. The sidecar writes them and the broker reads them. */
   readonly tokenKeys: string;
-  /** Scratch space for the JVM: native libraries of the codecs are unpacked there, so it must allow execution. */
+  /** The JVM's temporary directory. It must allow execution, because the codecs unpack their native libraries there. */
   readonly tmp: string;
 }
 
-export const NODE_PATHS: NodePaths = {
+export const KAFKA_NODE_PATHS: KafkaNodePaths = {
   data: "/var/lib/kafka/data",
   logs: "/var/log/kafka",
   config: "/etc/kafka-platform",
@@ -29,26 +35,29 @@ export const NODE_PATHS: NodePaths = {
   tmp: "/tmp",
 };
 
-/** Directory of the partitions, and the own one of the metadata log: a volume can be put under it later. */
-export function dataDirectories(paths: NodePaths = NODE_PATHS): { log: string; metadata: string } {
+/**
+ * Returns the directories for partitions and for the metadata log. They are separate so that the metadata log can get
+ * its own volume later.
+ */
+export function dataDirectories(paths: KafkaNodePaths = KAFKA_NODE_PATHS): { log: string; metadata: string } {
   return { log: `${paths.data}/kafka-log0`, metadata: `${paths.data}/kafka-metadata` };
 }
 
-/** File names inside the ConfigMap and the rendered directory. */
-export const FILES = {
+/** The names of the files in the ConfigMap and in the rendered directory. */
+export const NODE_CONFIG_FILES = {
   properties: "server.properties",
   init: "init.sh",
-  /** What pods the files are for: changes with whatever restarts them. */
+  /** Identifies the pod revision that the files belong to. It changes with every change that restarts the pods. */
   revision: "revision",
   zoneScript: "zone.mjs",
-  /** Pods that have voted, a line each; see components/brokers/votersObjects.ts. */
+  /** Lists the pods that have been voters, one per line (see components/brokers/votersObjects.ts). */
   voted: "voted",
-  /** The zone of the pod's node, once it has been asked for. */
+  /** Holds the zone of the pod's Kubernetes node, once it has been looked up. */
   zone: "zone",
 } as const;
 
-/** After the name of a pod that has voted and may begin without what it had. */
-export const MAY_BE_EMPTY = "may-be-empty";
+/** The word that follows a pod's name in the list of voters if that pod may start with an empty volume. */
+export const EMPTY_VOLUME_ALLOWED_MARKER = "may-be-empty";
 
-/** Where a Job of the agent that talks to the API server finds token, certificate and namespace. */
-export const API_ACCESS = "/run/secrets/kafka-platform/api";
+/** The directory in which an agent Job finds the token, CA certificate and namespace for the API server. */
+export const API_TOKEN_DIR = "/run/secrets/kafka-platform/api";

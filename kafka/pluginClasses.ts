@@ -1,13 +1,13 @@
 /**
- * Classes that brokers, and Connect's workers in the same image, load by name. A class that is not there ends them as they start. Read off Kafka's jars: the classes
- * that implement what a key asks for.
+ * Checks the classes that brokers and Connect workers load by name, because a missing class makes them exit at startup.
+ * The lists come from Kafka's jars and contain the classes that implement each key's interface.
  */
-import { distributionOf, isOfficial, parseImage } from "./images.ts";
+import { imageDistribution, isOfficialKafkaImage, parseImageReference } from "./images.ts";
 
 const ASSIGNORS = "org.apache.kafka.coordinator.group";
 
-/** Broker keys that take classes, each with those that Kafka itself brings, and their short names. */
-const BUILT_IN: readonly (readonly [key: string | RegExp, classes: readonly string[]])[] = [
+/** The broker keys that take class names, each with the classes and short names that ship with Kafka. */
+const BUILT_IN_CLASSES: readonly (readonly [key: string | RegExp, classes: readonly string[]])[] = [
   ["alter.config.policy.class.name", []],
   ["client.quota.callback.class", []],
   ["create.topic.policy.class.name", []],
@@ -27,7 +27,7 @@ const BUILT_IN: readonly (readonly [key: string | RegExp, classes: readonly stri
   ],
   ["group.streams.topology.description.plugin.class", []],
   ["kafka.metrics.reporters", ["kafka.metrics.KafkaCSVMetricsReporter"]],
-  // Clients of the broker's own have them too, such as those that keep the metadata of tiered storage.
+  // The broker's internal clients have this key too, such as those that store tiered storage metadata.
   [
     /^(?:.+\.)?metric\.reporters$/,
     ["metrics.JmxReporter", "telemetry.internals.ClientTelemetryReporter"].map(
@@ -44,21 +44,30 @@ const BUILT_IN: readonly (readonly [key: string | RegExp, classes: readonly stri
   ["security.providers", []],
 ];
 
-/** What Confluent adds to Kafka in its own images. */
-const OF_CONFLUENT = /^(?:io\.confluent|org\.apache\.kafka|kafka)\./;
+/** Matches the packages in which Confluent's images may have additional classes. */
+const CONFLUENT_CLASS = /^(?:io\.confluent|org\.apache\.kafka|kafka)\./;
 
-/** How every key ends that takes classes; what no row names may have any of Kafka's own. */
-const TAKES_CLASS = /\.class(?:es|\.name)?$/;
-/** Of Connect's workers, which take short names too, such as `JsonConverter`. */
-const TAKES_CONVERTER = /^(?:key|value|header)\.converter$/;
-const OF_KAFKA = /^(?:org\.apache\.kafka|kafka)\./;
+/**
+ * Matches any key that takes class names. If such a key is not listed above, it accepts any class from Kafka's own
+ * packages.
+ */
+const CLASS_KEY = /\.class(?:es|\.name)?$/;
+/** Matches the converter keys of Connect workers, which also accept short names such as `JsonConverter`. */
+const CONVERTER_KEY = /^(?:key|value|header)\.converter$/;
+const KAFKA_CLASS = /^(?:org\.apache\.kafka|kafka)\./;
 
-/** Classes in the value of a key that an image lacks; none for an image of somebody's own, which may hold any. */
-export function missingClasses(image: string, key: string, value: string): string[] {
-  const [, known] = BUILT_IN.find(([own]) => (typeof own === "string" ? own === key : own.test(key))) ?? [];
-  const isConverter = TAKES_CONVERTER.test(key);
-  if ((known === undefined && !TAKES_CLASS.test(key) && !isConverter) || !isOfficial(image)) return [];
-  const ofConfluent = distributionOf(parseImage(image).name) === "confluent";
+/**
+ * Returns the classes in a value that the image does not contain. For a custom image it returns none, because that may
+ * contain any class.
+ */
+export function findMissingPluginClasses(image: string, key: string, value: string): string[] {
+  const [, known] =
+    BUILT_IN_CLASSES.find(([keyPattern]) =>
+      typeof keyPattern === "string" ? keyPattern === key : keyPattern.test(key),
+    ) ?? [];
+  const isConverter = CONVERTER_KEY.test(key);
+  if ((known === undefined && !CLASS_KEY.test(key) && !isConverter) || !isOfficialKafkaImage(image)) return [];
+  const isConfluent = imageDistribution(parseImageReference(image).name) === "confluent";
   return value
     .split(",")
     .map((name) => name.trim())
@@ -66,7 +75,7 @@ export function missingClasses(image: string, key: string, value: string): strin
       (name) =>
         name !== "" &&
         !(isConverter && !name.includes(".")) &&
-        !(known?.includes(name) ?? OF_KAFKA.test(name)) &&
-        !(ofConfluent && OF_CONFLUENT.test(name)),
+        !(known?.includes(name) ?? KAFKA_CLASS.test(name)) &&
+        !(isConfluent && CONFLUENT_CLASS.test(name)),
     );
 }

@@ -1,48 +1,63 @@
-/** Broker properties as data: groups in a fixed order, each with the reason that a reviewer reads above it in the file. */
+/**
+ * Represents broker properties as ordered groups. Each group has a reason, which is written as a comment above it in
+ * the file.
+ */
 
-export type Property = readonly [key: string, value: string];
+export type KafkaProperty = readonly [key: string, value: string];
 
 export interface PropertyGroup {
-  /** One line; the comment above the group. */
+  /** The one-line comment that is written above the group. */
   readonly why: string;
-  readonly entries: readonly Property[];
+  readonly entries: readonly KafkaProperty[];
 }
 
-export type Properties = readonly PropertyGroup[];
+export type GroupedProperties = readonly PropertyGroup[];
 
-/** All properties in file order, without their groups. */
-export function flatten(properties: Properties): Property[] {
+/** Returns all properties in file order, without their groups. */
+export function flattenProperties(properties: GroupedProperties): KafkaProperty[] {
   return properties.flatMap(({ entries }) => entries);
 }
 
-/** Properties with a last group laid over them: a key in it leaves its earlier place, so that no key comes twice. */
-export function override(properties: Properties, last: PropertyGroup): Properties {
-  const taken = new Set(last.entries.map(([key]) => key));
-  const kept = properties.map((group) => ({ ...group, entries: group.entries.filter(([key]) => !taken.has(key)) }));
-  return [...kept, last].filter(({ entries }) => entries.length > 0);
+/** Appends a group of overrides and removes its keys from the earlier groups, so that no key appears twice. */
+export function overrideProperties(properties: GroupedProperties, overrides: PropertyGroup): GroupedProperties {
+  const overriddenKeys = new Set(overrides.entries.map(([key]) => key));
+  const remaining = properties.map((group) => ({
+    ...group,
+    entries: group.entries.filter(([key]) => !overriddenKeys.has(key)),
+  }));
+  return [...remaining, overrides].filter(({ entries }) => entries.length > 0);
 }
 
 /**
- * Text of a Java properties file: a comment and its lines for each group, a blank line between groups. The text is ASCII
- * (java.util.Properties reads ISO 8859-1), so equal properties give equal bytes.
+ * Renders a Java properties file, with a comment above each group and a blank line between groups. The output is ASCII,
+ * because java.util.Properties reads ISO 8859-1, so equal properties give equal bytes.
  */
-export function renderProperties(properties: Properties): string {
+export function renderProperties(properties: GroupedProperties): string {
   const group = ({ why, entries }: PropertyGroup) =>
-    [`# ${escaped(why, false)}`, ...entries.map(propertyLine)].join("\n");
+    [`# ${escapePropertyText(why, false)}`, ...entries.map(formatPropertyLine)].join("\n");
   return `${properties.map(group).join("\n\n")}\n`;
 }
 
-/** One line of a properties file, as `java.util.Properties` reads it back: whatever the key and the value hold. */
-export const propertyLine = ([key, value]: Property): string => `${escaped(key, true)}=${escaped(value, false)}`;
+/** Formats one property, escaped so that `java.util.Properties` reads back exactly the same key and value. */
+export const formatPropertyLine = ([key, value]: KafkaProperty): string =>
+  `${escapePropertyText(key, true)}=${escapePropertyText(value, false)}`;
 
-const NAMED: Readonly<Record<string, string>> = { "\\": "\\\\", "\n": "\\n", "\r": "\\r", "\t": "\\t", "\f": "\\f" };
+const NAMED_ESCAPES: Readonly<Record<string, string>> = {
+  "\\": "\\\\",
+  "\n": "\\n",
+  "\r": "\\r",
+  "\t": "\\t",
+  "\f": "\\f",
+};
 
-/** By UTF-16 unit, as Java escapes: a letter beyond the first plane becomes two of them. */
-function escaped(text: string, isKey: boolean): string {
+/**
+ * Escapes each UTF-16 code unit as Java does, so a character outside the Basic Multilingual Plane becomes two escapes.
+ */
+function escapePropertyText(text: string, isKey: boolean): string {
   return text
     .split("")
     .map((unit, index) => {
-      const named = NAMED[unit];
+      const named = NAMED_ESCAPES[unit];
       if (named !== undefined) return named;
       if (unit < " " || unit > "~") return `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
       const special = isKey ? /[ :=#!]/.test(unit) : unit === " " && index === 0;

@@ -1,22 +1,23 @@
 /**
- * The reading half of Java-style properties as this program writes them: one `key=value` a line, `#` comments, blank lines.
- * No escapes and no continued lines: names and values of Kafka configs need neither, and a reviewer reads what is there.
+ * Parses the simple properties files that this program writes: one `key=value` per line, `#` comments and blank lines.
+ * Escapes and continuation lines are not supported, because Kafka configs need neither and the files stay easy to
+ * review.
  */
-import { show } from "./values/plainSecrets.ts";
+import { formatRedacted } from "./values/redaction.ts";
 
-export interface Property {
+export interface ParsedProperty {
   readonly value: string;
-  /** 1-based line in the file, for messages. */
+  /** The 1-based line number, for error messages. */
   readonly line: number;
 }
 
 /**
- * Reads the lines of one file.
- * @param file name used in messages
- * @throws Error that names file and line where a line is not `key=value` or a key comes twice
+ * Parses one properties file.
+ * @param file the file name to use in error messages
+ * @throws Error with the file and line if a line is not `key=value` or a key appears twice
  */
-export function parseProperties(file: string, text: string): Map<string, Property> {
-  const properties = new Map<string, Property>();
+export function parseSimpleProperties(file: string, text: string): Map<string, ParsedProperty> {
+  const properties = new Map<string, ParsedProperty>();
   for (const [index, raw] of text.split(/\r?\n/).entries()) {
     const line = index + 1;
     const content = raw.trim();
@@ -24,7 +25,7 @@ export function parseProperties(file: string, text: string): Map<string, Propert
     const equals = content.indexOf("=");
     if (equals < 1) {
       throw new Error(
-        `${file}:${line}: found ${show(content, content.split(/[\s:]/)[0])}, expected key=value; write one setting a line`,
+        `${file}:${line}: found ${formatRedacted(content, content.split(/[\s:]/)[0])}, expected key=value; write one setting a line`,
       );
     }
     const key = content.slice(0, equals).trimEnd();

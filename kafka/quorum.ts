@@ -1,12 +1,15 @@
-/** Who the KRaft voters are: the set follows from the settings. A static one stays as it began, a dynamic one can change (KIP-853). */
+/**
+ * Derives the KRaft voters from the settings. A static quorum keeps its initial voters, and a dynamic quorum can change
+ * them (KIP-853).
+ */
 
-import type { CoordinationInput } from "./coordination.ts";
-import { type ListenerPorts, type NamespaceAddress, podHost } from "./listeners.ts";
-import { versionFacts } from "./versions.ts";
+import type { CoordinationSettingsView } from "./coordination.ts";
+import { type ListenerPorts, type NamespaceDnsSettings, podHostname } from "./listeners.ts";
+import { findKafkaVersionInfo } from "./versions.ts";
 
-/** What the quorum follows from; {@link Settings} fits. */
-export interface QuorumInput {
-  readonly namespace: NamespaceAddress;
+/** The subset of {@link Settings} that determines the quorum. */
+export interface QuorumSettingsView {
+  readonly namespace: NamespaceDnsSettings;
   readonly names: {
     readonly brokers: string;
     readonly headless: string;
@@ -18,89 +21,105 @@ export interface QuorumInput {
   readonly controllers: {
     readonly mode: "combined" | "dedicated";
     readonly replicas: number;
-    /** Dedicated controllers join a quorum of brokers, which keep their role until the next `up`. */
+    /**
+     * Whether dedicated controllers are joining a quorum of brokers. The brokers stay controllers until the next
+     * deployment.
+     */
     readonly joining?: boolean | undefined;
   };
   readonly coordination: {
-    readonly mode: CoordinationInput["mode"];
+    readonly mode: CoordinationSettingsView["mode"];
     readonly quorum?: QuorumKind | null | undefined;
   };
 }
 
 /**
- * Whether the set of voters can change; without any it is static. Prepared is the step between: the metadata log has its voters
- * (`kraft.version` 1), and nodes don't look for them there yet. No step leads back.
+ * The kinds of quorum, of which `static` is the default. `prepared` is the step between static and dynamic, in which
+ * the metadata log lists the voters (`kraft.version` 1) but nodes do not read them from there yet. These steps cannot
+ * be reversed.
  */
 export const QUORUM_KINDS = ["static", "prepared", "dynamic"] as const;
 export type QuorumKind = (typeof QUORUM_KINDS)[number];
 
-export const isDynamic = ({ coordination }: Pick<QuorumInput, "coordination">): boolean =>
+export const isDynamicQuorum = ({ coordination }: Pick<QuorumSettingsView, "coordination">): boolean =>
   coordination.quorum === "dynamic";
 
-export interface Voter {
+export interface QuorumVoter {
   readonly id: number;
   readonly pod: string;
   readonly host: string;
   readonly port: number;
 }
 
-/** Broker ids are pod ordinals; those of dedicated controllers start here, so that the two ranges never meet. */
+/**
+ * The first node id of dedicated controllers. Broker ids are pod ordinals, so this offset keeps the two ranges apart.
+ */
 export const CONTROLLER_ID_BASE = 100;
 
-/** node.id of the first pod of a set of nodes; the others count up by ordinal. */
-export function nodeIdBase(nodes: "brokers" | "controllers"): number {
+/** Returns the `node.id` of a node set's first pod. The other pods add their ordinal to it. */
+export function firstNodeId(nodes: "brokers" | "controllers"): number {
   return nodes === "brokers" ? 0 : CONTROLLER_ID_BASE;
 }
 
-/** The voters, by id. */
-export function voters(input: QuorumInput): Voter[] {
+/** Returns the voters, sorted by id. */
+export function listQuorumVoters(input: QuorumSettingsView): QuorumVoter[] {
   const { controllers, kafka } = input;
-  return firstPods(input, controllers.mode === "dedicated" ? controllers.replicas : kafka.replicas);
+  return listVoterCandidates(input, controllers.mode === "dedicated" ? controllers.replicas : kafka.replicas);
 }
 
-/** The first pods of a set, whether they are there or not; default that of the voters. */
-export function firstPods(
-  input: QuorumInput,
+/**
+ * Returns the first `length` pods of a node set, whether or not they exist. It defaults to the node set that holds the
+ * voters.
+ */
+export function listVoterCandidates(
+  input: QuorumSettingsView,
   length: number,
   dedicated = input.controllers.mode === "dedicated",
-): Voter[] {
+): QuorumVoter[] {
   const { names, listeners, namespace } = input;
-  const set = dedicated ? names.controllers : names.brokers;
+  const statefulSet = dedicated ? names.controllers : names.brokers;
   const headless = dedicated ? names.controllersHeadless : names.headless;
-  const base = nodeIdBase(dedicated ? "controllers" : "brokers");
+  const base = firstNodeId(dedicated ? "controllers" : "brokers");
   return Array.from({ length }, (_, ordinal) => {
-    const pod = `${set}-${ordinal}`;
-    return { id: base + ordinal, pod, host: podHost(pod, headless, namespace), port: listeners.controller.port };
+    const pod = `${statefulSet}-${ordinal}`;
+    return { id: base + ordinal, pod, host: podHostname(pod, headless, namespace), port: listeners.controller.port };
   });
 }
 
-/** `controller.quorum.voters`: `<id>@<host>:<port>,…`. */
-export function quorumVoters(input: QuorumInput): string {
-  return voters(input)
+/** Returns the value of `controller.quorum.voters`, as `<id>@<host>:<port>,…`. */
+export function formatQuorumVoters(input: QuorumSettingsView): string {
+  return listQuorumVoters(input)
     .map(({ id, host, port }) => `${id}@${host}:${port}`)
     .join(",");
 }
 
-/** As many as most quorums have: it is the same for each, so that one which grows restarts no node. */
+/**
+ * The usual size of a quorum. The bootstrap list uses this fixed number, so that growing the quorum restarts no node.
+ */
 const BOOTSTRAP_PODS = 3;
 
-/** `controller.quorum.bootstrap.servers`: whom a node asks for the voters. Never one name for all, by which a node may ask itself. */
-export function bootstrapControllers(input: QuorumInput): string {
+/**
+ * Returns the value of `controller.quorum.bootstrap.servers`, where nodes look up the voters. It lists individual pods,
+ * because a shared name could resolve to the node itself.
+ */
+export function quorumBootstrapServers(input: QuorumSettingsView): string {
   const { controllers, kafka } = input;
   const { mode, joining } = controllers;
-  // Dedicated controllers may take over: the list is the same before and while they do, and has whoever leads then.
-  const brokers = mode === "combined" || joining === true ? firstPods(input, BOOTSTRAP_PODS, false) : [];
-  const isWhole = mode === "dedicated" && versionFacts(kafka.version)?.followsListedLeaders === true;
-  const length = isWhole ? Math.max(controllers.replicas, BOOTSTRAP_PODS) : BOOTSTRAP_PODS;
-  return [...brokers, ...firstPods(input, length, true)].map(({ host, port }) => `${host}:${port}`).join(",");
+  // Dedicated controllers may take over the quorum. The list is the same before and during the takeover, and includes
+  // the leader at both times.
+  const brokers = mode === "combined" || joining === true ? listVoterCandidates(input, BOOTSTRAP_PODS, false) : [];
+  const listsAllControllers =
+    mode === "dedicated" && findKafkaVersionInfo(kafka.version)?.followsListedLeaders === true;
+  const length = listsAllControllers ? Math.max(controllers.replicas, BOOTSTRAP_PODS) : BOOTSTRAP_PODS;
+  return [...brokers, ...listVoterCandidates(input, length, true)].map(({ host, port }) => `${host}:${port}`).join(",");
 }
 
-/** The pod after the last voter: it has an address where voters are about to go. */
-export function podAfterVoters(input: QuorumInput): string {
-  return firstPods(input, voters(input).length + 1).at(-1)?.host ?? "";
+/** Returns the host name of the pod after the last voter. The name resolves if voters are about to be removed. */
+export function hostAfterLastVoter(input: QuorumSettingsView): string {
+  return listVoterCandidates(input, listQuorumVoters(input).length + 1).at(-1)?.host ?? "";
 }
 
-/** How many of `members` must agree, and so must stay up. */
-export function majority(members: number): number {
+/** Returns how many of `members` form a majority, which is how many must stay up. */
+export function majoritySize(members: number): number {
   return Math.floor(members / 2) + 1;
 }

@@ -1,81 +1,95 @@
-/** How large records may be against the requests that carry them: brokers close the connection over a larger request. */
-import type { Property, PropertyGroup } from "./properties.ts";
+/**
+ * Derives request size limits from record size limits, because a broker closes the connection if a request is too
+ * large.
+ */
+import type { KafkaProperty, PropertyGroup } from "./properties.ts";
 
 type Config = Readonly<Record<string, string>>;
 
-export interface RecordSizes {
+export interface RecordSizeSettingsView {
   readonly kafka: { readonly config: Config };
   readonly topics?:
     | { readonly items: readonly { readonly name: string; readonly state: string; readonly config: Config }[] }
     | undefined;
 }
 
-export const REQUEST_LIMIT = "socket.request.max.bytes";
-/** Of brokers and of a topic. */
-export const RECORD_LIMITS = { brokers: "message.max.bytes", topic: "max.message.bytes" } as const;
+export const MAX_REQUEST_BYTES_KEY = "socket.request.max.bytes";
+/** The keys that limit the record size on brokers and on a topic. */
+export const MAX_MESSAGE_BYTES_KEYS = { brokers: "message.max.bytes", topic: "max.message.bytes" } as const;
 
-/** Kafka's default. */
-const USUAL = 104_857_600;
-/** Kafka's default of both {@link RECORD_LIMITS}: its producers send no larger records by themselves. */
-export const USUAL_RECORD = 1_048_588;
-/** What a producer of Kafka's keeps in memory unless told otherwise: a record that does not fit in is refused. */
-export const BUFFER_BYTES = 33_554_432;
-/** Ours: names, ids and tokens around the records of a request. */
-const AROUND = 2 ** 20;
+/** Kafka's default for `socket.request.max.bytes`. */
+const DEFAULT_MAX_REQUEST_BYTES = 104_857_600;
+/** Kafka's default for both {@link MAX_MESSAGE_BYTES_KEYS}. By default its producers send no larger records. */
+export const DEFAULT_MAX_MESSAGE_BYTES = 1_048_588;
+/** Kafka's default for a producer's `buffer.memory`. The producer rejects a record that does not fit in the buffer. */
+export const DEFAULT_PRODUCER_BUFFER_BYTES = 33_554_432;
+/** Our allowance for the names, ids and tokens that a request carries in addition to its records. */
+const REQUEST_OVERHEAD_BYTES = 2 ** 20;
 /**
- * The first bytes of a TLS handshake, read as a size. Beyond it a broker takes as much memory for every client that speaks TLS at a
- * listener without it, so only a stack file that says so goes there.
+ * This is just below the first bytes of a TLS handshake when they are read as a size. With a higher limit, a broker
+ * would allocate that much memory for every client that speaks TLS to a plaintext listener. Only an explicit setting
+ * can exceed it.
  */
-const MOST = 0x16_03_00_00 - 1;
+const MAX_SAFE_REQUEST_BYTES = 0x16_03_00_00 - 1;
 
-/** A limit of records that a stack states, with its topic; the brokers' has none. */
-export interface RecordLimit {
+/** A record size limit that the stack configures. `topic` is absent for the brokers' limit. */
+export interface RecordSizeLimit {
   readonly topic?: string;
   readonly bytes: number;
 }
 
-export function recordLimits({ kafka, topics }: RecordSizes): RecordLimit[] {
-  const brokers = kafka.config[RECORD_LIMITS.brokers];
+export function listRecordSizeLimits({ kafka, topics }: RecordSizeSettingsView): RecordSizeLimit[] {
+  const brokers = kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers];
   const present = (topics?.items ?? []).filter(({ state }) => state === "present");
   return [
     ...(brokers === undefined ? [] : [{ bytes: Number(brokers) }]),
     ...present.flatMap(({ name, config }) => {
-      const own = config[RECORD_LIMITS.topic];
-      return own === undefined ? [] : [{ topic: name, bytes: Number(own) }];
+      const topicLimit = config[MAX_MESSAGE_BYTES_KEYS.topic];
+      return topicLimit === undefined ? [] : [{ topic: name, bytes: Number(topicLimit) }];
     }),
   ];
 }
 
-/** Size of a request that holds a record of that size, as far as Kafka's type of it goes. */
-export const requestFor = (record: number): number => Math.min(record + AROUND, 2 ** 31 - 1);
+/** Returns the size of a request that holds a record of the given size, capped at the maximum of a Java int. */
+export const requestBytesForRecord = (record: number): number => Math.min(record + REQUEST_OVERHEAD_BYTES, 2 ** 31 - 1);
 
-/** What brokers take in one request: what the stack file says, else room for its largest record within what is safe. */
-export function requestLimit(input: RecordSizes): number {
-  const { [REQUEST_LIMIT]: stated, "queued.max.request.bytes": queue } = input.kafka.config;
-  if (stated !== undefined) return Number(stated);
-  // Brokers don't start with a queue that holds no whole request.
-  const queued = Number(queue ?? -1) > 0 ? Number(queue) : MOST;
-  const needed = Math.max(0, ...recordLimits(input).map(({ bytes }) => requestFor(bytes)));
-  return Math.max(USUAL, Math.min(needed, queued, MOST));
+/**
+ * Returns the brokers' request size limit. It is the configured value, or else enough for the largest record, up to the
+ * safe maximum.
+ */
+export function brokerMaxRequestBytes(input: RecordSizeSettingsView): number {
+  const { [MAX_REQUEST_BYTES_KEY]: configured, "queued.max.request.bytes": queue } = input.kafka.config;
+  if (configured !== undefined) return Number(configured);
+  // Brokers do not start if the request queue is smaller than one request.
+  const queued = Number(queue ?? -1) > 0 ? Number(queue) : MAX_SAFE_REQUEST_BYTES;
+  const needed = Math.max(0, ...listRecordSizeLimits(input).map(({ bytes }) => requestBytesForRecord(bytes)));
+  return Math.max(DEFAULT_MAX_REQUEST_BYTES, Math.min(needed, queued, MAX_SAFE_REQUEST_BYTES));
 }
 
 /**
- * How large a request the platform's producers send: they measure records before they compress them, and brokers and topics have the last
- * word on their size, so as much as their memory holds, and more where topics take more.
+ * Returns the request size limit for the platform's producers. They measure records before compression, and brokers and
+ * topics enforce the real limit. The result is therefore the size of the producer's buffer, or more if topics accept
+ * larger records.
  */
-export const producerRequest = (input: RecordSizes): number =>
-  Math.max(BUFFER_BYTES, ...recordLimits(input).map(({ bytes }) => Math.min(requestFor(bytes), USUAL)));
+export const producerMaxRequestBytes = (input: RecordSizeSettingsView): number =>
+  Math.max(
+    DEFAULT_PRODUCER_BUFFER_BYTES,
+    ...listRecordSizeLimits(input).map(({ bytes }) =>
+      Math.min(requestBytesForRecord(bytes), DEFAULT_MAX_REQUEST_BYTES),
+    ),
+  );
 
 /**
- * What a producer is told so that it sends all that topics take; nothing where these keep to Kafka's defaults.
- * @param prefix of its keys
+ * Returns the producer properties that allow records as large as the topics accept. The group is empty if they use
+ * Kafka's defaults.
+ * @param prefix is prepended to each key
  */
-export function producerSizes(input: RecordSizes, prefix: string): PropertyGroup {
-  const request = producerRequest(input);
-  const entries: Property[] = [
+export function producerSizeProperties(input: RecordSizeSettingsView, prefix: string): PropertyGroup {
+  const request = producerMaxRequestBytes(input);
+  const entries: KafkaProperty[] = [
     [`${prefix}max.request.size`, String(request)],
-    ...(request > BUFFER_BYTES ? [[`${prefix}buffer.memory`, String(request)] as const] : []),
+    ...(request > DEFAULT_PRODUCER_BUFFER_BYTES ? [[`${prefix}buffer.memory`, String(request)] as const] : []),
   ];
-  const isUsual = recordLimits(input).every(({ bytes }) => bytes <= USUAL_RECORD);
-  return { why: "Records as large as topics take", entries: isUsual ? [] : entries };
+  const usesDefaults = listRecordSizeLimits(input).every(({ bytes }) => bytes <= DEFAULT_MAX_MESSAGE_BYTES);
+  return { why: "Records as large as topics take", entries: usesDefaults ? [] : entries };
 }

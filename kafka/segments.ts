@@ -1,52 +1,55 @@
 /**
- * How long a partition writes into one segment. Brokers delete whole segments, and count a segment's age from its last record:
- * one that takes records for longer than the retention keeps them for as long.
+ * Determines how long a partition writes to one segment. Brokers delete whole segments and measure a segment's age from
+ * its last record, so a segment that stays open longer than the retention keeps records for too long.
  */
-import { HOUR } from "./values/units.ts";
+import { HOUR_MS } from "./values/units.ts";
 
 type Config = Readonly<Record<string, string>>;
 
 /** Kafka's default for log.roll.hours. */
-const USUAL = 168 * HOUR;
-/** Brokers look for what to delete every five minutes; shorter segments would only be more files. */
-const SHORTEST = HOUR / 6;
+const DEFAULT_ROLL_MS = 168 * HOUR_MS;
+/** Brokers only check for expired segments every five minutes, so shorter segments would just create more files. */
+const MIN_ROLL_MS = HOUR_MS / 6;
 
-/** The longest time that a segment may take records where these are kept for so long, in milliseconds; -1 is unlimited. */
-export const segmentTime = (retention: number): number =>
-  retention < 0 ? USUAL : Math.min(USUAL, Math.max(SHORTEST, retention));
+/**
+ * Returns how long a segment may stay open for a given retention. Both are in milliseconds, and a retention of -1 means
+ * unlimited.
+ */
+export const segmentMsForRetention = (retention: number): number =>
+  retention < 0 ? DEFAULT_ROLL_MS : Math.min(DEFAULT_ROLL_MS, Math.max(MIN_ROLL_MS, retention));
 
-/** Of the two keys the first one counts. */
-const ROLL = [
+/** If both keys are set, the first takes precedence. */
+const ROLL_KEYS = [
   ["log.roll.ms", 1],
-  ["log.roll.hours", HOUR],
+  ["log.roll.hours", HOUR_MS],
 ] as const;
 
-/** What `kafka.config` says of it, for all topics that state nothing. */
-export function statedRoll(config: Config): { readonly key: string; readonly time: number } | undefined {
-  const found = ROLL.find(([key]) => config[key] !== undefined);
+/** Returns the segment roll time that `kafka.config` sets as the default for all topics, if any. */
+export function configuredLogRoll(config: Config): { readonly key: string; readonly time: number } | undefined {
+  const found = ROLL_KEYS.find(([key]) => config[key] !== undefined);
   return found && { key: found[0], time: Number(config[found[0]]) * found[1] };
 }
 
-interface Brokers {
+interface BrokerDefaults {
   readonly config: Config;
   readonly retention: number;
 }
 
-/** How long a topic's segments take records. */
-export const segmentTimeOf = (topic: Config, brokers: Brokers): number =>
-  Number(topic["segment.ms"] ?? statedRoll(brokers.config)?.time ?? segmentTime(brokers.retention));
+/** Returns how long a topic's segments stay open, in milliseconds. */
+export const effectiveSegmentMs = (topic: Config, brokers: BrokerDefaults): number =>
+  Number(topic["segment.ms"] ?? configuredLogRoll(brokers.config)?.time ?? segmentMsForRetention(brokers.retention));
 
-/** How large they get; Kafka's default is 1 GiB. */
-export const segmentBytesOf = (topic: Config, brokers: Brokers): number =>
+/** Returns the size limit of a topic's segments. Kafka's default is 1 GiB. */
+export const effectiveSegmentBytes = (topic: Config, brokers: BrokerDefaults): number =>
   Number(topic["segment.bytes"] ?? brokers.config["log.segment.bytes"] ?? 2 ** 30);
 
 /**
- * The `segment.ms` of a topic that says nothing of it: none where `kafka.config` decides, and none where nobody keeps records
- * for less than Kafka's default.
- * @param retention in milliseconds; -1 for records that no time limit ends
+ * Returns the `segment.ms` config for a topic that does not set it. The result is empty if `kafka.config` sets the roll
+ * time, or if no retention is shorter than Kafka's default.
+ * @param retention in milliseconds, or -1 for unlimited
  */
-export function topicSegment(retention: number, brokers: Brokers): Config {
-  const times = [segmentTime(retention), segmentTime(brokers.retention)];
-  if (statedRoll(brokers.config) || times.every((time) => time === USUAL)) return {};
+export function defaultTopicSegmentConfig(retention: number, brokers: BrokerDefaults): Config {
+  const times = [segmentMsForRetention(retention), segmentMsForRetention(brokers.retention)];
+  if (configuredLogRoll(brokers.config) || times.every((time) => time === DEFAULT_ROLL_MS)) return {};
   return { "segment.ms": String(times[0]) };
 }

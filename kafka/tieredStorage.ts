@@ -1,53 +1,61 @@
-/** Tiered storage (KIP-405): Kafka's keys for it, and the configs of a topic that uses it. */
+/** Defines Kafka's keys for tiered storage (KIP-405), and builds the configs of a tiered topic. */
 
 type Config = Readonly<Record<string, string>>;
 
-export const TIERED = {
-  /** Of brokers. */
+export const TIERED_STORAGE_KEYS = {
+  /** The first three keys are broker keys. */
   system: "remote.log.storage.system.enable",
   plugin: "remote.log.storage.manager.class.name",
   listener: "remote.log.metadata.manager.listener.name",
-  /** Of topics. */
+  /** This is a topic key. */
   topic: "remote.storage.enable",
 } as const;
 
-/** A boolean as Kafka reads it. */
-export const isOn = (value: string | undefined): boolean => value?.trim().toLowerCase() === "true";
+/** Parses a boolean in the same way as Kafka. */
+export const parseKafkaBoolean = (value: string | undefined): boolean => value?.trim().toLowerCase() === "true";
 
-export const isTiered = ({ config }: { readonly config: Config }): boolean => isOn(config[TIERED.topic]);
+export const isTieredTopic = ({ config }: { readonly config: Config }): boolean =>
+  parseKafkaBoolean(config[TIERED_STORAGE_KEYS.topic]);
 
-/** As a local retention: the same as the topic's whole retention, which is Kafka's default. */
-export const ALL_LOCAL = -2;
+/** The special local retention that means "the same as the topic's total retention". It is Kafka's default. */
+export const FULL_LOCAL_RETENTION = -2;
 
 const [MINUTE, DAY] = [60_000, 86_400_000];
-/** Smaller than Kafka's 1 GiB, so that busy partitions move their records soon; each segment is three objects. */
-const SEGMENT_BYTES = 256 * 2 ** 20;
+/**
+ * This is less than Kafka's 1 GiB, so that busy partitions upload their records sooner. Each segment becomes three
+ * objects in the bucket.
+ */
+const TIERED_SEGMENT_BYTES = 256 * 2 ** 20;
 
-interface Tiering {
-  /** Milliseconds; -1 for no limit. */
+interface TieredTopicInput {
+  /** The retention in milliseconds, or -1 for unlimited. */
   readonly retention: number;
   readonly localRetention: number;
-  /** What the topic's segments would have without tiers. */
+  /** The segment time and size that the topic would have without tiered storage. */
   readonly segmentTime: number;
   readonly segmentBytes: number;
 }
 
-/** @param tiered `stopped` copies nothing more, and keeps what was copied readable until its retention ends */
-export function tieredConfig(tiered: true | "stopped", topic: Tiering): Config {
-  // Kafka refuses a local retention with copying disabled: records would be deleted that are nowhere else.
+/**
+ * Returns the topic configs for tiered storage.
+ * @param tiered `stopped` uploads nothing new, but keeps uploaded data readable until its retention expires
+ */
+export function tieredTopicConfig(tiered: true | "stopped", topic: TieredTopicInput): Config {
+  // Kafka rejects a local retention while uploads are disabled, because it would delete records that exist nowhere
+  // else.
   if (tiered === "stopped")
     return {
-      [TIERED.topic]: "true",
+      [TIERED_STORAGE_KEYS.topic]: "true",
       "remote.log.copy.disable": "true",
-      "local.retention.ms": String(ALL_LOCAL),
-      "local.retention.bytes": String(ALL_LOCAL),
+      "local.retention.ms": String(FULL_LOCAL_RETENTION),
+      "local.retention.bytes": String(FULL_LOCAL_RETENTION),
     };
   const local = topic.retention < 0 ? topic.localRetention : Math.min(topic.localRetention, topic.retention);
   return {
-    [TIERED.topic]: "true",
+    [TIERED_STORAGE_KEYS.topic]: "true",
     "local.retention.ms": String(local),
-    // Only closed segments are copied: by Kafka's default a quiet partition would move nothing for a week.
+    // Only closed segments are uploaded, so with Kafka's default a quiet partition would upload nothing for a week.
     "segment.ms": String(Math.min(topic.segmentTime, DAY, Math.max(10 * MINUTE, Math.floor(local / 2)))),
-    "segment.bytes": String(Math.min(topic.segmentBytes, SEGMENT_BYTES)),
+    "segment.bytes": String(Math.min(topic.segmentBytes, TIERED_SEGMENT_BYTES)),
   };
 }

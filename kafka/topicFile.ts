@@ -1,49 +1,55 @@
 /**
- * One topic as text: the value of one ConfigMap key, mounted as one file whose name is the topic's. The program writes it,
- * the agent reads it, and a review of the ConfigMap shows which topic changes and how.
+ * Converts a topic to and from text. The text is stored under one ConfigMap key and mounted as a file named after the
+ * topic. The program writes it and the agent reads it, and a diff of the ConfigMap shows which topics change and how.
+ * For example:
  *
- *     partitions=12
- *     replication.factor=3
- *     cleanup.policy=delete
- *     retention.ms=604800000
+ * ```
+ * partitions=12
+ * replication.factor=3
+ * cleanup.policy=delete
+ * retention.ms=604800000
+ * ```
  */
-import { parseProperties } from "./propertiesFile.ts";
+import { parseSimpleProperties } from "./propertiesFile.ts";
 
 export interface TopicSpec {
   readonly name: string;
-  /** At least 1. */
+  /** The number of partitions, which must be at least 1. */
   readonly partitions: number;
-  /** At least 1. */
+  /** The number of replicas, which must be at least 1. */
   readonly replicationFactor: number;
-  /** Topic configs by their Kafka names, values as Kafka writes them (`retention.ms` → `604800000`). */
+  /** The topic configs with Kafka's own keys and value formats, such as `retention.ms` set to `604800000`. */
   readonly config: Readonly<Record<string, string>>;
   /** `absent` deletes the topic and its data. */
   readonly state: "present" | "absent";
-  /** Allows delete and create, which loses the data, where partitions shrink. */
+  /** Whether the topic may be deleted and recreated to reduce its partitions, which loses its data. */
   readonly recreate: boolean;
 }
 
-/** What Kafka (and a ConfigMap key) accepts as a topic name, `.` and `..` aside. */
+/** Matches the topic names that are valid in Kafka and as ConfigMap keys, except that `.` and `..` are not valid. */
 const TOPIC_NAME = /^[a-zA-Z0-9._-]{1,249}$/;
-export const isTopicName = (name: string): boolean => TOPIC_NAME.test(name) && name !== "." && name !== "..";
+export const isValidTopicName = (name: string): boolean => TOPIC_NAME.test(name) && name !== "." && name !== "..";
 
 const CONFIG_KEY = /^[a-z][a-z0-9._-]*$/;
-/** Keys of the file that are not topic configs. */
-const RESERVED = new Set(["partitions", "replication.factor", "state", "recreate"]);
-/** Kafka's wire types: partitions are an int32, a replication factor is an int16. */
+/** The keys in the file that are not topic configs. */
+const RESERVED_KEYS = new Set(["partitions", "replication.factor", "state", "recreate"]);
+/**
+ * These limits come from Kafka's protocol, in which the partition count is an int32 and the replication factor is an
+ * int16.
+ */
 const MAX_PARTITIONS = 2 ** 31 - 1;
 const MAX_REPLICAS = 2 ** 15 - 1;
 
 /**
- * The text of a topic: reserved keys first, then its configs by name, so that equal topics give equal text.
- * @throws Error that names topic and key where a config cannot be written as one line
+ * Renders a topic as text, with the reserved keys first and then the sorted configs. Equal topics give equal text.
+ * @throws Error with the topic and key if a config does not fit on one line
  */
 export function renderTopicFile(spec: TopicSpec): string {
   const lines = [`partitions=${spec.partitions}`, `replication.factor=${spec.replicationFactor}`];
   if (spec.state === "absent") lines.push("state=absent");
   if (spec.recreate) lines.push("recreate=true");
   for (const [key, value] of Object.entries(spec.config).sort(([a], [b]) => (a < b ? -1 : 1))) {
-    if (RESERVED.has(key) || !CONFIG_KEY.test(key)) {
+    if (RESERVED_KEYS.has(key) || !CONFIG_KEY.test(key)) {
       throw new Error(`topic ${spec.name}: found config key ${JSON.stringify(key)}, expected a Kafka topic config`);
     }
     if (value !== value.trim() || /[\r\n]/.test(value)) {
@@ -57,15 +63,15 @@ export function renderTopicFile(spec: TopicSpec): string {
 }
 
 /**
- * Reads a topic back.
- * @param name the file's name, which is the topic's
- * @throws Error that names file, line, what was found and what was expected
+ * Parses the text that {@link renderTopicFile} wrote.
+ * @param name the file name, which is also the topic's name
+ * @throws Error with the file, the line, what was found and what was expected
  */
 export function parseTopicFile(name: string, text: string): TopicSpec {
-  if (!isTopicName(name)) {
+  if (!isValidTopicName(name)) {
     throw new Error(`${name}: not a topic name; expected 1 to 249 of a-z A-Z 0-9 . _ - (and neither . nor ..)`);
   }
-  const properties = parseProperties(name, text);
+  const properties = parseSimpleProperties(name, text);
 
   const integer = (key: string, max: number): number => {
     const property = properties.get(key);
@@ -88,7 +94,7 @@ export function parseTopicFile(name: string, text: string): TopicSpec {
 
   const config: Record<string, string> = {};
   for (const [key, { value, line }] of properties) {
-    if (RESERVED.has(key)) continue;
+    if (RESERVED_KEYS.has(key)) continue;
     if (!CONFIG_KEY.test(key)) {
       throw new Error(
         `${name}:${line}: found key ${JSON.stringify(key)}, expected a topic config such as retention.ms`,

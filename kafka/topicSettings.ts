@@ -1,9 +1,11 @@
-/** A topic as it is stated, with everything that it inherits filled in. Of the stack file and of teams alike. */
-import { segmentBytesOf, segmentTimeOf, topicSegment } from "./segments.ts";
-import { tieredConfig } from "./tieredStorage.ts";
-import { quantityBytes } from "./values/units.ts";
+/**
+ * Resolves a topic's settings by filling in all inherited values. It handles topics from the stack file and from teams.
+ */
+import { defaultTopicSegmentConfig, effectiveSegmentBytes, effectiveSegmentMs } from "./segments.ts";
+import { tieredTopicConfig } from "./tieredStorage.ts";
+import { parseQuantityBytes } from "./values/units.ts";
 
-/** What people read of a topic; Kafka gets none of it. */
+/** Documentation about a topic, which is never sent to Kafka. */
 export interface TopicNotes {
   readonly purpose?: string | undefined;
   readonly contact?: string | undefined;
@@ -16,33 +18,33 @@ export interface TopicSettings extends TopicNotes {
   readonly replicationFactor: number;
   readonly minInSyncReplicas: number;
   readonly critical: boolean;
-  /** Topic configs as Kafka takes them (`retention.ms`, `cleanup.policy` …), min.insync.replicas included. */
+  /** The topic configs in Kafka's format, such as `retention.ms`, `cleanup.policy` and `min.insync.replicas`. */
   readonly config: Readonly<Record<string, string>>;
   readonly state: "present" | "absent";
   readonly recreate: boolean;
 }
 
 /** An entry of `topics.items`. */
-export interface StatedTopic extends TopicNotes {
+export interface TopicInput extends TopicNotes {
   readonly partitions?: number | undefined;
   readonly replicationFactor?: number | undefined;
   readonly minInSyncReplicas?: number | undefined;
-  /** In milliseconds; -1 for no limit. */
+  /** The retention in milliseconds, or -1 for unlimited. */
   readonly retention?: number | undefined;
   readonly retentionBytes?: string | undefined;
   readonly cleanupPolicy?: string | undefined;
   readonly compression?: string | undefined;
   readonly critical?: boolean | undefined;
   readonly tiered?: boolean | "stopped" | undefined;
-  /** In milliseconds; default all of its retention. */
+  /** The local retention in milliseconds. Defaults to the total retention. */
   readonly localRetention?: number | undefined;
   readonly config?: Readonly<Record<string, string>> | undefined;
   readonly state?: "present" | "absent" | undefined;
   readonly recreate?: boolean | undefined;
 }
 
-/** What topics inherit from `kafka`. */
-export interface InheritedByTopics {
+/** The `kafka` settings that topics inherit. */
+export interface TopicDefaults {
   readonly defaultPartitions: number;
   readonly replicationFactor: number;
   readonly minInSyncReplicas: number;
@@ -51,22 +53,25 @@ export interface InheritedByTopics {
   readonly config: Readonly<Record<string, string>>;
 }
 
-/** Writes go on while one replica is down, and two replicas hold each acknowledged record where there are three. */
-export function defaultMinInSync(replicationFactor: number): number {
+/**
+ * Returns a value that allows writes while one replica is down. With three replicas, each acknowledged record is stored
+ * on two.
+ */
+export function defaultMinInSyncReplicas(replicationFactor: number): number {
   return Math.max(1, Math.min(2, replicationFactor - 1));
 }
 
-export function resolveTopic(name: string, topic: StatedTopic, kafka: InheritedByTopics): TopicSettings {
+export function resolveTopicSettings(name: string, topic: TopicInput, kafka: TopicDefaults): TopicSettings {
   const replicationFactor = topic.replicationFactor ?? kafka.replicationFactor;
   const inherited = replicationFactor === kafka.replicationFactor;
   const minInSyncReplicas =
-    topic.minInSyncReplicas ?? (inherited ? kafka.minInSyncReplicas : defaultMinInSync(replicationFactor));
+    topic.minInSyncReplicas ?? (inherited ? kafka.minInSyncReplicas : defaultMinInSyncReplicas(replicationFactor));
   const cleanupPolicy = topic.cleanupPolicy ?? "delete";
-  // A compacted topic keeps the last record of each key for good; its time limit would only mislead.
+  // A compacted topic keeps each key's latest record forever, so a time limit would only be misleading.
   const retention = topic.retention ?? (cleanupPolicy === "compact" ? -1 : kafka.retention);
-  const segment = topicSegment(cleanupPolicy === "compact" ? -1 : retention, kafka);
+  const segment = defaultTopicSegmentConfig(cleanupPolicy === "compact" ? -1 : retention, kafka);
   const { tiered = false, localRetention = retention } = topic;
-  const segments = { segmentTime: segmentTimeOf(segment, kafka), segmentBytes: segmentBytesOf({}, kafka) };
+  const segments = { segmentTime: effectiveSegmentMs(segment, kafka), segmentBytes: effectiveSegmentBytes({}, kafka) };
   return {
     name,
     partitions: topic.partitions ?? kafka.defaultPartitions,
@@ -79,8 +84,8 @@ export function resolveTopic(name: string, topic: StatedTopic, kafka: InheritedB
       "min.insync.replicas": String(minInSyncReplicas),
       "retention.ms": String(retention),
       ...segment,
-      ...(tiered === false ? {} : tieredConfig(tiered, { ...segments, retention, localRetention })),
-      ...(topic.retentionBytes === undefined ? {} : { "retention.bytes": retentionBytes(topic.retentionBytes) }),
+      ...(tiered === false ? {} : tieredTopicConfig(tiered, { ...segments, retention, localRetention })),
+      ...(topic.retentionBytes === undefined ? {} : { "retention.bytes": toKafkaRetentionBytes(topic.retentionBytes) }),
       ...(topic.critical === true ? { "unclean.leader.election.enable": "false" } : {}),
       ...topic.config,
     },
@@ -91,6 +96,6 @@ export function resolveTopic(name: string, topic: StatedTopic, kafka: InheritedB
   };
 }
 
-function retentionBytes(text: string): string {
-  return text === "unlimited" ? "-1" : String(Math.floor(quantityBytes(text) ?? -1));
+function toKafkaRetentionBytes(text: string): string {
+  return text === "unlimited" ? "-1" : String(Math.floor(parseQuantityBytes(text) ?? -1));
 }

@@ -1,43 +1,62 @@
 /**
- * What differs between the Kafka lines that the program deploys. One row a line; anything that depends on a version asks
- * this table. `metadataVersion` and the catalogue of keys are checked against the jars by kafka/catalogue/generate.ts.
+ * Lists the differences between the supported Kafka version lines, with one row per minor version. All
+ * version-dependent code reads this table. kafka/catalogue/generate.ts checks `metadataVersion` and the key catalogue
+ * against Kafka's jars.
  */
 
-/** Where cluster metadata may live. */
+/** The systems that can store cluster metadata. */
 export type CoordinationMode = "kraft" | "zookeeper";
-export type Distribution = "apache" | "confluent";
+export type KafkaDistribution = "apache" | "confluent";
 
-/** What is known of a minor line of Apache Kafka. */
-interface Line {
-  /** Newest patch of the line that was known when the table was made: what stacks of the line get that name no release. */
+/** The capabilities of one minor version of Apache Kafka. */
+interface VersionLineEntry {
+  /** The newest known patch release. Stacks on this line get it if they do not specify a release. */
   readonly newest: string;
-  /** No upgrade to the line was run on real pods yet: only stacks that name it get it. */
+  /** Set if an upgrade to this line has not been tested on real pods yet. Such a line is never the default. */
   readonly untried?: true;
-  /** Where cluster metadata may live; ZooKeeper left with 4.0 (KIP-896, KIP-500). */
+  /** The supported metadata stores. Kafka 4.0 removed ZooKeeper (KIP-896, KIP-500). */
   readonly coordination: readonly CoordinationMode[];
-  /** Levels of `metadata.version` that the line made ready for production, oldest first. New storage is formatted with the last. */
+  /**
+   * The `metadata.version` levels that became production-ready in this line, oldest first. New storage is formatted
+   * with the last level.
+   */
   readonly metadataLevels: Readonly<Record<string, number>>;
-  /** Java release in Apache's own image of the line; the server itself asks for 8, from 4.0 for 17 (KIP-1013). */
+  /** The Java version in Apache's image. The server itself requires Java 8, or Java 17 from Kafka 4.0 (KIP-1013). */
   readonly imageJava: number;
-  /** log4j 1 properties until 3.9, log4j 2 YAML from 4.0 (KIP-653). */
+  /** The logging library. Kafka uses log4j 1 up to 3.9, and log4j 2 from 4.0 (KIP-653). */
   readonly logging: "log4j" | "log4j2";
-  /** Confluent Platform line that carries this Kafka. */
+  /** The Confluent Platform version that includes this Kafka version. */
   readonly confluentPlatform: string;
-  /** Consumer groups by the new protocol are production ready and on (KIP-848). */
+  /** Whether the new consumer group protocol is production-ready and enabled (KIP-848). */
   readonly consumerProtocol: boolean;
-  /** Controllers can join and leave the quorum, and one that lost its volume can be replaced (KIP-853). */
+  /**
+   * Whether controllers can join and leave the quorum, which allows replacing a controller that lost its volume
+   * (KIP-853).
+   */
   readonly dynamicQuorum: boolean;
-  /** A broker that was cut off from the leader asks the listed controllers alone, and finds none that the list leaves out (KAFKA-19354). */
+  /**
+   * Set if a broker that loses contact with the leader only asks the listed controllers, and so cannot find an unlisted
+   * leader (KAFKA-19354).
+   */
   readonly followsListedLeaders?: true;
-  /** New clusters elect from eligible leader replicas; minISR becomes a cluster config at format time (KIP-966). */
+  /**
+   * Whether new clusters elect leaders from eligible leader replicas. Formatting then makes min ISR a cluster-wide
+   * config (KIP-966).
+   */
   readonly eligibleLeaderReplicas: boolean;
-  /** Share groups are production ready and on (KIP-932). */
+  /** Whether share groups are production-ready and enabled (KIP-932). */
   readonly shareGroups: boolean;
-  /** Partitions and replicas of auto-created topics come from the controllers; brokers that set them warn (KAFKA-19655). */
+  /**
+   * Whether the controllers decide the partitions and replicas of auto-created topics. Brokers then warn if they set
+   * these keys (KAFKA-19655).
+   */
   readonly controllerTopicDefaults: boolean;
-  /** MirrorMaker 2 copies topics that end in `.internal` or `-internal` and are not its own. */
+  /** Whether MirrorMaker 2 mirrors topics that end in `.internal` or `-internal`, other than its own. */
   readonly mirrorsInternalNames: boolean;
-  /** Console tools take `--command-config` as all others do, and write among the records that their own option is deprecated (KIP-1147). */
+  /**
+   * Whether the console tools accept `--command-config` like the other tools. Their old option then prints a
+   * deprecation warning among the records (KIP-1147).
+   */
   readonly consoleCommandConfig: boolean;
 }
 
@@ -49,8 +68,11 @@ const FROM_4_0 = {
   mirrorsInternalNames: true,
 } as const;
 
-/** Oldest first. The table begins at 3.9: older lines are out of support and would need other key sets. */
-const LINES = {
+/**
+ * The version lines, oldest first. The table starts at 3.9, because older lines are unsupported and would need
+ * different keys.
+ */
+const VERSION_TABLE = {
   "3.9": {
     newest: "3.9.2",
     coordination: ["kraft", "zookeeper"],
@@ -123,90 +145,100 @@ const LINES = {
     controllerTopicDefaults: true,
     consoleCommandConfig: true,
   },
-} as const satisfies Readonly<Record<string, Line>>;
+} as const satisfies Readonly<Record<string, VersionLineEntry>>;
 
-export type VersionLine = keyof typeof LINES;
+export type KafkaVersionLine = keyof typeof VERSION_TABLE;
 
-export interface VersionFacts extends Line {
-  readonly line: VersionLine;
-  /** `metadata.version` that this line formats new storage with. */
+export interface KafkaVersionInfo extends VersionLineEntry {
+  readonly line: KafkaVersionLine;
+  /** The `metadata.version` that this line formats new storage with. */
   readonly metadataVersion: string;
 }
 
-/** Every known line, oldest first. */
-export const VERSION_LINES = Object.keys(LINES) as readonly VersionLine[];
+/** All known version lines, oldest first. */
+export const KAFKA_VERSION_LINES = Object.keys(VERSION_TABLE) as readonly KafkaVersionLine[];
 
-function factsOf(line: VersionLine): VersionFacts {
-  const facts: Line = LINES[line];
-  return { ...facts, line, metadataVersion: Object.keys(facts.metadataLevels).at(-1) ?? "" };
-}
-
-/** The facts of a release such as `4.3.2`; any patch of a known line. `undefined` for an unknown line or another form. */
-export function versionFacts(version: string): VersionFacts | undefined {
-  const named = /^(\d+\.\d+)\.\d+$/.exec(version)?.[1];
-  const line = VERSION_LINES.find((known) => known === named);
-  return line && factsOf(line);
+function versionLineInfo(line: KafkaVersionLine): KafkaVersionInfo {
+  const info: VersionLineEntry = VERSION_TABLE[line];
+  return { ...info, line, metadataVersion: Object.keys(info.metadataLevels).at(-1) ?? "" };
 }
 
 /**
- * As {@link versionFacts}, for code that runs after validation.
- * @throws RangeError for a version that the table does not know.
+ * Looks up a release such as `4.3.2`, accepting any patch of a known line. Returns `undefined` for an unknown line or a
+ * malformed version.
  */
-export function requireVersion(version: string): VersionFacts {
-  const facts = versionFacts(version);
-  if (facts) return facts;
-  const known = VERSION_LINES.map((line) => LINES[line].newest).join(", ");
+export function findKafkaVersionInfo(version: string): KafkaVersionInfo | undefined {
+  const named = /^(\d+\.\d+)\.\d+$/.exec(version)?.[1];
+  const line = KAFKA_VERSION_LINES.find((known) => known === named);
+  return line && versionLineInfo(line);
+}
+
+/**
+ * Like {@link findKafkaVersionInfo}, but for code that runs after validation.
+ * @throws RangeError for an unknown version
+ */
+export function requireKafkaVersionInfo(version: string): KafkaVersionInfo {
+  const info = findKafkaVersionInfo(version);
+  if (info) return info;
+  const known = KAFKA_VERSION_LINES.map((line) => VERSION_TABLE[line].newest).join(", ");
   throw new RangeError(`kafka.version: found "${version}", expected a release of a known line, e.g. ${known}`);
 }
 
-/** The release that a stack gets when it names none: the newest one that can run in the mode, of a line that was tried. */
-export function defaultVersion(mode: CoordinationMode): string {
-  const lines = VERSION_LINES.map(factsOf);
-  const facts = lines.findLast(({ untried, coordination }) => !untried && coordination.includes(mode));
-  return (facts ?? LINES["3.9"]).newest;
+/**
+ * Returns the release for a stack that specifies none. It is the newest tested release that supports the coordination
+ * mode.
+ */
+export function defaultKafkaVersion(mode: CoordinationMode): string {
+  const lines = KAFKA_VERSION_LINES.map(versionLineInfo);
+  const info = lines.findLast(({ untried, coordination }) => !untried && coordination.includes(mode));
+  return (info ?? VERSION_TABLE["3.9"]).newest;
 }
 
 /**
- * Image of a release by distribution. Apache tags images by Kafka release; Confluent by its own platform release, whose
- * patches are counted apart, so the first one of the line is the default.
+ * Returns the default image for a release. Apache tags its images by Kafka release. Confluent tags them by platform
+ * release and numbers patches separately, so the default is the first patch of the matching line.
  */
-export function defaultImage(distribution: Distribution, version: string): string {
+export function defaultKafkaImage(distribution: KafkaDistribution, version: string): string {
   return distribution === "apache"
     ? `docker.io/apache/kafka:${version}`
-    : `docker.io/confluentinc/cp-kafka:${requireVersion(version).confluentPlatform}.0`;
+    : `docker.io/confluentinc/cp-kafka:${requireKafkaVersionInfo(version).confluentPlatform}.0`;
 }
 
-/** Where things are inside an image, and as whom it runs. */
-export interface ImagePaths {
-  /** Storage formatter. */
+/** The paths of the tools in an image, and the user that it runs as. */
+export interface KafkaImagePaths {
+  /** The storage formatting tool. */
   readonly storage: string;
-  /** Runs any class of Kafka. */
+  /** The script that runs any Kafka class. */
   readonly runClass: string;
-  /** ZooKeeper's command line client; Kafka ships it until 3.9. */
+  /** ZooKeeper's command-line client, which Kafka ships up to 3.9. */
   readonly zookeeperShell: string;
-  /** Server launcher; it ends in `exec java`. */
+  /** The script that starts the server. It ends with `exec java`. */
   readonly serverStart: string;
-  /** Launcher of Connect workers that share their work. */
+  /** The script that starts a Connect worker in distributed mode. */
   readonly connectDistributed: string;
-  /** Classes of the server as its JVM keeps them, for a start in half the time (KIP-975); undefined where the image has none. */
+  /**
+   * The JVM class data archive that halves the server's startup time (KIP-975). It is undefined if the image has none.
+   */
   readonly classArchive?: string;
-  /** Folder of the command line tools, and how their file names end. */
+  /** The folder of the command-line tools. `suffix` is the ending of their file names. */
   readonly bin: string;
   readonly suffix: string;
   readonly uid: number;
   readonly gid: number;
 }
 
-const PATHS: Readonly<Record<Distribution, Pick<ImagePaths, "bin" | "suffix" | "classArchive">>> = {
+const PATHS_BY_DISTRIBUTION: Readonly<
+  Record<KafkaDistribution, Pick<KafkaImagePaths, "bin" | "suffix" | "classArchive">>
+> = {
   apache: { bin: "/opt/kafka/bin", suffix: ".sh", classArchive: "/opt/kafka/kafka.jsa" },
   confluent: { bin: "/usr/bin", suffix: "" },
 };
 
-/** Paths inside a distribution's image. Both images make their user `appuser` with id 1000. */
-export function imagePaths(distribution: Distribution): ImagePaths {
-  const { bin, suffix } = PATHS[distribution];
+/** Returns the paths in a distribution's image. Both images run as the user `appuser` with id 1000. */
+export function kafkaImagePaths(distribution: KafkaDistribution): KafkaImagePaths {
+  const { bin, suffix } = PATHS_BY_DISTRIBUTION[distribution];
   return {
-    ...PATHS[distribution],
+    ...PATHS_BY_DISTRIBUTION[distribution],
     storage: `${bin}/kafka-storage${suffix}`,
     runClass: `${bin}/kafka-run-class${suffix}`,
     zookeeperShell: `${bin}/zookeeper-shell${suffix}`,

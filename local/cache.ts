@@ -4,47 +4,50 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync,
 import { homedir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
-import { LocalError } from "./errors.ts";
+import { LocalSetupError } from "./errors.ts";
 
-/** Takes one line of progress, for people. */
-export type Progress = (line: string) => void;
+/** Receives one human-readable line of progress. */
+export type ProgressCallback = (line: string) => void;
 
 /**
- * The folder of everything that is built once and kept: `$KAFKA_PLATFORM_CACHE`, else `kafka-platform` in
- * `$XDG_CACHE_HOME`, else in `~/.cache`.
+ * Returns the folder for everything that is built once and reused. It is `$KAFKA_PLATFORM_CACHE` if that is set, and
+ * otherwise `kafka-platform` in `$XDG_CACHE_HOME` or in `~/.cache`.
  */
 export function cacheFolder(env: NodeJS.ProcessEnv = process.env): string {
-  const own = env["KAFKA_PLATFORM_CACHE"];
-  if (own !== undefined && own !== "") return own;
-  const shared = env["XDG_CACHE_HOME"];
-  return join(shared !== undefined && shared !== "" ? shared : join(homedir(), ".cache"), "kafka-platform");
+  const configured = env["KAFKA_PLATFORM_CACHE"];
+  if (configured !== undefined && configured !== "") return configured;
+  const xdgHome = env["XDG_CACHE_HOME"];
+  return join(xdgHome !== undefined && xdgHome !== "" ? xdgHome : join(homedir(), ".cache"), "kafka-platform");
 }
 
-/** The folder of what belongs to clusters, and is no cache: `kafka-platform` in `$XDG_STATE_HOME`, else in `~/.local/state`. */
-export function stateHome(env: NodeJS.ProcessEnv = process.env): string {
-  const shared = env["XDG_STATE_HOME"];
-  return join(shared !== undefined && shared !== "" ? shared : join(homedir(), ".local", "state"), "kafka-platform");
+/**
+ * Returns the folder for data that belongs to clusters and, unlike a cache, cannot be rebuilt. It is `kafka-platform`
+ * in `$XDG_STATE_HOME` or in `~/.local/state`.
+ */
+export function localStateFolder(env: NodeJS.ProcessEnv = process.env): string {
+  const xdgHome = env["XDG_STATE_HOME"];
+  return join(xdgHome !== undefined && xdgHome !== "" ? xdgHome : join(homedir(), ".local", "state"), "kafka-platform");
 }
 
-/** Name of a cached thing: readable, and different as soon as its version or its recipe is. */
+/** Returns a readable name for a cache entry. The name changes whenever the version or the build recipe changes. */
 export function cacheKey(name: string, version: string, recipe: unknown): string {
   return `${name}-${version}-${createHash("sha256").update(JSON.stringify(recipe)).digest("hex").slice(0, 8)}`;
 }
 
 /**
- * Makes a folder once: builds it beside its place and renames it there, so a half-made one is never used.
- *
+ * Builds a folder unless it already exists. The build runs in a temporary sibling folder that is then renamed, so an
+ * incomplete folder is never used.
  * @returns the folder
  */
-export async function once(folder: string, build: (temporary: string) => Promise<void>): Promise<string> {
+export async function buildFolderOnce(folder: string, build: (temporary: string) => Promise<void>): Promise<string> {
   if (existsSync(folder)) return folder;
   const parent = dirname(folder);
   mkdirSync(parent, { recursive: true });
-  const stem = `.${basename(folder)}.`;
-  for (const left of readdirSync(parent)) {
-    if (left.startsWith(stem)) rmSync(join(parent, left), { recursive: true, force: true });
+  const tempPrefix = `.${basename(folder)}.`;
+  for (const leftover of readdirSync(parent)) {
+    if (leftover.startsWith(tempPrefix)) rmSync(join(parent, leftover), { recursive: true, force: true });
   }
-  const temporary = mkdtempSync(join(parent, stem));
+  const temporary = mkdtempSync(join(parent, tempPrefix));
   try {
     await build(temporary);
     chmodSync(temporary, 0o755);
@@ -56,15 +59,15 @@ export async function once(folder: string, build: (temporary: string) => Promise
 }
 
 /**
- * Runs `work` while this process alone holds the lock of the cache. The kernel keeps the lock (flock), so it ends with
- * its holder, however that ends.
+ * Runs `work` while this process holds an exclusive lock on the cache. The lock is a kernel lock (flock), so it is
+ * released even if this process crashes.
  */
-export async function locked<T>(folder: string, progress: Progress, work: () => Promise<T>): Promise<T> {
+export async function withCacheLock<T>(folder: string, progress: ProgressCallback, work: () => Promise<T>): Promise<T> {
   mkdirSync(folder, { recursive: true });
   const file = join(folder, "lock");
   const holder = spawn("flock", [file, "sh", "-c", "echo held; exec cat"], { stdio: ["pipe", "pipe", "inherit"] });
   try {
-    const waiting = setTimeout(() => {
+    const waitNoticeTimer = setTimeout(() => {
       progress(`waiting for another run that holds ${file}`);
     }, 1000);
     await new Promise<void>((resolve, reject) => {
@@ -72,13 +75,13 @@ export async function locked<T>(folder: string, progress: Progress, work: () => 
         resolve();
       });
       holder.once("error", (error) => {
-        reject(new LocalError(`Cannot lock ${file}: ${error.message}. Install util-linux, which holds flock.`));
+        reject(new LocalSetupError(`Cannot lock ${file}: ${error.message}. Install util-linux, which holds flock.`));
       });
       holder.once("exit", (code) => {
-        reject(new LocalError(`Cannot lock ${file}: flock ended with ${code ?? "a signal"}.`));
+        reject(new LocalSetupError(`Cannot lock ${file}: flock ended with ${code ?? "a signal"}.`));
       });
     }).finally(() => {
-      clearTimeout(waiting);
+      clearTimeout(waitNoticeTimer);
     });
     return await work();
   } finally {

@@ -2,18 +2,18 @@ import { existsSync } from "node:fs";
 import { delimiter, dirname } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import { Listr } from "listr2";
-import { cacheFolder, locked, type Progress } from "./cache.ts";
-import { clusterOfTool, downByTool } from "./containers.ts";
-import { loadEmbedded } from "./embeddedPackage.ts";
-import { LocalError, messageOf, tail } from "./errors.ts";
-import { ensureCluster, ensureEngine, ownCluster } from "./index.ts";
-import { layout, runFolder } from "./layout.ts";
+import { cacheFolder, type ProgressCallback, withCacheLock } from "./cache.ts";
+import { deleteContainerCluster, findContainerCluster } from "./containers.ts";
+import { loadEmbeddedModule } from "./embeddedPackage.ts";
+import { LocalSetupError, readLastLines, thrownMessage } from "./errors.ts";
+import { ensureEmbeddedCluster, ensurePulumiEngine, findLocalCluster } from "./index.ts";
+import { CLUSTER_RUNTIME_FOLDER, embeddedClusterPaths } from "./layout.ts";
 
 const cache = cacheFolder();
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
-/** Shows one step at work: on a terminal as a live line, in a pipe as plain ones. */
-async function show(title: string, work: (progress: Progress) => Promise<unknown>): Promise<void> {
+/** Runs one step and shows its progress, as a live line on a terminal or as plain lines in a pipe. */
+async function runWithProgress(title: string, work: (progress: ProgressCallback) => Promise<unknown>): Promise<void> {
   if (!process.stdout.isTTY) {
     print(title);
     await work((line) => {
@@ -21,7 +21,7 @@ async function show(title: string, work: (progress: Progress) => Promise<unknown
     });
     return;
   }
-  const live = new Listr(
+  const taskList = new Listr(
     [
       {
         title,
@@ -34,72 +34,79 @@ async function show(title: string, work: (progress: Progress) => Promise<unknown
     ],
     { rendererOptions: { showErrorMessage: false } },
   );
-  await live.run();
+  await taskList.run();
 }
 
 async function up(): Promise<void> {
-  const cluster = await ensureCluster({ step: (step) => show(step.title, step.run) });
-  let engine: Awaited<ReturnType<typeof ensureEngine>> | undefined;
-  await show("Pulumi engine", async (progress) => {
-    engine = await ensureEngine({ progress });
+  const cluster = await ensureEmbeddedCluster({ step: (step) => runWithProgress(step.title, step.run) });
+  let engine: Awaited<ReturnType<typeof ensurePulumiEngine>> | undefined;
+  await runWithProgress("Pulumi engine", async (progress) => {
+    engine = await ensurePulumiEngine({ progress });
   });
   for (const line of engine?.describe() ?? []) print(line);
   print(`cluster: embedded, node ${cluster.node}; export KUBECONFIG=${cluster.kubeconfig}`);
 }
 
 async function status(): Promise<void> {
-  const made = clusterOfTool();
-  if (made) {
-    print(`cluster of ${made.tool} on ${made.engine}\nkubeconfig: ${made.kubeconfig}`);
+  const containerCluster = findContainerCluster();
+  if (containerCluster) {
+    print(
+      `cluster of ${containerCluster.tool} on ${containerCluster.engine}\nkubeconfig: ${containerCluster.kubeconfig}`,
+    );
     return;
   }
-  const { readStatus } = await loadEmbedded();
-  const now = await readStatus(cache);
+  const { readEmbeddedClusterStatus } = await loadEmbeddedModule();
+  const current = await readEmbeddedClusterStatus(cache);
   const rows = [["part", "pid", "state"]];
-  for (const { name, pid, begun, healthy } of now.parts) {
-    const ill = pid !== undefined ? "not answering" : begun || !now.running ? "down" : "no stack needs it yet";
-    rows.push([name, String(pid ?? "-"), healthy ? "healthy" : ill]);
+  for (const { name, pid, begun, healthy } of current.parts) {
+    const unhealthyState =
+      pid !== undefined ? "not answering" : begun || !current.running ? "down" : "no stack needs it yet";
+    rows.push([name, String(pid ?? "-"), healthy ? "healthy" : unhealthyState]);
   }
   for (const [name = "", pid = "", state = ""] of rows) print(`${name.padEnd(26)}${pid.padEnd(10)}${state}`);
-  const pods = Object.entries(now.pods).map(([phase, count]) => `${count} ${phase}`);
-  print(`node: ${now.nodes.join(", ") || "-"}; pods: ${pods.join(", ") || "none"}`);
-  print(`kubeconfig: ${now.kubeconfig}`);
-  if (!now.running) process.exitCode = 1;
+  const pods = Object.entries(current.pods).map(([phase, count]) => `${count} ${phase}`);
+  print(`node: ${current.nodes.join(", ") || "-"}; pods: ${pods.join(", ") || "none"}`);
+  print(`kubeconfig: ${current.kubeconfig}`);
+  if (!current.running) process.exitCode = 1;
 }
 
 async function down(): Promise<void> {
-  const made = clusterOfTool();
-  if (made) {
-    await show("Cluster down", (progress) => downByTool(made, progress));
+  const containerCluster = findContainerCluster();
+  if (containerCluster) {
+    await runWithProgress("Cluster down", (progress) => deleteContainerCluster(containerCluster, progress));
     print("The cluster and its data are gone.");
   }
-  if (made && !existsSync(layout(cache).root)) return;
-  if ([layout(cache).root, runFolder].some((folder) => existsSync(folder))) {
-    const { takeDown } = await loadEmbedded();
-    await show("Cluster down", (progress) => locked(cache, progress, () => takeDown(cache, progress)));
+  if (containerCluster && !existsSync(embeddedClusterPaths(cache).root)) return;
+  if ([embeddedClusterPaths(cache).root, CLUSTER_RUNTIME_FOLDER].some((folder) => existsSync(folder))) {
+    const { destroyEmbeddedCluster } = await loadEmbeddedModule();
+    await runWithProgress("Cluster down", (progress) =>
+      withCacheLock(cache, progress, () => destroyEmbeddedCluster(cache, progress)),
+    );
   }
   print(`The cluster and its data are gone; what was built is kept in ${cache}.`);
 }
 
 async function logs(component: string | undefined, options: { lines: number }): Promise<void> {
-  const { logFile, partNames } = await loadEmbedded();
-  const at = layout(cache);
-  const names = partNames.filter((name) => component === undefined || name === component);
+  const { processLogFile, CLUSTER_PROCESS_NAMES } = await loadEmbeddedModule();
+  const paths = embeddedClusterPaths(cache);
+  const names = CLUSTER_PROCESS_NAMES.filter((name) => component === undefined || name === component);
   if (names.length === 0) {
-    throw new LocalError(`The cluster has no part ${JSON.stringify(component)}; there are ${partNames.join(", ")}.`);
+    throw new LocalSetupError(
+      `The cluster has no part ${JSON.stringify(component)}; there are ${CLUSTER_PROCESS_NAMES.join(", ")}.`,
+    );
   }
   for (const name of names) {
-    print(`${name}: ${logFile(at, name)}`);
-    if (component !== undefined) print(tail(logFile(at, name), options.lines));
+    print(`${name}: ${processLogFile(paths, name)}`);
+    if (component !== undefined) print(readLastLines(processLogFile(paths, name), options.lines));
   }
 }
 
 async function env(): Promise<void> {
   const progress = (line: string): void => void process.stderr.write(`${line}\n`);
-  const engine = await ensureEngine({ progress });
-  const kubectl = await (await loadEmbedded()).ensureKubectl(cache, progress);
+  const engine = await ensurePulumiEngine({ progress });
+  const kubectl = await (await loadEmbeddedModule()).ensureKubectl(cache, progress);
   const path = [...new Set([...(engine.env["PATH"] ?? "").split(delimiter), dirname(kubectl)])].join(delimiter);
-  const { kubeconfig } = ownCluster() ?? layout(cache);
+  const { kubeconfig } = findLocalCluster() ?? embeddedClusterPaths(cache);
   for (const [name, value] of Object.entries({ ...engine.env, KUBECONFIG: kubeconfig, PATH: path })) {
     print(`export ${name}='${value.replaceAll("'", "'\\''")}'`);
   }
@@ -133,11 +140,11 @@ program
   .description('print what a shell needs to use both: eval "$(npm run -s local -- env)"')
   .action(env);
 
-// A reader that has seen enough, such as head, is no failure.
+// It is not an error if a reader such as `head` closes the pipe early.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => process.exit(error.code === "EPIPE" ? 0 : 1));
 try {
   await program.parseAsync();
 } catch (error) {
-  process.stderr.write(`${messageOf(error)}\n`);
+  process.stderr.write(`${thrownMessage(error)}\n`);
   process.exitCode = 1;
 }

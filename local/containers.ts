@@ -1,77 +1,83 @@
-/** Kubernetes in containers, by a tool that many machines have: there in minutes, without root, on any system. */
+/**
+ * Runs Kubernetes in containers with kind, k3d or minikube. Many machines have one of these tools, and they start a
+ * cluster within minutes, without root, on any operating system.
+ */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Progress, stateHome } from "./cache.ts";
-import { LocalError } from "./errors.ts";
+import { localStateFolder, type ProgressCallback } from "./cache.ts";
+import { LocalSetupError } from "./errors.ts";
 import { findExecutable } from "./host.ts";
-import { run } from "./run.ts";
+import { runHostCommand } from "./run.ts";
 
 export const CONTAINER_TOOLS = ["kind", "k3d", "minikube"] as const;
 export type ContainerTool = (typeof CONTAINER_TOOLS)[number];
 type ContainerEngine = "docker" | "podman";
 
-/** Name of the cluster, so that `down` takes no other. */
-const CLUSTER = "kafka-platform";
-/** A container engine that is not started lets its client wait. */
-const LIMIT_MS = 20_000;
+/** The cluster has a fixed name, so that `down` never deletes another cluster. */
+const CLUSTER_NAME = "kafka-platform";
+/** This timeout is needed because the client of a container engine can hang if the engine is not running. */
+const ENGINE_TIMEOUT_MS = 20_000;
 
-interface Recipe {
+interface ToolCommands {
   readonly engines: readonly ContainerEngine[];
-  /** Whether there is a cluster of that name. */
+  /** Returns whether the tool has a cluster with our name. */
   readonly exists: () => Promise<boolean>;
-  /** Each writes the kubeconfig. */
+  /** Creates the cluster. Both `create` and `resume` write the kubeconfig. */
   readonly create: (kubeconfig: string, engine: ContainerEngine) => Promise<unknown>;
-  /** Starts it where it is stopped, as after a restart of the machine. */
+  /** Starts the cluster if it is stopped, for example after a reboot. */
   readonly resume: (kubeconfig: string, engine: ContainerEngine) => Promise<unknown>;
   readonly remove: (kubeconfig: string, engine: ContainerEngine) => Promise<unknown>;
 }
 
-const named = (listed: string): boolean => listed.split("\n").some((line) => line.split(/\s/)[0] === CLUSTER);
+const listsOurCluster = (listed: string): boolean =>
+  listed.split("\n").some((line) => line.split(/\s/)[0] === CLUSTER_NAME);
 
 const kind = (engine: ContainerEngine, ...args: readonly string[]): Promise<string> =>
-  run("kind", [...args, "--name", CLUSTER], { env: { ...process.env, KIND_EXPERIMENTAL_PROVIDER: engine } });
+  runHostCommand("kind", [...args, "--name", CLUSTER_NAME], {
+    env: { ...process.env, KIND_EXPERIMENTAL_PROVIDER: engine },
+  });
 
 const writeK3dConfig = async (kubeconfig: string): Promise<void> => {
-  writeFileSync(kubeconfig, await run("k3d", ["kubeconfig", "get", CLUSTER]), { mode: 0o600 });
+  writeFileSync(kubeconfig, await runHostCommand("k3d", ["kubeconfig", "get", CLUSTER_NAME]), { mode: 0o600 });
 };
 
 const minikube = (kubeconfig: string, ...args: readonly string[]): Promise<string> =>
-  run("minikube", [...args, "--profile", CLUSTER], { env: { ...process.env, KUBECONFIG: kubeconfig } });
-const startMinikube: Recipe["create"] = (kubeconfig, engine) =>
+  runHostCommand("minikube", [...args, "--profile", CLUSTER_NAME], { env: { ...process.env, KUBECONFIG: kubeconfig } });
+const startMinikube: ToolCommands["create"] = (kubeconfig, engine) =>
   minikube(kubeconfig, "start", "--driver", engine, "--embed-certs", "--wait=all");
 
-const RECIPES: Record<ContainerTool, Recipe> = {
+const TOOL_COMMANDS: Record<ContainerTool, ToolCommands> = {
   kind: {
     engines: ["docker", "podman"],
-    exists: async () => named(await run("kind", ["get", "clusters"])),
+    exists: async () => listsOurCluster(await runHostCommand("kind", ["get", "clusters"])),
     create: (kubeconfig, engine) => kind(engine, "create", "cluster", "--kubeconfig", kubeconfig, "--wait", "5m"),
     resume: async (kubeconfig, engine) => {
-      await run(engine, ["start", `${CLUSTER}-control-plane`]);
+      await runHostCommand(engine, ["start", `${CLUSTER_NAME}-control-plane`]);
       await kind(engine, "export", "kubeconfig", "--kubeconfig", kubeconfig);
     },
     remove: (kubeconfig, engine) => kind(engine, "delete", "cluster", "--kubeconfig", kubeconfig),
   },
   k3d: {
     engines: ["docker"],
-    exists: async () => named(await run("k3d", ["cluster", "list", "--no-headers"])),
+    exists: async () => listsOurCluster(await runHostCommand("k3d", ["cluster", "list", "--no-headers"])),
     create: async (kubeconfig) => {
-      const aside = ["--kubeconfig-update-default=false", "--kubeconfig-switch-context=false"];
-      await run("k3d", ["cluster", "create", CLUSTER, "--wait", ...aside]);
+      const keepUserKubeconfig = ["--kubeconfig-update-default=false", "--kubeconfig-switch-context=false"];
+      await runHostCommand("k3d", ["cluster", "create", CLUSTER_NAME, "--wait", ...keepUserKubeconfig]);
       await writeK3dConfig(kubeconfig);
     },
     resume: async (kubeconfig) => {
-      await run("k3d", ["cluster", "start", CLUSTER, "--wait"]);
+      await runHostCommand("k3d", ["cluster", "start", CLUSTER_NAME, "--wait"]);
       await writeK3dConfig(kubeconfig);
     },
-    remove: () => run("k3d", ["cluster", "delete", CLUSTER]),
+    remove: () => runHostCommand("k3d", ["cluster", "delete", CLUSTER_NAME]),
   },
   minikube: {
     engines: ["docker", "podman"],
     exists: async () => {
-      // Without any profile it fails.
-      const listed = await run("minikube", ["profile", "list", "--output", "json"]).catch(() => "{}");
+      // The command fails if there are no profiles.
+      const listed = await runHostCommand("minikube", ["profile", "list", "--output", "json"]).catch(() => "{}");
       const { valid = [] } = JSON.parse(listed) as { readonly valid?: readonly { readonly Name: string }[] };
-      return valid.some(({ Name }) => Name === CLUSTER);
+      return valid.some(({ Name }) => Name === CLUSTER_NAME);
     },
     create: startMinikube,
     resume: startMinikube,
@@ -79,36 +85,39 @@ const RECIPES: Record<ContainerTool, Recipe> = {
   },
 };
 
-/** Where the kubeconfig lies, and the state of stacks beside it: a cluster has both or neither. */
-const folderOf = (tool: ContainerTool): string => join(stateHome(), tool);
-const kubeconfigOf = (tool: ContainerTool): string => join(folderOf(tool), "kubeconfig");
-/** Says which container engine has it. */
-const engineFile = (tool: ContainerTool): string => join(folderOf(tool), "engine");
+/**
+ * Returns the folder that contains the kubeconfig and the state of the stacks. They share a folder because a cluster
+ * must have both or neither.
+ */
+const stateFolder = (tool: ContainerTool): string => join(localStateFolder(), tool);
+const kubeconfigPath = (tool: ContainerTool): string => join(stateFolder(tool), "kubeconfig");
+/** Returns the file that records which container engine runs the cluster. */
+const engineFile = (tool: ContainerTool): string => join(stateFolder(tool), "engine");
 
-export interface ToolCluster {
+export interface ContainerCluster {
   readonly tool: ContainerTool;
   readonly engine: ContainerEngine;
   readonly kubeconfig: string;
 }
 
-/** The cluster that there is already, running or stopped. */
-export function clusterOfTool(): ToolCluster | undefined {
+/** Returns the existing cluster, whether it is running or stopped. */
+export function findContainerCluster(): ContainerCluster | undefined {
   const tool = CONTAINER_TOOLS.find((name) => existsSync(engineFile(name)));
   if (tool === undefined) return undefined;
   const engine = readFileSync(engineFile(tool), "utf8") as ContainerEngine;
-  return { tool, engine, kubeconfig: kubeconfigOf(tool) };
+  return { tool, engine, kubeconfig: kubeconfigPath(tool) };
 }
 
-/** Tools that this machine has, each with a running container engine that it can use. */
-export async function usableTools(): Promise<readonly (readonly [ContainerTool, ContainerEngine])[]> {
+/** Returns the installed cluster tools, each paired with a running container engine that it supports. */
+export async function findUsableContainerTools(): Promise<readonly (readonly [ContainerTool, ContainerEngine])[]> {
   const tools = CONTAINER_TOOLS.filter((name) => findExecutable(name) !== undefined);
   if (tools.length === 0) return [];
   const running: ContainerEngine[] = [];
   for (const engine of ["docker", "podman"] as const) {
     if (findExecutable(engine) === undefined) continue;
-    const answer = run(engine, ["info"], { limitMs: LIMIT_MS });
+    const info = runHostCommand(engine, ["info"], { timeoutMs: ENGINE_TIMEOUT_MS });
     if (
-      await answer.then(
+      await info.then(
         () => true,
         () => false,
       )
@@ -116,32 +125,33 @@ export async function usableTools(): Promise<readonly (readonly [ContainerTool, 
       running.push(engine);
   }
   return tools.flatMap((tool) => {
-    const engine = RECIPES[tool].engines.find((one) => running.includes(one));
+    const engine = TOOL_COMMANDS[tool].engines.find((candidate) => running.includes(candidate));
     return engine === undefined ? [] : [[tool, engine] as const];
   });
 }
 
 /**
- * Brings the cluster up, or up again.
- * @returns path of its kubeconfig
- * @throws LocalError where the tool fails, or has a cluster of that name that was not made here
+ * Creates the cluster, or starts it again if it already exists.
+ * @returns the path of its kubeconfig
+ * @throws LocalSetupError if the tool fails, or if it has a cluster with the same name that this project did not create
  */
-export async function upByTool(tool: ContainerTool, engine: ContainerEngine): Promise<string> {
-  const { exists, create, resume, remove } = RECIPES[tool];
-  const kubeconfig = kubeconfigOf(tool);
+export async function startContainerCluster(tool: ContainerTool, engine: ContainerEngine): Promise<string> {
+  const { exists, create, resume, remove } = TOOL_COMMANDS[tool];
+  const kubeconfig = kubeconfigPath(tool);
   if (existsSync(engineFile(tool)) && (await exists())) {
     await resume(kubeconfig, engine);
     return kubeconfig;
   }
-  if (await exists()) throw new LocalError(`${tool} has a cluster ${CLUSTER} already, which was not made here`);
-  // State of a cluster that somebody has removed by the tool.
-  rmSync(folderOf(tool), { recursive: true, force: true });
-  mkdirSync(folderOf(tool), { recursive: true, mode: 0o700 });
+  if (await exists())
+    throw new LocalSetupError(`${tool} has a cluster ${CLUSTER_NAME} already, which was not made here`);
+  // Remove any state that is left from a cluster that someone deleted directly with the tool.
+  rmSync(stateFolder(tool), { recursive: true, force: true });
+  mkdirSync(stateFolder(tool), { recursive: true, mode: 0o700 });
   try {
     await create(kubeconfig, engine);
   } catch (error) {
     await remove(kubeconfig, engine).catch(() => undefined);
-    rmSync(folderOf(tool), { recursive: true, force: true });
+    rmSync(stateFolder(tool), { recursive: true, force: true });
     throw error;
   }
   writeFileSync(engineFile(tool), engine);
@@ -149,8 +159,11 @@ export async function upByTool(tool: ContainerTool, engine: ContainerEngine): Pr
 }
 
 /** Removes the cluster, its volumes and the state of its stacks. */
-export async function downByTool({ tool, engine, kubeconfig }: ToolCluster, progress: Progress): Promise<void> {
-  progress(`removing the cluster ${CLUSTER} of ${tool}`);
-  await RECIPES[tool].remove(kubeconfig, engine);
-  rmSync(folderOf(tool), { recursive: true, force: true });
+export async function deleteContainerCluster(
+  { tool, engine, kubeconfig }: ContainerCluster,
+  progress: ProgressCallback,
+): Promise<void> {
+  progress(`removing the cluster ${CLUSTER_NAME} of ${tool}`);
+  await TOOL_COMMANDS[tool].remove(kubeconfig, engine);
+  rmSync(stateFolder(tool), { recursive: true, force: true });
 }

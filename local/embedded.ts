@@ -1,30 +1,30 @@
 /**
- * What builds and runs the embedded cluster and engine: all that others take of it. Entry of the package kafka-platform-embedded, so that
- * whoever has a cluster installs none of this. See ./embeddedPackage.ts.
+ * The entry point of the package kafka-platform-embedded, which builds and runs the embedded cluster and engine. It is
+ * a separate package so that users who have a cluster need not install it. See ./embeddedPackage.ts.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { buildGoTools, goToolsFolder } from "./build/go.ts";
-import { locked, type Progress } from "./cache.ts";
+import { buildGoBinaries, goBinariesFolder } from "./build/go.ts";
+import { type ProgressCallback, withCacheLock } from "./cache.ts";
 import { findExecutable } from "./host.ts";
 
-export { buildGoTools, goToolsFolder } from "./build/go.ts";
-export { partNames } from "./cluster/controlPlane.ts";
-export { takeDown } from "./cluster/down.ts";
-export { logFile } from "./cluster/processes.ts";
-export { readStatus } from "./cluster/status.ts";
-export { upSteps } from "./cluster/up.ts";
+export { buildGoBinaries, goBinariesFolder } from "./build/go.ts";
+export { CLUSTER_PROCESS_NAMES } from "./cluster/controlPlane.ts";
+export { destroyEmbeddedCluster } from "./cluster/down.ts";
+export { processLogFile } from "./cluster/processes.ts";
+export { readEmbeddedClusterStatus } from "./cluster/status.ts";
+export { clusterStartupSteps } from "./cluster/up.ts";
 
-/** Folder with programs in place of providers that there is no Go module of. */
-export const STAND_INS = join(import.meta.dirname, "providers/bin");
+/** The folder with replacements for the providers that have no Go module. */
+export const STAND_IN_PROVIDERS_FOLDER = join(import.meta.dirname, "providers/bin");
 
-/** Path of the user's `kubectl`, else of the one that comes with the cluster. */
-export const kubectl = (cache: string): string =>
-  findExecutable("kubectl") ?? join(goToolsFolder(cache, "kubectl"), "kubectl");
+/** Returns the path of the user's `kubectl` or, if there is none, of the `kubectl` that is built with the cluster. */
+export const findKubectl = (cache: string): string =>
+  findExecutable("kubectl") ?? join(goBinariesFolder(cache, "kubectl"), "kubectl");
 
-/** The same, built where it is not there yet. */
-export async function ensureKubectl(cache: string, progress: Progress): Promise<string> {
-  const path = kubectl(cache);
-  if (!existsSync(path)) await locked(cache, progress, () => buildGoTools(cache, "kubectl", progress));
+/** Returns the path of `kubectl`, and builds it first if it does not exist. */
+export async function ensureKubectl(cache: string, progress: ProgressCallback): Promise<string> {
+  const path = findKubectl(cache);
+  if (!existsSync(path)) await withCacheLock(cache, progress, () => buildGoBinaries(cache, "kubectl", progress));
   return path;
 }

@@ -1,27 +1,30 @@
-/** Finds what builds the embedded cluster: beside this file in a checkout, else in a package of its own. */
+/**
+ * Loads the code that builds the embedded cluster. In a checkout it is next to this file, and otherwise it is in a
+ * separate package.
+ */
 import type * as embedded from "./embedded.ts";
-import { LocalError } from "./errors.ts";
+import { LocalSetupError } from "./errors.ts";
 
-/** Name of that package; it has the version of this one. */
-const PACKAGE = "kafka-platform-embedded";
+/** The name of the separate package. It has the same version as this package. */
+const PACKAGE_NAME = "kafka-platform-embedded";
 
-export type Embedded = typeof embedded;
+export type EmbeddedModule = typeof embedded;
 
-const isMissing = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === "ERR_MODULE_NOT_FOUND";
+const isModuleNotFound = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === "ERR_MODULE_NOT_FOUND";
 
-/** @throws LocalError where the package is not installed */
-export async function loadEmbedded(): Promise<Embedded> {
-  for (const find of [() => import("./embedded.ts"), () => import(PACKAGE) as Promise<Embedded>]) {
+/** @throws LocalSetupError if the package is not installed */
+export async function loadEmbeddedModule(): Promise<EmbeddedModule> {
+  for (const load of [() => import("./embedded.ts"), () => import(PACKAGE_NAME) as Promise<EmbeddedModule>]) {
     try {
-      return await find();
+      return await load();
     } catch (error) {
-      if (!isMissing(error)) throw error;
+      if (!isModuleNotFound(error)) throw error;
     }
   }
-  // Asked for by a cluster as by an engine: whichever it was, these are all ways on.
-  throw new LocalError(
+  // The caller may need either a cluster or an engine, so the message lists the alternatives for both.
+  throw new LocalSetupError(
     [
-      `What this machine lacks is built from source: install the package ${PACKAGE} for it. Or bring your own:`,
+      `What this machine lacks is built from source: install the package ${PACKAGE_NAME} for it. Or bring your own:`,
       "- a Kubernetes, by kind, k3d or minikube with a running container engine, or by --kubeconfig",
       "- the Pulumi CLI and its plugins, on PATH",
     ].join("\n"),

@@ -2,194 +2,223 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, realpathSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, join, sep } from "node:path";
-import type { GoToolsName } from "./build/go.ts";
-import { cacheFolder, locked, once, type Progress } from "./cache.ts";
-import { loadEmbedded } from "./embeddedPackage.ts";
-import { type FoundEngine, fetchEngine, mayFetch, type ProviderName } from "./fetch.ts";
-import { findExecutable, isExecutable, PROGRAM_SUFFIX } from "./host.ts";
-import { installCommand, sdkVersion, versions } from "./versions.ts";
+import type { GoBuildName } from "./build/go.ts";
+import { buildFolderOnce, cacheFolder, type ProgressCallback, withCacheLock } from "./cache.ts";
+import { loadEmbeddedModule } from "./embeddedPackage.ts";
+import { downloadPulumiEngine, type InstalledEngine, isDownloadAllowed, type PulumiProviderName } from "./fetch.ts";
+import { EXECUTABLE_SUFFIX, findExecutable, isExecutable } from "./host.ts";
+import { EMBEDDED_VERSIONS, pluginInstallCommand, pulumiSdkVersion } from "./versions.ts";
 
-/** `found`: the user's; `built`: made from its Go module. */
-export type Origin = "found" | "built";
+/**
+ * Where a binary comes from. `found` means that the user installed it, and `built` that it was built from its Go
+ * module.
+ */
+export type BinaryOrigin = "found" | "built";
 
 /** A Pulumi engine that is ready to run the program. */
-export interface Engine {
-  /** Path of the `pulumi` program. */
+export interface PulumiEngine {
+  /** The path of the `pulumi` binary. */
   pulumi: string;
-  pulumiOrigin: Origin;
-  languageHost: { origin: Origin; path: string };
-  /** There is no Go module of the random provider: this project has a small one of its own. */
-  providers: { kubernetes: { origin: Origin; path: string }; random: { origin: "found" | "stand-in"; path: string } };
-  /** To be laid over the process's environment for each run. What the user set is never overridden but for PATH. */
+  pulumiOrigin: BinaryOrigin;
+  languageHost: { origin: BinaryOrigin; path: string };
+  /** The random provider has no Go module, so this project includes a small stand-in for it. */
+  providers: {
+    kubernetes: { origin: BinaryOrigin; path: string };
+    random: { origin: "found" | "stand-in"; path: string };
+  };
+  /**
+   * The variables to add to the process's environment for each run. They never override the user's values, except for
+   * PATH.
+   */
   env: Record<string, string>;
-  /** One line a piece that says which one runs. */
+  /** Returns one line for each binary, with its origin and its path. */
   describe(): string[];
 }
 
-/** Options of {@link ensureEngine}. */
-export interface EngineOptions {
-  progress?: Progress;
-  /** The environment to look in; this process's by default. */
+/** The options of {@link ensurePulumiEngine}. */
+export interface EnsureEngineOptions {
+  progress?: ProgressCallback;
+  /** The environment to search. Defaults to that of this process. */
   env?: NodeJS.ProcessEnv;
-  /** Whether the official releases are fetched first where they can be; default false. */
+  /** Whether to try downloading the official releases before building anything. Defaults to false. */
   fetch?: boolean;
-  /** Whether an engine that is built can reach states and secrets in a cloud, which takes longer; default false. */
+  /**
+   * Whether an engine built from source supports cloud state backends and secrets providers, which makes the build
+   * slower. Defaults to false.
+   */
   clouds?: boolean;
-  /** Folder of the stand-in provider; this project's by default. */
+  /** The folder of the stand-in provider. Defaults to the folder in this project. */
   standIns?: string;
 }
 
-/** `$PULUMI_HOME`, else `~/.pulumi`. */
+/** Returns `$PULUMI_HOME`, or `~/.pulumi` if that is not set. */
 export function pulumiHome(env: NodeJS.ProcessEnv): string {
-  const own = env["PULUMI_HOME"];
-  return own !== undefined && own !== "" ? own : join(env["HOME"] ?? homedir(), ".pulumi");
+  const configured = env["PULUMI_HOME"];
+  return configured !== undefined && configured !== "" ? configured : join(env["HOME"] ?? homedir(), ".pulumi");
 }
 
 /**
- * Looks for what the user has: the CLI on PATH, in `$PULUMI_HOME/bin` and where the Automation API puts it; the language host there, beside the CLI and
- * among the plugins; providers there too, among the plugins only in the version that the SDK asks for: the engine takes no other.
+ * Finds the Pulumi binaries that the user has installed. It looks for the CLI on PATH, in `$PULUMI_HOME/bin` and where
+ * the Automation API installs it. It looks for the language host and the providers in the same folders, next to the CLI
+ * and among the plugins. A provider plugin must have the version that the SDK requests, because the engine accepts no
+ * other.
  */
-export function findEngine(env: NodeJS.ProcessEnv): FoundEngine {
+export function findInstalledEngine(env: NodeJS.ProcessEnv): InstalledEngine {
   const home = pulumiHome(env);
-  const path = (env["PATH"] ?? "").split(delimiter).filter((folder) => !isOurs(folder, env));
-  const folders = [...path, join(home, "bin"), join(home, "versions", versions.pulumi, "bin")].join(delimiter);
+  const path = (env["PATH"] ?? "").split(delimiter).filter((folder) => !isManagedFolder(folder, env));
+  const folders = [...path, join(home, "bin"), join(home, "versions", EMBEDDED_VERSIONS.pulumi, "bin")].join(delimiter);
   const pulumi = findExecutable("pulumi", folders);
-  const beside = pulumi === undefined ? folders : [folders, dirname(realpathSync(pulumi))].join(delimiter);
-  const provider = (name: ProviderName): string | undefined =>
-    findExecutable(`pulumi-resource-${name}`, beside) ?? findPlugin(home, "resource", name, sdkVersion(name));
+  const searchPath = pulumi === undefined ? folders : [folders, dirname(realpathSync(pulumi))].join(delimiter);
+  const provider = (name: PulumiProviderName): string | undefined =>
+    findExecutable(`pulumi-resource-${name}`, searchPath) ?? findPlugin(home, "resource", name, pulumiSdkVersion(name));
   return {
     pulumi,
-    languageHost: findExecutable("pulumi-language-nodejs", beside) ?? findPlugin(home, "language", "nodejs"),
+    languageHost: findExecutable("pulumi-language-nodejs", searchPath) ?? findPlugin(home, "language", "nodejs"),
     providers: { kubernetes: provider("kubernetes"), random: provider("random") },
   };
 }
 
-/** Folders that `npm run local -- env` put on PATH: what was built, and stand-ins, are not the user's. */
-function isOurs(folder: string, env: NodeJS.ProcessEnv): boolean {
+/**
+ * Returns whether `npm run local -- env` added this folder to PATH. Built binaries and stand-ins do not count as
+ * installed by the user.
+ */
+function isManagedFolder(folder: string, env: NodeJS.ProcessEnv): boolean {
   const ours = [cacheFolder(env), join(import.meta.dirname, "providers")];
   return ours.some((root) => folder.startsWith(root + sep));
 }
 
-/** Path of a plugin's program in `<home>/plugins/<kind>-<name>-v<version>`; of any version where none is named. */
+/**
+ * Returns the path of a plugin's binary in `<home>/plugins/<kind>-<name>-v<version>`. If `version` is empty, any
+ * version matches.
+ */
 function findPlugin(home: string, kind: "resource" | "language", name: string, version = ""): string | undefined {
   const plugins = join(home, "plugins");
   if (!existsSync(plugins)) return undefined;
-  const stem = `${kind}-${name}-v`;
+  const folderPrefix = `${kind}-${name}-v`;
   return readdirSync(plugins)
-    .filter((folder) => (version === "" ? folder.startsWith(stem) : folder === stem + version))
-    .map((folder) => join(plugins, folder, `pulumi-${kind}-${name}${PROGRAM_SUFFIX}`))
+    .filter((folder) => (version === "" ? folder.startsWith(folderPrefix) : folder === folderPrefix + version))
+    .map((folder) => join(plugins, folder, `pulumi-${kind}-${name}${EXECUTABLE_SUFFIX}`))
     .find(isExecutable);
 }
 
 /**
- * An engine that runs the program: the user's pieces first; what is missing is fetched, built by Go, or stood in for (the random
- * provider).
- *
- * @throws LocalError when something must be built and there is no Go for it
+ * Returns an engine that can run the program. The user's binaries take precedence. Missing binaries are downloaded or
+ * built with Go, and a missing random provider is replaced by a stand-in.
+ * @throws LocalSetupError if something must be built and no suitable Go is installed
  */
-export async function ensureEngine(options: EngineOptions = {}): Promise<Engine> {
+export async function ensurePulumiEngine(options: EnsureEngineOptions = {}): Promise<PulumiEngine> {
   const { progress = () => undefined, env = process.env } = options;
   const cache = cacheFolder(env);
-  // Stand-ins are there where it was not fetched before: what was made then goes on, and no command asks once more.
-  const isMade = existsSync(join(cache, STAND_INS));
-  if (options.fetch === true && mayFetch(env) && !isMade) await fetchEngine(env, () => findEngine(env), progress);
-  const found = findEngine(env);
+  // Stand-ins exist if an earlier run did not download the releases. In that case keep using what was built, so that
+  // later commands do not retry the download.
+  const hasStandIns = existsSync(join(cache, STAND_INS_CACHE_FOLDER));
+  if (options.fetch === true && isDownloadAllowed(env) && !hasStandIns)
+    await downloadPulumiEngine(env, () => findInstalledEngine(env), progress);
+  const found = findInstalledEngine(env);
   const recipe = options.clouds === true ? "pulumi-with-clouds" : "pulumi";
-  const pulumi = found.pulumi ?? (await built(cache, recipe, progress, "pulumi"));
-  const languageHost = found.languageHost ?? (await built(cache, "pulumi-language-nodejs", progress));
-  const kubernetes = found.providers.kubernetes ?? (await built(cache, "pulumi-resource-kubernetes", progress));
+  const pulumi = found.pulumi ?? (await ensureBuilt(cache, recipe, progress, "pulumi"));
+  const languageHost = found.languageHost ?? (await ensureBuilt(cache, "pulumi-language-nodejs", progress));
+  const kubernetes = found.providers.kubernetes ?? (await ensureBuilt(cache, "pulumi-resource-kubernetes", progress));
   const { random } = found.providers;
-  const inItsPlace = random ?? join(options.standIns ?? (await loadEmbedded()).STAND_INS, RANDOM);
-  const standIn = random === undefined ? await exposeStandIn(cache, inItsPlace) : undefined;
-  const originOf = (path: string | undefined): Origin => (path === undefined ? "built" : "found");
-  const engine: Omit<Engine, "describe"> = {
+  const randomProvider =
+    random ?? join(options.standIns ?? (await loadEmbeddedModule()).STAND_IN_PROVIDERS_FOLDER, RANDOM_PLUGIN);
+  const standIn = random === undefined ? await exposeStandIn(cache, randomProvider) : undefined;
+  const toOrigin = (path: string | undefined): BinaryOrigin => (path === undefined ? "built" : "found");
+  const engine: Omit<PulumiEngine, "describe"> = {
     pulumi,
-    pulumiOrigin: originOf(found.pulumi),
-    languageHost: { origin: originOf(found.languageHost), path: languageHost },
+    pulumiOrigin: toOrigin(found.pulumi),
+    languageHost: { origin: toOrigin(found.languageHost), path: languageHost },
     providers: {
-      kubernetes: { origin: originOf(found.providers.kubernetes), path: kubernetes },
-      random: { origin: random === undefined ? "stand-in" : "found", path: inItsPlace },
+      kubernetes: { origin: toOrigin(found.providers.kubernetes), path: kubernetes },
+      random: { origin: random === undefined ? "stand-in" : "found", path: randomProvider },
     },
     env: engineEnvironment(env, found, { cache, pulumi, languageHost, kubernetes, standIn }),
   };
-  return { ...engine, describe: () => describe(engine) };
+  return { ...engine, describe: () => describeEngine(engine) };
 }
 
-async function built(
+async function ensureBuilt(
   cache: string,
-  name: GoToolsName & `pulumi${string}`,
-  progress: Progress,
+  name: GoBuildName & `pulumi${string}`,
+  progress: ProgressCallback,
   program: string = name,
 ): Promise<string> {
-  const { buildGoTools, goToolsFolder } = await loadEmbedded();
-  const path = join(goToolsFolder(cache, name), program);
-  if (!existsSync(path)) await locked(cache, progress, () => buildGoTools(cache, name, progress));
+  const { buildGoBinaries, goBinariesFolder } = await loadEmbeddedModule();
+  const path = join(goBinariesFolder(cache, name), program);
+  if (!existsSync(path)) await withCacheLock(cache, progress, () => buildGoBinaries(cache, name, progress));
   return path;
 }
 
-const RANDOM = "pulumi-resource-random";
-/** Folder in the cache. */
-const STAND_INS = "stand-ins";
+const RANDOM_PLUGIN = "pulumi-resource-random";
+/** The name of the cache's subfolder for stand-ins. */
+const STAND_INS_CACHE_FOLDER = "stand-ins";
 
-/** A folder for PATH with the stand-in alone. It runs under this very Node, whichever the program runs under. */
+/**
+ * Creates a folder for PATH that contains only the stand-in. The stand-in always runs with this process's Node binary,
+ * whichever Node runs the program.
+ */
 async function exposeStandIn(cache: string, program: string): Promise<string> {
   const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
   const script = `#!/bin/sh\nKAFKA_PLATFORM_NODE=${quote(process.execPath)} exec ${quote(program)} "$@"\n`;
   const key = createHash("sha256").update(script).digest("hex").slice(0, 8);
-  return await once(join(cache, STAND_INS, key), (folder) => {
-    writeFileSync(join(folder, RANDOM), script, { mode: 0o755 });
+  return await buildFolderOnce(join(cache, STAND_INS_CACHE_FOLDER, key), (folder) => {
+    writeFileSync(join(folder, RANDOM_PLUGIN), script, { mode: 0o755 });
     return Promise.resolve();
   });
 }
 
-/** The engine prefers a plugin on PATH to an installed one: no plugin is put there that the user has. */
+/**
+ * The engine prefers a plugin on PATH to an installed plugin, so only the plugins that the user lacks are added to
+ * PATH.
+ */
 function engineEnvironment(
   env: NodeJS.ProcessEnv,
-  found: FoundEngine,
+  found: InstalledEngine,
   used: { cache: string; pulumi: string; languageHost: string; kubernetes: string; standIn: string | undefined },
 ): Record<string, string> {
   const path = (env["PATH"] ?? "").split(delimiter);
-  const first = [
+  const preferredFolders = [
     used.standIn,
     dirname(used.pulumi),
     found.languageHost === undefined ? dirname(used.languageHost) : undefined,
     found.providers.kubernetes === undefined ? dirname(used.kubernetes) : undefined,
   ];
-  const added = first.filter((folder): folder is string => folder !== undefined && !path.includes(folder));
-  // The engine that was built keeps its things out of ~/.pulumi, unless plugins of the user's are there.
-  const ownHome =
+  const added = preferredFolders.filter((folder): folder is string => folder !== undefined && !path.includes(folder));
+  // An engine built from source keeps its files out of ~/.pulumi, unless it needs plugins that the user has installed
+  // there.
+  const usePrivateHome =
     found.pulumi === undefined && Object.values(found.providers).every((provider) => provider === undefined);
   const wanted: Record<string, string> = {
     PULUMI_SKIP_UPDATE_CHECK: "true",
     ...(used.standIn === undefined ? {} : { PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION: "true" }),
-    ...(ownHome ? { PULUMI_HOME: join(used.cache, "pulumi-home") } : {}),
+    ...(usePrivateHome ? { PULUMI_HOME: join(used.cache, "pulumi-home") } : {}),
   };
   const unset = Object.entries(wanted).filter(([name]) => (env[name] ?? "") === "");
   return { PATH: [...added, ...path].join(delimiter), ...Object.fromEntries(unset) };
 }
 
-function describe(engine: Omit<Engine, "describe">): string[] {
-  const say = (what: string, origin: string, path: string, how: string): string =>
+function describeEngine(engine: Omit<PulumiEngine, "describe">): string[] {
+  const formatLine = (what: string, origin: string, path: string, how: string): string =>
     `${what}: ${origin === "found" ? "yours" : how} (${path})`;
   return [
-    say("pulumi", engine.pulumiOrigin, engine.pulumi, `built from its Go module v${versions.pulumi}`),
-    say(
+    formatLine("pulumi", engine.pulumiOrigin, engine.pulumi, `built from its Go module v${EMBEDDED_VERSIONS.pulumi}`),
+    formatLine(
       "language host nodejs",
       engine.languageHost.origin,
       engine.languageHost.path,
-      `built from its Go module v${versions.pulumiLanguageHost}`,
+      `built from its Go module v${EMBEDDED_VERSIONS.pulumiLanguageHost}`,
     ),
-    say(
+    formatLine(
       "provider kubernetes",
       engine.providers.kubernetes.origin,
       engine.providers.kubernetes.path,
-      `built from its Go module v${versions.pulumiKubernetes}`,
+      `built from its Go module v${EMBEDDED_VERSIONS.pulumiKubernetes}`,
     ),
-    say(
+    formatLine(
       "provider random",
       engine.providers.random.origin,
       engine.providers.random.path,
-      `this project's stand-in; \`${installCommand("random")}\` brings the real one`,
+      `this project's stand-in; \`${pluginInstallCommand("random")}\` brings the real one`,
     ),
   ];
 }

@@ -1,16 +1,18 @@
 import { readFileSync } from "node:fs";
 
-/** A failure that is explained to the user as it stands: what happened, where to look, what to do. */
-export class LocalError extends Error {
+/**
+ * An error whose message is shown to the user unchanged. The message explains what happened, where to look and what to
+ * do.
+ */
+export class LocalSetupError extends Error {
   override readonly name = "LocalError";
 }
 
 /**
- * The last lines of a text file, without a trailing newline; empty when the file is missing.
- *
- * @param lines how many, 20 by default
+ * Returns the last lines of a text file without a trailing newline, or an empty string if the file is missing.
+ * @param lines the number of lines, 20 by default
  */
-export function tail(path: string, lines = 20): string {
+export function readLastLines(path: string, lines = 20): string {
   try {
     return readFileSync(path, "utf8").trimEnd().split("\n").slice(-lines).join("\n");
   } catch {
@@ -18,13 +20,13 @@ export function tail(path: string, lines = 20): string {
   }
 }
 
-/** An error that shows the end of a component's log and says where the rest is. */
-export function withLog(message: string, log: string): LocalError {
-  const end = tail(log);
-  return new LocalError(`${message}\n${end === "" ? "(its log is empty)" : end}\nThe whole log: ${log}`);
+/** Creates an error that includes the end of a component's log and the path of the full log. */
+export function errorWithLogTail(message: string, log: string): LocalSetupError {
+  const logTail = readLastLines(log);
+  return new LocalSetupError(`${message}\n${logTail === "" ? "(its log is empty)" : logTail}\nThe whole log: ${log}`);
 }
 
-/** What a thrown value says. */
-export function messageOf(error: unknown): string {
+/** Returns the message of a thrown value. */
+export function thrownMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

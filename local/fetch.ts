@@ -1,47 +1,61 @@
-/** The official CLI and plugins, from Pulumi's download site where a machine reaches it: seconds in place of minutes of building. */
-import type { Progress } from "./cache.ts";
-import { messageOf } from "./errors.ts";
-import { run } from "./run.ts";
-import { sdkVersion, versions } from "./versions.ts";
+/**
+ * Downloads the official CLI and plugins from Pulumi's download site, if it is reachable. That takes seconds, whereas
+ * building them takes minutes.
+ */
+import type { ProgressCallback } from "./cache.ts";
+import { thrownMessage } from "./errors.ts";
+import { runHostCommand } from "./run.ts";
+import { EMBEDDED_VERSIONS, pulumiSdkVersion } from "./versions.ts";
 
-/** Providers that the program uses. */
-export type ProviderName = "kubernetes" | "random";
+/** The providers that the program uses. */
+export type PulumiProviderName = "kubernetes" | "random";
 
-/** What a machine has of the user's own; undefined where there is none. */
-export interface FoundEngine {
+/** The paths of the binaries that the user has installed. A path is undefined if the binary is missing. */
+export interface InstalledEngine {
   pulumi: string | undefined;
   languageHost: string | undefined;
-  providers: Record<ProviderName, string | undefined>;
+  providers: Record<PulumiProviderName, string | undefined>;
 }
 
-/** A site that answers nothing must not hold up what can be built. */
-const LIMIT_MS = 300_000;
+/** An unresponsive download site must not block the fallback of building from source. */
+const DOWNLOAD_TIMEOUT_MS = 300_000;
 
-/** Whether nothing may be fetched from there: `KAFKA_PLATFORM_FETCH=false`. */
-export const mayFetch = (env: NodeJS.ProcessEnv): boolean => env["KAFKA_PLATFORM_FETCH"] !== "false";
+/** Returns whether downloads are allowed. `KAFKA_PLATFORM_FETCH=false` disables them. */
+export const isDownloadAllowed = (env: NodeJS.ProcessEnv): boolean => env["KAFKA_PLATFORM_FETCH"] !== "false";
 
 /**
- * Fetches what the user has not, into `$PULUMI_HOME`, where other projects find it too. Says why where that fails.
- * @param find what there is by now
+ * Downloads the missing binaries into `$PULUMI_HOME`, where other projects can use them too. If that fails, it reports
+ * the reason.
+ * @param find returns the binaries that are currently installed
  */
-export async function fetchEngine(env: NodeJS.ProcessEnv, find: () => FoundEngine, progress: Progress): Promise<void> {
+export async function downloadPulumiEngine(
+  env: NodeJS.ProcessEnv,
+  find: () => InstalledEngine,
+  progress: ProgressCallback,
+): Promise<void> {
   try {
     if (find().pulumi === undefined) {
-      progress(`fetching pulumi ${versions.pulumi}, by the npm package pulumi ${versions.pulumiPackage}`);
-      // The package fetches the release that is asked for when it runs. Installed here it would stand on PATH as the user's own.
-      await run("npx", ["--yes", `pulumi@${versions.pulumiPackage}`, "version"], {
-        env: { ...env, PULUMI_VERSION: versions.pulumi },
-        limitMs: LIMIT_MS,
+      progress(
+        `fetching pulumi ${EMBEDDED_VERSIONS.pulumi}, by the npm package pulumi ${EMBEDDED_VERSIONS.pulumiPackage}`,
+      );
+      // The npm package downloads the requested release when it runs. It is not a dependency, because it would then be
+      // on PATH and look like the user's CLI.
+      await runHostCommand("npx", ["--yes", `pulumi@${EMBEDDED_VERSIONS.pulumiPackage}`, "version"], {
+        env: { ...env, PULUMI_VERSION: EMBEDDED_VERSIONS.pulumi },
+        timeoutMs: DOWNLOAD_TIMEOUT_MS,
       });
     }
     const { pulumi, providers } = find();
     if (pulumi === undefined) return;
     for (const [name, path] of Object.entries(providers)) {
       if (path !== undefined) continue;
-      progress(`fetching the provider ${name} ${sdkVersion(name)}`);
-      await run(pulumi, ["plugin", "install", "resource", name, sdkVersion(name)], { env, limitMs: LIMIT_MS });
+      progress(`fetching the provider ${name} ${pulumiSdkVersion(name)}`);
+      await runHostCommand(pulumi, ["plugin", "install", "resource", name, pulumiSdkVersion(name)], {
+        env,
+        timeoutMs: DOWNLOAD_TIMEOUT_MS,
+      });
     }
   } catch (error) {
-    progress(`not fetched, so it is built: ${messageOf(error).split("\n")[0] ?? ""}`);
+    progress(`not fetched, so it is built: ${thrownMessage(error).split("\n")[0] ?? ""}`);
   }
 }

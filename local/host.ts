@@ -1,56 +1,56 @@
 import { accessSync, constants, existsSync, readFileSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { parseEnv } from "node:util";
-import type { Progress } from "./cache.ts";
-import { run } from "./run.ts";
-import { oldestGo } from "./versions.ts";
+import type { ProgressCallback } from "./cache.ts";
+import { runHostCommand } from "./run.ts";
+import { MIN_GO_VERSION } from "./versions.ts";
 
-/** What decides whether the embedded cluster can run on a machine. */
+/** The properties of a machine that determine whether the embedded cluster can run on it. */
 export interface HostFacts {
-  /** As `process.platform`. */
+  /** The value of `process.platform`. */
   platform: string;
-  /** As `process.arch`. */
+  /** The value of `process.arch`. */
   arch: string;
-  /** Effective user id; -1 where there is none. */
+  /** The effective user id, or -1 on systems without user ids. */
   uid: number;
-  /** `ID` and `VERSION_ID` of /etc/os-release, as in `debian 12`. */
+  /** The `ID` and `VERSION_ID` from /etc/os-release, such as `debian 12`. */
   distribution: string;
-  /** Version of the `go` on PATH, as in `1.26.8`; undefined when there is none. */
+  /** The version of the `go` on PATH, such as `1.26.8`, or undefined if Go is not installed. */
   go: string | undefined;
 }
 
-/** Reads the facts of this machine. */
-export async function hostFacts(): Promise<HostFacts> {
+export async function readHostFacts(): Promise<HostFacts> {
   const release = parseEnv(existsSync("/etc/os-release") ? readFileSync("/etc/os-release", "utf8") : "");
   return {
     platform: process.platform,
     arch: process.arch,
     uid: process.geteuid?.() ?? -1,
     distribution: `${release["ID"] ?? "unknown"} ${release["VERSION_ID"] ?? ""}`.trim(),
-    go: await goVersion(),
+    go: await readGoVersion(),
   };
 }
 
-/** Version of the `go` on PATH, such as `1.26.8`; undefined when there is none. */
-export async function goVersion(): Promise<string | undefined> {
+/** Returns the version of the `go` on PATH, such as `1.26.8`, or undefined if Go is not installed. */
+export async function readGoVersion(): Promise<string | undefined> {
   if (findExecutable("go") === undefined) return undefined;
-  return /go(\d+\.\d+(\.\d+)?)/.exec(await run("go", ["env", "GOVERSION"]))?.[1];
+  return /go(\d+\.\d+(\.\d+)?)/.exec(await runHostCommand("go", ["env", "GOVERSION"]))?.[1];
 }
 
-/** Why the tools cannot be built with this Go; undefined when they can. */
-export function goProblem(go: string | undefined): string | undefined {
-  const remedy = `Install Go ${oldestGo} or later (https://go.dev/dl) and put its bin folder on PATH.`;
+/** Returns the reason why this Go version cannot build the tools, or undefined if it can. */
+export function goVersionProblem(go: string | undefined): string | undefined {
+  const remedy = `Install Go ${MIN_GO_VERSION} or later (https://go.dev/dl) and put its bin folder on PATH.`;
   if (go === undefined) return `There is no \`go\` on PATH. ${remedy}`;
   const [major = 0, minor = 0] = go.split(".").map(Number);
-  const [oldestMajor = 0, oldestMinor = 0] = oldestGo.split(".").map(Number);
+  const [oldestMajor = 0, oldestMinor = 0] = MIN_GO_VERSION.split(".").map(Number);
   if (major > oldestMajor || (major === oldestMajor && minor >= oldestMinor)) return undefined;
   return `The \`go\` on PATH is ${go}. ${remedy}`;
 }
 
 /**
- * Why the embedded cluster cannot run here, each with its remedy, and what to use in its place; undefined when it can.
+ * Returns a message that lists why the embedded cluster cannot run on this machine, with remedies and alternatives.
+ * Returns undefined if it can run.
  */
-export function refusal(facts: HostFacts): string | undefined {
+export function unsupportedHostMessage(facts: HostFacts): string | undefined {
   const problems = [
     facts.platform === "linux" ? undefined : `This is ${facts.platform}, not Linux.`,
     facts.platform !== "linux" || facts.distribution === "debian 12"
@@ -60,7 +60,7 @@ export function refusal(facts: HostFacts): string | undefined {
     facts.platform !== "linux" || facts.uid === 0
       ? undefined
       : `It makes networks and mounts, which takes root, and this is user id ${facts.uid}. Run it with sudo -E.`,
-    goProblem(facts.go),
+    goVersionProblem(facts.go),
   ].filter((problem) => problem !== undefined);
   if (problems.length === 0) return undefined;
   return [
@@ -71,19 +71,22 @@ export function refusal(facts: HostFacts): string | undefined {
   ].join("\n");
 }
 
-/** How names of programs end. */
-export const PROGRAM_SUFFIX = process.platform === "win32" ? ".exe" : "";
+/** The file extension of executables on this platform. */
+export const EXECUTABLE_SUFFIX = process.platform === "win32" ? ".exe" : "";
 
-/** Path of an executable file in the folders of a PATH; undefined when none holds it. */
+/** Returns the path of an executable in the folders of a PATH, or undefined if none of them contains it. */
 export function findExecutable(name: string, path = process.env["PATH"] ?? ""): string | undefined {
   return path
     .split(delimiter)
     .filter((folder) => folder !== "")
-    .map((folder) => join(folder, name + PROGRAM_SUFFIX))
+    .map((folder) => join(folder, name + EXECUTABLE_SUFFIX))
     .find(isExecutable);
 }
 
-/** Whether a file is there and may be run; to the system a folder is executable too. */
+/**
+ * Returns whether the path is an executable file. The file type is checked because folders also have the execute
+ * permission.
+ */
 export function isExecutable(file: string): boolean {
   try {
     accessSync(file, constants.X_OK);
@@ -93,13 +96,13 @@ export function isExecutable(file: string): boolean {
   }
 }
 
-/** Debian packages, each with a file that shows it is installed. */
-export type Packages = Readonly<Record<string, string>>;
+/** Maps the name of each Debian package to a file whose presence shows that the package is installed. */
+export type DebianPackages = Readonly<Record<string, string>>;
 
-/** What the running cluster needs. */
-export const clusterPackages: Packages = {
+/** The packages that the running cluster needs. */
+export const CLUSTER_DEBIAN_PACKAGES: DebianPackages = {
   containerd: "/usr/bin/containerd",
-  // Docker's own package has it in the other folder.
+  // Docker's package installs runc in /usr/bin instead of /usr/sbin.
   runc: findExecutable("runc", "/usr/sbin:/usr/bin") ?? "/usr/sbin/runc",
   "etcd-server": "/usr/bin/etcd",
   "containernetworking-plugins": "/usr/lib/cni/ptp",
@@ -108,16 +111,23 @@ export const clusterPackages: Packages = {
   openssl: "/usr/bin/openssl",
 };
 
-/** What only the making of images needs. */
-export const imagePackages: Packages = { debootstrap: "/usr/sbin/debootstrap", maven: "/usr/bin/mvn" };
+/** The packages that are only needed to build images. */
+export const IMAGE_BUILD_PACKAGES: DebianPackages = { debootstrap: "/usr/sbin/debootstrap", maven: "/usr/bin/mvn" };
 
-/** Installs the Debian packages that are missing, after one `apt-get update`; says which. */
-export async function installPackages(wanted: Packages, log: string, progress: Progress): Promise<void> {
+/** Installs the missing Debian packages after one `apt-get update`, and reports their names. */
+export async function installDebianPackages(
+  wanted: DebianPackages,
+  log: string,
+  progress: ProgressCallback,
+): Promise<void> {
   const missing = Object.keys(wanted).filter((name) => !existsSync(wanted[name] ?? ""));
   if (missing.length === 0) return;
   progress(`installing Debian packages: ${missing.join(" ")}`);
   const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };
-  await run("apt-get", ["update", "-q"], { env, log });
-  // Debian's runc and containerd conflict with Docker's: apt would take Docker away for them.
-  await run("apt-get", ["install", "-q", "-y", "--no-remove", "--no-install-recommends", ...missing], { env, log });
+  await runHostCommand("apt-get", ["update", "-q"], { env, log });
+  // Debian's runc and containerd conflict with Docker's packages, so without `--no-remove` apt would uninstall Docker.
+  await runHostCommand("apt-get", ["install", "-q", "-y", "--no-remove", "--no-install-recommends", ...missing], {
+    env,
+    log,
+  });
 }

@@ -1,153 +1,180 @@
 /**
- * The embedded default: on a machine with nothing, a single-node Kubernetes with real pods and a Pulumi engine.
- * Whoever has a cluster and a Pulumi CLI needs neither.
+ * Provides a single-node Kubernetes cluster with real pods and a Pulumi engine on a machine that has neither. Users who
+ * have a cluster and the Pulumi CLI do not need this code.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { connect } from "node:net";
-import { cacheFolder, locked, type Progress } from "./cache.ts";
-import type { Needs, Step } from "./cluster/up.ts";
-import { type ContainerTool, clusterOfTool, upByTool, usableTools } from "./containers.ts";
-import { loadEmbedded } from "./embeddedPackage.ts";
-import { messageOf } from "./errors.ts";
-import { layout, nodeName } from "./layout.ts";
+import { cacheFolder, type ProgressCallback, withCacheLock } from "./cache.ts";
+import type { ClusterRequirements, ClusterStartupStep } from "./cluster/up.ts";
+import {
+  type ContainerTool,
+  findContainerCluster,
+  findUsableContainerTools,
+  startContainerCluster,
+} from "./containers.ts";
+import { loadEmbeddedModule } from "./embeddedPackage.ts";
+import { thrownMessage } from "./errors.ts";
+import { EMBEDDED_NODE_NAME, embeddedClusterPaths } from "./layout.ts";
 
-export { type Progress } from "./cache.ts";
-export type { Status } from "./cluster/status.ts";
-export type { Needs } from "./cluster/up.ts";
-export { type Engine, type EngineOptions, ensureEngine } from "./engine.ts";
-export { LocalError } from "./errors.ts";
-export type { ProviderName } from "./fetch.ts";
+export { type ProgressCallback } from "./cache.ts";
+export type { EmbeddedClusterStatus } from "./cluster/status.ts";
+export type { ClusterRequirements } from "./cluster/up.ts";
+export { type EnsureEngineOptions, ensurePulumiEngine, type PulumiEngine } from "./engine.ts";
+export { LocalSetupError } from "./errors.ts";
+export type { PulumiProviderName } from "./fetch.ts";
 
-/** A running cluster. */
-export interface Cluster {
-  /** Path of a kubeconfig for its administrator. */
+/** A running embedded cluster. */
+export interface EmbeddedCluster {
+  /** The path of a kubeconfig for the cluster's administrator. */
   kubeconfig: string;
   /** Where the cluster comes from. */
   origin: "embedded";
-  /** Name of its one node. */
+  /** The name of the cluster's only Kubernetes node. */
   node: string;
-  /** Folder of its parts' logs. */
+  /** The folder that contains the logs of the cluster's processes. */
   logs: string;
 }
 
-/** Options of {@link ensureCluster}. */
-export interface ClusterOptions {
-  progress?: Progress;
-  /** Runs one step; by default it is announced by its title and run. Lets a terminal show them as a list. */
-  step?: (step: Step) => Promise<void>;
-  /** What is to be there; default everything. */
-  needs?: Needs | undefined;
+/** The options of {@link ensureEmbeddedCluster}. */
+export interface EmbeddedClusterOptions {
+  progress?: ProgressCallback;
+  /**
+   * Runs one step, so that a terminal can show the steps as a list. The default reports the step's title and then runs
+   * it.
+   */
+  step?: (step: ClusterStartupStep) => Promise<void>;
+  /** The images and add-ons to provide. Defaults to all of them. */
+  needs?: ClusterRequirements | undefined;
 }
 
-/** A cluster whose API server answers. */
-export interface BegunCluster extends Cluster {
-  /** Resolves when its pods run; rejects where they will not. */
+/** A cluster whose API server responds, but which may not be able to run pods yet. */
+export interface StartingEmbeddedCluster extends EmbeddedCluster {
+  /** Resolves when the cluster can run pods, and rejects if the startup fails. */
   ready: Promise<void>;
 }
 
 /**
- * Brings the embedded cluster up, or up to date; changes nothing when it runs as it should. The first time it installs
- * Debian packages and builds the parts; later it takes seconds.
- *
- * @throws LocalError when the machine cannot run it (what to install instead), or with the log of the part that failed
+ * Starts or updates the embedded cluster, and changes nothing if it is already running correctly. The first call
+ * installs Debian packages and builds the binaries. Later calls take seconds.
+ * @throws LocalSetupError if this machine cannot run the cluster (with what to install instead), or if a process fails
+ * (with its log)
  */
-export async function ensureCluster(options: ClusterOptions = {}): Promise<Cluster> {
-  const { ready, ...cluster } = await beginCluster(options);
+export async function ensureEmbeddedCluster(options: EmbeddedClusterOptions = {}): Promise<EmbeddedCluster> {
+  const { ready, ...cluster } = await startEmbeddedCluster(options);
   await ready;
   return cluster;
 }
 
-/** The same, without waiting for the node: what is created meanwhile begins when it is ready. */
-async function beginCluster(options: ClusterOptions): Promise<BegunCluster> {
+/**
+ * Starts the embedded cluster without waiting for its Kubernetes node. Pods that are created in the meantime start when
+ * the node is ready.
+ */
+async function startEmbeddedCluster(options: EmbeddedClusterOptions): Promise<StartingEmbeddedCluster> {
   const { progress = () => undefined } = options;
   const cache = cacheFolder();
-  const runs = await answers(layout(cache).kubeconfig);
-  const announce = async (step: Step): Promise<void> => {
-    if (!runs) progress(step.title);
+  const isRunning = await isApiServerListening(embeddedClusterPaths(cache).kubeconfig);
+  const announce = async (step: ClusterStartupStep): Promise<void> => {
+    if (!isRunning) progress(step.title);
     await step.run(progress);
   };
-  const { upSteps } = await loadEmbedded();
+  const { clusterStartupSteps } = await loadEmbeddedModule();
   let ready = Promise.resolve();
-  await new Promise<void>((answers, fails) => {
-    ready = locked(cache, progress, async () => {
-      for (const step of upSteps(cache, options.needs)) {
+  await new Promise<void>((resolve, reject) => {
+    ready = withCacheLock(cache, progress, async () => {
+      for (const step of clusterStartupSteps(cache, options.needs)) {
         await (options.step ?? announce)(step);
-        if (step.answers) answers();
+        if (step.answers) resolve();
       }
     });
-    ready.then(answers, fails);
+    ready.then(resolve, reject);
   });
-  const at = layout(cache);
-  return { kubeconfig: at.kubeconfig, origin: "embedded", node: nodeName, logs: at.logs, ready };
+  const paths = embeddedClusterPaths(cache);
+  return { kubeconfig: paths.kubeconfig, origin: "embedded", node: EMBEDDED_NODE_NAME, logs: paths.logs, ready };
 }
 
-/** The Kubernetes of this machine that `npm start` works on. */
-export interface OwnCluster {
+/** The Kubernetes cluster on this machine that `npm start` deploys to. */
+export interface LocalCluster {
   readonly kubeconfig: string;
   readonly origin: "embedded" | ContainerTool;
 }
 
-/** Which one there is already; undefined before the first start. */
-export function ownCluster(): OwnCluster | undefined {
-  const made = clusterOfTool();
-  if (made) return { kubeconfig: made.kubeconfig, origin: made.tool };
-  const { kubeconfig } = layout(cacheFolder());
+/** Returns the existing local cluster, or undefined if none has been started yet. */
+export function findLocalCluster(): LocalCluster | undefined {
+  const containerCluster = findContainerCluster();
+  if (containerCluster) return { kubeconfig: containerCluster.kubeconfig, origin: containerCluster.tool };
+  const { kubeconfig } = embeddedClusterPaths(cacheFolder());
   return existsSync(kubeconfig) ? { kubeconfig, origin: "embedded" } : undefined;
 }
 
-/** Whether something listens where a kubeconfig leads: then there is nothing to say about the way there. */
-async function answers(kubeconfig: string): Promise<boolean> {
+/**
+ * Returns whether the server in a kubeconfig accepts connections. If it does, callers need not report the startup
+ * steps.
+ */
+async function isApiServerListening(kubeconfig: string): Promise<boolean> {
   const [, host, port] = existsSync(kubeconfig)
     ? (/server: "?https:\/\/\[?([^/"\]]+?)\]?:(\d+)/.exec(readFileSync(kubeconfig, "utf8")) ?? [])
     : [];
   if (host === undefined) return false;
   return await new Promise((resolve) => {
     const connection = connect({ host, port: Number(port), timeout: 2000 });
-    const end = (open: boolean) => () => {
+    const finish = (open: boolean) => () => {
       connection.destroy();
       resolve(open);
     };
-    connection.once("connect", end(true)).once("error", end(false)).once("timeout", end(false));
+    connection.once("connect", finish(true)).once("error", finish(false)).once("timeout", finish(false));
   });
 }
 
-/** One whose API server answers. */
-export interface BegunOwnCluster extends OwnCluster {
+/** A local cluster whose API server responds, but which may not be able to run pods yet. */
+export interface StartingLocalCluster extends LocalCluster {
   readonly ready: Promise<void>;
 }
 
 /**
- * Brings up the Kubernetes of this machine: the one that there is, else by the shortest way that the machine offers. Says which
- * way it takes, and why one was given up.
- *
- * @param needs what a stack needs of the embedded cluster; default everything
- * @throws LocalError when no way is open
+ * Starts the existing local cluster, or creates one with the fastest method that this machine supports. It reports
+ * which method it uses, and why any earlier method failed.
+ * @param needs the images and add-ons that a stack needs from the embedded cluster; defaults to all of them
+ * @throws LocalSetupError if no method works
  */
-export async function ensureOwnCluster(progress: Progress, needs?: Needs): Promise<OwnCluster> {
-  const { ready, ...cluster } = await beginOwnCluster(progress, needs);
+export async function ensureLocalCluster(
+  progress: ProgressCallback,
+  needs?: ClusterRequirements,
+): Promise<LocalCluster> {
+  const { ready, ...cluster } = await startLocalCluster(progress, needs);
   await ready;
   return cluster;
 }
 
-/** The same, without waiting for the node. */
-export async function beginOwnCluster(progress: Progress, needs?: Needs): Promise<BegunOwnCluster> {
-  const made = clusterOfTool();
-  if (made) {
-    if (!(await answers(made.kubeconfig))) progress(`starting the cluster of ${made.tool}`);
-    return { kubeconfig: await upByTool(made.tool, made.engine), origin: made.tool, ready: Promise.resolve() };
+/** Starts the local cluster like {@link ensureLocalCluster}, but does not wait for its Kubernetes node. */
+export async function startLocalCluster(
+  progress: ProgressCallback,
+  needs?: ClusterRequirements,
+): Promise<StartingLocalCluster> {
+  const containerCluster = findContainerCluster();
+  if (containerCluster) {
+    if (!(await isApiServerListening(containerCluster.kubeconfig)))
+      progress(`starting the cluster of ${containerCluster.tool}`);
+    return {
+      kubeconfig: await startContainerCluster(containerCluster.tool, containerCluster.engine),
+      origin: containerCluster.tool,
+      ready: Promise.resolve(),
+    };
   }
-  for (const [tool, engine] of ownCluster() ? [] : await usableTools()) {
+  for (const [tool, engine] of findLocalCluster() ? [] : await findUsableContainerTools()) {
     progress(`by ${tool} on ${engine}: some three minutes`);
     try {
-      return { kubeconfig: await upByTool(tool, engine), origin: tool, ready: Promise.resolve() };
+      return { kubeconfig: await startContainerCluster(tool, engine), origin: tool, ready: Promise.resolve() };
     } catch (error) {
-      progress(`${tool} did not bring up a cluster: ${messageOf(error).replaceAll("\n", " ")}`);
+      progress(`${tool} did not bring up a cluster: ${thrownMessage(error).replaceAll("\n", " ")}`);
     }
   }
-  const { goToolsFolder } = await loadEmbedded();
-  const built = existsSync(goToolsFolder(cacheFolder(), "kubernetes"));
-  const takes = built ? "about a minute" : "built from source first, with the engine some 15 minutes on two idle cores";
-  if (!(await answers(layout(cacheFolder()).kubeconfig))) progress(`embedded: ${takes}`);
-  const { kubeconfig, ready } = await beginCluster({ progress, needs });
+  const { goBinariesFolder } = await loadEmbeddedModule();
+  const built = existsSync(goBinariesFolder(cacheFolder(), "kubernetes"));
+  const expectedDuration = built
+    ? "about a minute"
+    : "built from source first, with the engine some 15 minutes on two idle cores";
+  if (!(await isApiServerListening(embeddedClusterPaths(cacheFolder()).kubeconfig)))
+    progress(`embedded: ${expectedDuration}`);
+  const { kubeconfig, ready } = await startEmbeddedCluster({ progress, needs });
   return { kubeconfig, origin: "embedded", ready };
 }

@@ -1,8 +1,11 @@
 import { join } from "node:path";
 
-/** Addresses and names of the embedded cluster. All of them are on this machine. */
-export const net = {
-  /** Address of the node: kubelet, API server and DNS listen on it; pods and the machine reach it. */
+/** The addresses and network names of the embedded cluster. All of them are local to this machine. */
+export const EMBEDDED_NETWORK = {
+  /**
+   * The address of the Kubernetes node. The kubelet, the API server and DNS listen on it, and both pods and the host
+   * can reach it.
+   */
   node: "10.244.0.1",
   pods: "10.244.0.0/24",
   services: "10.96.0.0/16",
@@ -13,19 +16,19 @@ export const net = {
   etcd: "http://127.0.0.1:23790",
 } as const;
 
-/** Name of the node, and the zone that its label says. */
-export const nodeName = "local";
-export const zone = "local-a";
+/** The name of the Kubernetes node, and the value of its zone label. */
+export const EMBEDDED_NODE_NAME = "local";
+export const EMBEDDED_NODE_ZONE = "local-a";
 
-/** Control group that holds every pod. */
-export const controlGroup = "kafka-platform";
+/** The cgroup that contains all pods. */
+export const POD_CGROUP_NAME = "kafka-platform";
 
-/** Folder of sockets and of what must not outlive a reboot. */
-export const runFolder = "/run/kafka-platform";
-export const containerdSocket = join(runFolder, "containerd.sock");
+/** The folder for sockets and other files that must not survive a reboot. */
+export const CLUSTER_RUNTIME_FOLDER = "/run/kafka-platform";
+export const CONTAINERD_SOCKET = join(CLUSTER_RUNTIME_FOLDER, "containerd.sock");
 
-/** Folders and files of the cluster below the cache. */
-export function layout(cache: string) {
+/** Returns the paths of the cluster's folders and files inside the cache. */
+export function embeddedClusterPaths(cache: string) {
   const root = join(cache, "cluster");
   return {
     root,
@@ -43,5 +46,5 @@ export function layout(cache: string) {
   };
 }
 
-/** See {@link layout}. */
-export type Layout = ReturnType<typeof layout>;
+/** See {@link embeddedClusterPaths}. */
+export type EmbeddedClusterPaths = ReturnType<typeof embeddedClusterPaths>;

@@ -1,36 +1,42 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
 import { createInterface } from "node:readline";
-import { LocalError, withLog } from "./errors.ts";
+import { errorWithLogTail, LocalSetupError } from "./errors.ts";
 
-/** How {@link run} starts a command. */
-export interface RunOptions {
-  /** Working folder; the current one by default. */
+/** The options of {@link runHostCommand}. */
+export interface HostCommandOptions {
+  /** The working directory. Defaults to the current directory. */
   cwd?: string;
-  /** The whole environment; this process's by default. */
+  /** The complete environment. Defaults to that of this process. */
   env?: NodeJS.ProcessEnv;
-  /** File that takes all output in place of the caller; its end is shown when the command fails. */
+  /**
+   * A file that receives all output instead of the caller. If the command fails, the error shows the end of this file.
+   */
   log?: string;
-  /** Another process whose standard output becomes this one's standard input. */
+  /** Another process whose standard output is piped to the command's standard input. */
   input?: ChildProcess;
-  /** Ends the command after so many milliseconds. */
-  limitMs?: number;
-  /** Called for each line on standard error; not together with `log`. */
+  /** The number of milliseconds after which the command is killed. */
+  timeoutMs?: number;
+  /** A callback for each line on standard error. It cannot be combined with `log`. */
   onLine?: (line: string) => void;
 }
 
 /**
- * Runs a command to its end and returns what it wrote to standard output.
- *
- * @throws LocalError with the command and the end of its output when it cannot start or its exit code is not 0.
+ * Runs a command until it exits and returns its standard output.
+ * @throws LocalSetupError if the command cannot start or its exit code is not 0. The message includes the command and
+ * the end of its output.
  */
-export async function run(command: string, args: readonly string[], options: RunOptions = {}): Promise<string> {
+export async function runHostCommand(
+  command: string,
+  args: readonly string[],
+  options: HostCommandOptions = {},
+): Promise<string> {
   const log = options.log === undefined ? undefined : openSync(options.log, "a");
   try {
     const child = spawn(command, args, {
       cwd: options.cwd,
       env: options.env ?? process.env,
-      ...(options.limitMs === undefined ? {} : { timeout: options.limitMs }),
+      ...(options.timeoutMs === undefined ? {} : { timeout: options.timeoutMs }),
       stdio: [options.input?.stdout ?? "ignore", log ?? "pipe", log ?? "pipe"],
     });
     const output: Buffer[] = [];
@@ -52,9 +58,9 @@ export async function run(command: string, args: readonly string[], options: Run
       });
     });
     if (code === 0) return Buffer.concat(output).toString("utf8");
-    const what = `\`${[command, ...args].join(" ").slice(0, 200)}\` failed (${code ?? "unknown"}).`;
-    if (options.log !== undefined) throw withLog(what, options.log);
-    throw new LocalError(`${what}\n${errors.join("\n")}`.trimEnd());
+    const failure = `\`${[command, ...args].join(" ").slice(0, 200)}\` failed (${code ?? "unknown"}).`;
+    if (options.log !== undefined) throw errorWithLogTail(failure, options.log);
+    throw new LocalSetupError(`${failure}\n${errors.join("\n")}`.trimEnd());
   } finally {
     if (log !== undefined) closeSync(log);
   }

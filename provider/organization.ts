@@ -1,25 +1,31 @@
-/** The platform reads the last `up` by the full name of its stack, but older engines tell a plugin no organization. */
+/**
+ * Sets the organization if the engine did not. The platform reads the previous deployment by the stack's full name, but
+ * older engines do not pass the organization to plugins.
+ */
 import * as pulumi from "@pulumi/pulumi";
 import sdkSettings from "@pulumi/pulumi/runtime/settings.js";
-import { readState } from "../stacks/lastUp/read.ts";
+import { readStackState } from "../stacks/state/read.ts";
 
-const TOLD_SINCE = "3.233.0";
-/** The organization of every stack in a backend of one's own: files, S3 and the like. */
-const OF_OWN_BACKEND = "organization";
+const MIN_CLI_VERSION = "3.233.0";
+/** The organization name of every stack in a self-managed backend, such as local files or S3. */
+const SELF_MANAGED_ORGANIZATION = "organization";
 
-/** @throws RunError where the engine tells none and the backend has organizations */
+/**
+ * Falls back to the organization of self-managed backends.
+ * @throws RunError if the engine passed no organization and the backend uses real organizations
+ */
 export async function ensureOrganization(): Promise<void> {
-  if (isTold()) return;
-  // The SDK has no public way to set it. It holds for this `construct` alone.
-  (sdkSettings as unknown as { _setOrganization(name: string): void })._setOrganization(OF_OWN_BACKEND);
-  await readState(true).catch((error: unknown) => {
+  if (hasOrganization()) return;
+  // The SDK has no public setter. The value applies only to the current `construct` call.
+  (sdkSettings as unknown as { _setOrganization(name: string): void })._setOrganization(SELF_MANAGED_ORGANIZATION);
+  await readStackState(true).catch((error: unknown) => {
     throw new pulumi.RunError(
-      `The stack's state can't be read (${String(error)}). With Pulumi Cloud, expected the Pulumi CLI ${TOLD_SINCE} or later, which tells components the organization. Upgrade it and run the same again.`,
+      `The stack's state can't be read (${String(error)}). With Pulumi Cloud, expected the Pulumi CLI ${MIN_CLI_VERSION} or later, which tells components the organization. Upgrade it and run the same again.`,
     );
   });
 }
 
-function isTold(): boolean {
+function hasOrganization(): boolean {
   try {
     return pulumi.getOrganization() !== "";
   } catch {

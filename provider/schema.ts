@@ -1,80 +1,87 @@
 /**
- * The schema of the Pulumi package, from which `pulumi package add` writes the SDK of each language. Its types are derived from the
- * schema of stack files. They say only what form a value has: whether it is right, the rules say, in the same words for every language.
+ * The Pulumi package schema, from which `pulumi package add` generates each language's SDK. Its types are derived from
+ * the stack file schema and describe only the shape of values. The rules validate the values, so every language gets
+ * the same error messages.
  */
 import { readFileSync } from "node:fs";
 import * as z from "zod";
-import { SECTIONS, SettingsSchema } from "../components/schema.ts";
-import { PLATFORM_TYPE } from "../stacks/lastUp/read.ts";
+import { SETTINGS_SECTIONS, SettingsSchema } from "../components/schema.ts";
+import { PLATFORM_RESOURCE_TYPE } from "../stacks/state/read.ts";
 
 type JsonSchema = z.core.JSONSchema.JSONSchema;
 
-/** A type as Pulumi's schema writes it. */
-export interface TypeSpec {
+/** A type in the format of Pulumi's package schema. */
+export interface PulumiTypeSpec {
   readonly type?: string;
   readonly $ref?: string;
-  readonly items?: TypeSpec;
-  readonly additionalProperties?: TypeSpec;
-  readonly oneOf?: readonly TypeSpec[];
-  readonly properties?: Readonly<Record<string, TypeSpec>>;
+  readonly items?: PulumiTypeSpec;
+  readonly additionalProperties?: PulumiTypeSpec;
+  readonly oneOf?: readonly PulumiTypeSpec[];
+  readonly properties?: Readonly<Record<string, PulumiTypeSpec>>;
   readonly description?: string;
 }
 
 const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")) as Readonly<
   Record<"name" | "version" | "description" | "license", string>
 >;
-export const VERSION = manifest.version;
-const tokenOf = (name: string): string => `${manifest.name}:index:${name}`;
+export const PLUGIN_VERSION = manifest.version;
+const typeToken = (name: string): string => `${manifest.name}:index:${name}`;
 
-const ANY = { $ref: "pulumi.json#/Any" };
-const TEXT = { type: "string" };
-const text = (description: string): TypeSpec => ({ ...TEXT, description });
-const listOf = (items: TypeSpec): TypeSpec => ({ type: "array", items });
-const mapOf = (additionalProperties: TypeSpec): TypeSpec => ({ type: "object", additionalProperties });
-const lines = (description: string): TypeSpec => ({ ...listOf(TEXT), description });
+const ANY_TYPE = { $ref: "pulumi.json#/Any" };
+const STRING_TYPE = { type: "string" };
+const stringType = (description: string): PulumiTypeSpec => ({ ...STRING_TYPE, description });
+const listOf = (items: PulumiTypeSpec): PulumiTypeSpec => ({ type: "array", items });
+const mapOf = (additionalProperties: PulumiTypeSpec): PulumiTypeSpec => ({ type: "object", additionalProperties });
+const stringListType = (description: string): PulumiTypeSpec => ({ ...listOf(STRING_TYPE), description });
 
-const ALWAYS: Readonly<Record<string, TypeSpec>> = {
-  namespace: text("Namespace of the platform"),
-  brokers: text("Every broker, host:port separated by commas: the string to give to clients"),
-  bootstrap: text("The client Service, host:port"),
-  clusterId: text("Id of the Kafka cluster"),
-  clientConfigMaps: { ...mapOf(TEXT), description: "Client namespace → namespace/name of its ConfigMap" },
-  clientSecrets: { ...mapOf(TEXT), description: "Client namespace → namespace/name of its Secret" },
+const REQUIRED_OUTPUTS: Readonly<Record<string, PulumiTypeSpec>> = {
+  namespace: stringType("Namespace of the platform"),
+  brokers: stringType("Every broker, host:port separated by commas: the string to give to clients"),
+  bootstrap: stringType("The client Service, host:port"),
+  clusterId: stringType("Id of the Kafka cluster"),
+  clientConfigMaps: { ...mapOf(STRING_TYPE), description: "Client namespace → namespace/name of its ConfigMap" },
+  clientSecrets: { ...mapOf(STRING_TYPE), description: "Client namespace → namespace/name of its Secret" },
 };
 
-/** What programs can read of a platform. */
-export const OUTPUTS: Readonly<Record<string, TypeSpec>> = {
-  ...ALWAYS,
-  userSecrets: { ...mapOf(listOf(TEXT)), description: "With authentication: user → namespace/name of its Secrets" },
-  ca: text("With scram-tls: the CA certificates that clients trust, in PEM"),
-  externalBrokers: text("With external access: every broker for clients outside Kubernetes"),
-  exporter: text("With monitoring: address of the exporter"),
-  schemaRegistry: text("With a Schema Registry: its address"),
-  connect: text("With Kafka Connect: address of its REST API"),
-  mirrorMaker: text("With MirrorMaker 2: address of its REST API"),
-  ksqldb: text("With ksqlDB: its address"),
-  ui: text("With the web UI: its address"),
-  backups: text("With backups: address of their bucket and prefix"),
-  migration: text("With ZooKeeper: how far the migration to KRaft is, and the next step"),
-  securityStep: text("While the security mode changes: which listeners are in use, and the next step"),
-  restartPlan: lines("What the last change did to pods"),
-  topicPlan: lines("What the last change did to topics"),
-  userPlan: lines("What the last change did to users"),
-  volumePlan: lines("What became of volumes that were there before the platform"),
+/** The outputs of the platform component. */
+export const PLATFORM_OUTPUT_SCHEMA: Readonly<Record<string, PulumiTypeSpec>> = {
+  ...REQUIRED_OUTPUTS,
+  userSecrets: {
+    ...mapOf(listOf(STRING_TYPE)),
+    description: "With authentication: user → namespace/name of its Secrets",
+  },
+  ca: stringType("With scram-tls: the CA certificates that clients trust, in PEM"),
+  externalBrokers: stringType("With external access: every broker for clients outside Kubernetes"),
+  exporter: stringType("With monitoring: address of the exporter"),
+  schemaRegistry: stringType("With a Schema Registry: its address"),
+  connect: stringType("With Kafka Connect: address of its REST API"),
+  mirrorMaker: stringType("With MirrorMaker 2: address of its REST API"),
+  ksqldb: stringType("With ksqlDB: its address"),
+  ui: stringType("With the web UI: its address"),
+  backups: stringType("With backups: address of their bucket and prefix"),
+  migration: stringType("With ZooKeeper: how far the migration to KRaft is, and the next step"),
+  securityStep: stringType("While the security mode changes: which listeners are in use, and the next step"),
+  restartPlan: stringListType("What the last change did to pods"),
+  topicPlan: stringListType("What the last change did to topics"),
+  userPlan: stringListType("What the last change did to users"),
+  volumePlan: stringListType("What became of volumes that were there before the platform"),
 };
 
-/** Settings are no inputs of their own: where an output such as `ui` is missing, SDKs put the input of that name in its place. */
-export const INPUTS = {
+/**
+ * The settings are nested under one input, because SDKs replace a missing output, such as `ui`, with the input of the
+ * same name.
+ */
+export const PLATFORM_INPUT_SCHEMA = {
   settings: {
-    $ref: `#/types/${tokenOf("Settings")}`,
+    $ref: `#/types/${typeToken("Settings")}`,
     description: "The keys of a stack file; each may be left out",
   },
-  nulls: lines(
+  nulls: stringListType(
     'Paths of settings that are null, such as topics.drift.schedule or topics.items["user.events"]. YAML and Go send no null in settings',
   ),
 };
 
-export function packageSchema() {
+export function buildPulumiPackageSchema() {
   const { name, version, description, license } = manifest;
   return {
     name,
@@ -83,12 +90,12 @@ export function packageSchema() {
     license,
     types: settingsTypes(),
     resources: {
-      [PLATFORM_TYPE]: {
+      [PLATFORM_RESOURCE_TYPE]: {
         isComponent: true,
         description: "An Apache Kafka platform on Kubernetes",
-        inputProperties: INPUTS,
-        properties: OUTPUTS,
-        required: Object.keys(ALWAYS),
+        inputProperties: PLATFORM_INPUT_SCHEMA,
+        properties: PLATFORM_OUTPUT_SCHEMA,
+        required: Object.keys(REQUIRED_OUTPUTS),
       },
     },
     // Without these names, imports would depend on the git address that the package was added from.
@@ -99,52 +106,59 @@ export function packageSchema() {
   };
 }
 
-/** A named type for each mapping with fixed keys. It is named by its path, so a new setting renames none. */
-function settingsTypes(): Record<string, TypeSpec> {
-  const types: Record<string, TypeSpec> = {};
+/**
+ * Returns a named type for each mapping with fixed keys. Types are named after their paths, so adding a setting never
+ * renames a type.
+ */
+function settingsTypes(): Record<string, PulumiTypeSpec> {
+  const types: Record<string, PulumiTypeSpec> = {};
 
-  function typeOf(schema: JsonSchema, name: string): TypeSpec {
-    const forms = formsOf(schema).filter(({ type }) => type !== "null");
+  function toTypeSpec(schema: JsonSchema, name: string): PulumiTypeSpec {
+    const forms = flattenAlternatives(schema).filter(({ type }) => type !== "null");
     const [only] = forms;
-    if (only === undefined || forms.length > 1) return { oneOf: forms.map((form) => typeOf(form, name)) };
-    if (only.type === undefined) return ANY;
-    if (only.type === "array") return listOf(typeOf(asSchema(only.items), entryName(name)));
+    if (only === undefined || forms.length > 1) return { oneOf: forms.map((form) => toTypeSpec(form, name)) };
+    if (only.type === undefined) return ANY_TYPE;
+    if (only.type === "array") return listOf(toTypeSpec(asSchema(only.items), entryName(name)));
     if (only.type !== "object") return { type: String(only.type) };
-    if (only.additionalProperties !== false) return mapOf(typeOf(asSchema(only.additionalProperties), entryName(name)));
-    const token = tokenOf(name || "Settings");
+    if (only.additionalProperties !== false)
+      return mapOf(toTypeSpec(asSchema(only.additionalProperties), entryName(name)));
+    const token = typeToken(name || "Settings");
     if (token in types) throw new Error(`Two settings have a type called ${token}`);
     const properties = Object.entries(only.properties ?? {}).map(([key, value]) => {
-      const section = name === "" ? SECTIONS.find((one) => one.key === key) : undefined;
-      const description = describe(asSchema(value), section?.description);
+      const section = name === "" ? SETTINGS_SECTIONS.find((candidate) => candidate.key === key) : undefined;
+      const description = buildDescription(asSchema(value), section?.description);
       return [
         key,
-        { ...typeOf(asSchema(value), name + capitalized(key)), ...(description && { description }) },
+        { ...toTypeSpec(asSchema(value), name + capitalized(key)), ...(description && { description }) },
       ] as const;
     });
     types[token] = { type: "object", properties: Object.fromEntries(properties) };
     return { $ref: `#/types/${token}` };
   }
 
-  typeOf(z.toJSONSchema(SettingsSchema, { io: "input" }), "");
+  toTypeSpec(z.toJSONSchema(SettingsSchema, { io: "input" }), "");
   return types;
 }
 
-/** Each alternative of a schema, with one type. */
-function formsOf(schema: JsonSchema): JsonSchema[] {
+/** Splits a schema into alternatives that each have a single type. */
+function flattenAlternatives(schema: JsonSchema): JsonSchema[] {
   const alternatives = schema.anyOf ?? schema.oneOf;
-  if (alternatives) return alternatives.flatMap(formsOf);
+  if (alternatives) return alternatives.flatMap(flattenAlternatives);
   return Array.isArray(schema.type) ? schema.type.map((type) => ({ ...schema, type })) : [schema];
 }
 
-/** Choices are plain text in every SDK, so their list goes into the description. */
-function describe(schema: JsonSchema, otherwise: string | undefined): string {
-  const forms = formsOf(schema);
+/** Enum values are listed in the description, because every SDK represents them as plain strings. */
+function buildDescription(schema: JsonSchema, fallback: string | undefined): string {
+  const forms = flattenAlternatives(schema);
   const choices = forms.flatMap((form) => form.enum ?? []).join(", ");
-  const said = schema.description ?? forms[0]?.description ?? otherwise;
-  return [said, choices && `One of: ${choices}`].filter(Boolean).join(". ");
+  const description = schema.description ?? forms[0]?.description ?? fallback;
+  return [description, choices && `One of: ${choices}`].filter(Boolean).join(". ");
 }
 
 const asSchema = (value: unknown): JsonSchema => (typeof value === "object" ? (value as JsonSchema) : {});
 const capitalized = (key: string): string => key.charAt(0).toUpperCase() + key.slice(1);
-/** An entry of `topics.items` is a Topic, one of `connect.connectors` a ConnectConnector. */
+/**
+ * Derives an entry's type name. For example, `topics.items` gives Topic, and `connect.connectors` gives
+ * ConnectConnector.
+ */
 const entryName = (name: string): string => name.replace(/s(?:Items)?$/, "");

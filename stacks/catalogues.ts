@@ -1,9 +1,9 @@
-/** Catalogues of a stack's teams. */
+/** Builds the catalogue of each team in a stack. */
 
 import type { Settings } from "../components/settings.ts";
-import type { Catalogue } from "../components/teams/request/catalogue.ts";
+import type { TeamCatalogue } from "../components/teams/request/catalogue.ts";
 
-export function catalogues({ teams, schemaRegistry, users }: Settings): Catalogue[] {
+export function buildTeamCatalogues({ teams, schemaRegistry, users }: Settings): TeamCatalogue[] {
   const subjects = schemaRegistry.enabled ? Object.keys(schemaRegistry.schemas) : [];
   return Object.values(teams?.items ?? {}).map(({ topics, ...team }) => ({
     team,
@@ -12,9 +12,9 @@ export function catalogues({ teams, schemaRegistry, users }: Settings): Catalogu
     ),
     platform: teams?.contact ?? null,
     topics: Object.fromEntries(
-      Object.entries(topics).map(([name, said]) => [
+      Object.entries(topics).map(([name, entry]) => [
         name,
-        { ...said, schemas: subjects.filter((subject) => subject === `${name}-key` || subject === `${name}-value`) },
+        { ...entry, schemas: subjects.filter((subject) => subject === `${name}-key` || subject === `${name}-value`) },
       ]),
     ),
   }));

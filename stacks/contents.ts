@@ -1,76 +1,78 @@
-/** All that a stack file asks for, as plain data. */
+/** Describes every Kubernetes object of a stack as plain data. */
 
-import { withAdditions } from "../components/additions/objects.ts";
+import { applyPodAdditions } from "../components/additions/objects.ts";
 import { agentObjects } from "../components/agent/objects.ts";
-import { CLUSTER, clusterIdObjects } from "../components/brokers/clusterIdObjects.ts";
+import { CLUSTER_ID_COMPONENT, clusterIdObjects } from "../components/brokers/clusterIdObjects.ts";
 import { nodeMetricsObjects } from "../components/brokers/metricsObjects.ts";
 import { sidecarObjects } from "../components/brokers/sidecarObjects.ts";
-import { clientsObjects } from "../components/clients/objects.ts";
-import { externalClients } from "../components/externalAccess/clientSettings.ts";
+import { clientConfigObjects } from "../components/clients/objects.ts";
+import { externalClientConfig } from "../components/externalAccess/clientSettings.ts";
 import { namespaceObjects } from "../components/namespace/objects.ts";
-import { policiesObjects } from "../components/networkPolicies/objects.ts";
-import { partPods } from "../components/parts.ts";
+import { networkPolicyObjects } from "../components/networkPolicies/objects.ts";
+import { enabledComponentPods } from "../components/optionalComponents.ts";
 import { hasSchemasJob } from "../components/schemaRegistry/part.ts";
 import type { Settings } from "../components/settings.ts";
-import { type Group, group } from "../components/shared/objects.ts";
-import { cataloguesObjects } from "../components/teams/cataloguesObjects.ts";
-import { askingTeams } from "../components/teams/part.ts";
-import { fetcherObjects } from "../components/tieredStorage/pods.ts";
+import { memoize } from "../components/shared/memoize.ts";
+import { type ComponentSpec, componentSpec } from "../components/shared/objects.ts";
+import { topicCatalogueObjects } from "../components/teams/cataloguesObjects.ts";
+import { selfServiceTeams } from "../components/teams/part.ts";
+import { tieredPluginFetcherObjects } from "../components/tieredStorage/pods.ts";
 import { verifyObjects } from "../components/verify/objects.ts";
-import { teamSecret } from "../kafka/access/secrets.ts";
-import { phaseFacts } from "../kafka/coordination.ts";
-import { metricsMaps } from "../kafka/metrics.ts";
-import { messageOf } from "../kafka/values/words.ts";
-import { catalogues } from "./catalogues.ts";
-import { clientNamespaces } from "./clientNamespaces.ts";
+import { teamSecretName } from "../kafka/access/secrets.ts";
+import { migrationPhaseLayout } from "../kafka/coordination.ts";
+import { metricsConfigMapNames } from "../kafka/metrics.ts";
+import { getErrorMessage } from "../kafka/values/messageText.ts";
+import { buildTeamCatalogues } from "./catalogues.ts";
+import { allClientNamespaces } from "./clientNamespaces.ts";
 import * as cluster from "./cluster.ts";
-import type { RolloutRecord } from "./lastUp/read.ts";
-import { sidecarOf } from "./nodes.ts";
-import { onceEach } from "./onceEach.ts";
-import type { ClusterPrograms } from "./outputs.ts";
-import { backupAheadOfChange, parts } from "./parts.ts";
-import { type Stack, stackOf } from "./stack.ts";
-import { verification } from "./verification.ts";
+import { createPlatformContext, type PlatformContext } from "./context.ts";
+import { sidecarRuntime } from "./nodes.ts";
+import { optionalComponentSpecs, preChangeBackupSpec } from "./optionalComponents.ts";
+import type { InClusterProgramBundles } from "./outputs.ts";
+import type { RolloutRecord } from "./state/read.ts";
+import { verifyJobExpectations } from "./verification.ts";
 
-export const platformObjects = (stack: Stack): Group[] => withAdditions(ownObjects(stack), stack.settings);
+export const platformComponentSpecs = (context: PlatformContext): ComponentSpec[] =>
+  applyPodAdditions(builtInSpecs(context), context.settings);
 
-/** In the order of an `up`: each comes after those that it names, as far as the stack has them. */
-const ownObjects = (stack: Stack): Group[] =>
+/** Lists the components in deployment order. Each component comes after its dependencies, if the stack has them. */
+const builtInSpecs = (context: PlatformContext): ComponentSpec[] =>
   [
-    namespace(stack),
-    networkPolicies(stack),
-    clusterId(stack),
-    // Certificates, logins and users.
-    ...stack.access.groups,
-    sidecar(stack),
-    nodeMetrics(stack),
-    tieredPlugin(stack),
-    agent(stack),
-    // A Job checks that the cluster is healthy enough for the change. An `up` that it stops has touched no pod.
-    cluster.preflight(stack),
-    backupAheadOfChange(stack),
-    // ZooKeeper, controllers and brokers, each once the one before is ready.
-    cluster.zookeeper(stack),
-    cluster.controllers(stack),
-    cluster.wayBack(stack),
-    cluster.volumes(stack),
-    cluster.brokers(stack),
-    cluster.wayOn(stack),
-    cluster.renewals(stack),
+    namespaceSpec(context),
+    networkPoliciesSpec(context),
+    clusterIdSpec(context),
+    // Certificates, platform credentials and users.
+    ...context.access.groups,
+    sidecarSpec(context),
+    nodeMetricsSpec(context),
+    tieredPluginSpec(context),
+    agentSpec(context),
+    // A Job checks that the cluster is healthy enough for the change. If it stops the deployment, no pod has been
+    // touched.
+    cluster.preflightSpec(context),
+    preChangeBackupSpec(context),
+    // ZooKeeper, the controllers and the brokers. Each set starts once the previous set is ready.
+    cluster.zookeeperSpec(context),
+    cluster.controllersSpec(context),
+    cluster.migrationRollbackSpec(context),
+    cluster.volumeExpansionSpec(context),
+    cluster.brokersSpec(context),
+    cluster.migrationForwardSpec(context),
+    cluster.certificateRestartSpec(context),
     // A Job waits until replicas are in sync, spreads partitions and elects preferred leaders.
-    cluster.settle(stack),
-    cluster.voters(stack),
+    cluster.settleSpec(context),
+    cluster.votersSpec(context),
     // Topics, ACLs, quotas and passwords.
-    topics(stack),
-    clients(stack),
-    teamCatalogues(stack),
-    // Schema Registry, Connect and the other components beside the brokers.
-    ...parts(stack),
-    verify(stack),
-  ].filter((one) => one !== undefined);
+    topicsSpec(context),
+    clientsSpec(context),
+    cataloguesSpec(context),
+    // Schema Registry, Connect and the other optional components.
+    ...optionalComponentSpecs(context),
+    verifySpec(context),
+  ].filter((spec) => spec !== undefined);
 
-const namespace = ({ settings, labels }: Stack) =>
-  group(
+const namespaceSpec = ({ settings, labels }: PlatformContext) =>
+  componentSpec(
     "KafkaNamespace",
     "namespace",
     namespaceObjects({
@@ -81,144 +83,162 @@ const namespace = ({ settings, labels }: Stack) =>
     ["steps"],
   );
 
-/** Before the pods: none is open for a while, and none waits for a flow that is still to be let in. */
-const networkPolicies = ({ settings, labels }: Stack) =>
+/**
+ * The policies come before the pods, so that no pod is briefly unprotected or waits for traffic that is not allowed
+ * yet.
+ */
+const networkPoliciesSpec = ({ settings, labels }: PlatformContext) =>
   settings.security.networkPolicies
-    ? group(
+    ? componentSpec(
         "KafkaNetworkPolicies",
         "network-policies",
-        policiesObjects({ ...settings, parts: partPods(settings) }, labels("kafka")),
+        networkPolicyObjects({ ...settings, parts: enabledComponentPods(settings) }, labels("kafka")),
         ["namespace"],
       )
     : undefined;
 
-const clusterId = ({ settings }: Stack) => group("KafkaClusterId", CLUSTER, clusterIdObjects(settings));
+const clusterIdSpec = ({ settings }: PlatformContext) =>
+  componentSpec("KafkaClusterId", CLUSTER_ID_COMPONENT, clusterIdObjects(settings));
 
-const sidecar = ({ settings, labels, programs }: Stack) =>
-  group(
+const sidecarSpec = ({ settings, labels, programs }: PlatformContext) =>
+  componentSpec(
     "KafkaSidecar",
     "sidecar",
-    sidecarObjects({ labels: labels("kafka"), name: sidecarOf(settings).configMap, ...programs.sidecar }),
+    sidecarObjects({ labels: labels("kafka"), name: sidecarRuntime(settings).configMap, ...programs.sidecar }),
     ["namespace"],
   );
 
-function nodeMetrics({ settings, labels, programs: { reporter } }: Stack) {
-  const names = metricsMaps(settings, settings.names.brokers);
+function nodeMetricsSpec({ settings, labels, programs: { reporter } }: PlatformContext) {
+  const names = metricsConfigMapNames(settings, settings.names.brokers);
   const { include } = settings.monitoring.nodes;
   const objects = nodeMetricsObjects({ names, labels: labels("kafka"), reporter, include });
-  return objects.length > 0 ? group("KafkaNodeMetrics", "node-metrics", objects, ["namespace"]) : undefined;
+  return objects.length > 0 ? componentSpec("KafkaNodeMetrics", "node-metrics", objects, ["namespace"]) : undefined;
 }
 
-function tieredPlugin({ settings: { tieredStorage, names }, labels, programs: { fetcher } }: Stack) {
-  const objects = fetcherObjects(tieredStorage, {
+function tieredPluginSpec({ settings: { tieredStorage, names }, labels, programs: { fetcher } }: PlatformContext) {
+  const objects = tieredPluginFetcherObjects(tieredStorage, {
     brokers: names.brokers,
     labels: labels("kafka"),
     code: fetcher.code,
   });
-  return objects.length > 0 ? group("KafkaTieredPlugin", "tiered-plugin", objects, ["namespace"]) : undefined;
+  return objects.length > 0 ? componentSpec("KafkaTieredPlugin", "tiered-plugin", objects, ["namespace"]) : undefined;
 }
 
-const agent = ({ agentArgs }: Stack) =>
-  group("KafkaAgent", "agent", agentObjects(agentArgs), ["namespace", ...cluster.ACCESS]);
+const agentSpec = ({ agentArgs }: PlatformContext) =>
+  componentSpec("KafkaAgent", "agent", agentObjects(agentArgs), ["namespace", ...cluster.ACCESS_COMPONENT_IDS]);
 
-function topics({ settings, steps, movesReplicas, topics: { objects } }: Stack) {
-  const isNew = steps.number === 1 && !movesReplicas && !phaseFacts(settings.coordination).ensemble;
-  // Both may move replicas; and a topic that is grown while its first partition moves gets as many replicas as that has meanwhile.
-  const settled = isNew ? [] : ["settle"];
-  return group("KafkaTopics", "topics", objects, [cluster.migrated(settings), "agent", ...settled]);
+function topicsSpec({ settings, steps, movesReplicas, topics: { objects } }: PlatformContext) {
+  const isNew = steps.number === 1 && !movesReplicas && !migrationPhaseLayout(settings.coordination).ensemble;
+  // Wait for the settle Job, because both Jobs may move replicas. Also, if a topic grows while its first partition is
+  // being moved, the new partitions inherit that partition's temporary replica count.
+  const settleDependency = isNew ? [] : ["settle"];
+  return componentSpec("KafkaTopics", "topics", objects, [
+    cluster.brokersReadyDependency(settings),
+    "agent",
+    ...settleDependency,
+  ]);
 }
 
-function clients({ settings, labels, access }: Stack) {
+function clientsSpec({ settings, labels, access }: PlatformContext) {
   const { connection, logins, saslEndpoint, ca, truststore } = access;
-  const objects = clientsObjects({
+  const objects = clientConfigObjects({
     labels: labels("kafka"),
     name: settings.names.client,
     connection,
     logins,
     door: saslEndpoint,
-    external: externalClients(settings.externalAccess, settings.kafka.replicas),
+    external: externalClientConfig(settings.externalAccess, settings.kafka.replicas),
     ca,
     truststore,
     topics: settings.topics.items.filter(({ state }) => state === "present").map(({ name }) => name),
     producer: settings.clients.producer,
     consumer: settings.clients.consumer,
-    namespaces: clientNamespaces(settings),
-    teamLogins: teamSecret(settings.names.brokers),
+    namespaces: allClientNamespaces(settings),
+    teamLogins: teamSecretName(settings.names.brokers),
     platformNamespace: settings.namespace.name,
     deletionProtection: settings.deletionProtection,
   });
-  return group("KafkaClients", "clients", objects, ["topics"]);
+  return componentSpec("KafkaClients", "clients", objects, ["topics"]);
 }
 
-function teamCatalogues({ settings, labels }: Stack) {
-  const asking = askingTeams(settings).map(({ name }) => name);
-  const all = { labels: labels("kafka"), prefix: settings.names.brokers, catalogues: catalogues(settings), asking };
-  const objects = cataloguesObjects({ ...all, topics: settings.topics.items });
-  return objects.length > 0 ? group("KafkaCatalogues", "catalogues", objects, ["namespace"]) : undefined;
+function cataloguesSpec({ settings, labels }: PlatformContext) {
+  const selfServiceNames = selfServiceTeams(settings).map(({ name }) => name);
+  const args = {
+    labels: labels("kafka"),
+    prefix: settings.names.brokers,
+    catalogues: buildTeamCatalogues(settings),
+    asking: selfServiceNames,
+  };
+  const objects = topicCatalogueObjects({ ...args, topics: settings.topics.items });
+  return objects.length > 0 ? componentSpec("KafkaCatalogues", "catalogues", objects, ["namespace"]) : undefined;
 }
 
-function verify({ settings, labels, topics: { files }, brokers, agent: runtime, access }: Stack) {
+function verifySpec({ settings, labels, topics: { files }, brokers, agent: runtime, access }: PlatformContext) {
   if (!settings.verify.enabled) return undefined;
   const { schemaRegistry, names } = settings;
   const objects = verifyObjects({
     labels: labels("kafka-agent"),
     name: names.verifyJob,
-    ...verification(settings),
+    ...verifyJobExpectations(settings),
     topicFiles: files,
     brokers,
     agent: { ...runtime, login: access.verifyLogin },
   });
   const registry = hasSchemasJob(settings) ? "schema-registry/schemas/register" : "schema-registry/pods";
-  // The Job of the topics brings the login and its rights too.
-  const after = ["topics", "settle", "volumes", ...(schemaRegistry.enabled ? [registry] : []), "connect"];
-  return group("KafkaVerify", "verify", objects, after);
+  // The topics Job also creates the verify Job's user and its ACLs.
+  const dependencies = ["topics", "settle", "volumes", ...(schemaRegistry.enabled ? [registry] : []), "connect"];
+  return componentSpec("KafkaVerify", "verify", objects, dependencies);
 }
 
-const NO_PROGRAMS: ClusterPrograms = {
+const EMPTY_PROGRAMS: InClusterProgramBundles = {
   agent: { code: "", digest: "0".repeat(64) },
   sidecar: { code: "" },
   fetcher: { code: "" },
   reporter: "",
 };
 
-/** What an `up` knows of itself where there is none. */
-export const FIRST_UP: RolloutRecord = { format: 2, number: 1, begun: [], isNew: true };
+/** The rollout record of a new stack. It stands in for the real record outside a deployment. */
+export const FIRST_ROLLOUT_RECORD: RolloutRecord = { format: 2, number: 1, begun: [], isNew: true };
 
-/** A component has thrown while it described its objects. */
-export class ObjectsError extends Error {
+/** Thrown when a component fails to generate its Kubernetes objects. */
+export class ObjectGenerationError extends Error {
   constructor(cause: unknown) {
-    super(`The stack's Kubernetes objects could not be generated from its settings: ${messageOf(cause)}`, { cause });
+    super(`The stack's Kubernetes objects could not be generated from its settings: ${getErrorMessage(cause)}`, {
+      cause,
+    });
   }
 }
 
-/** The failure is remembered too, because many rules ask for the objects of the same settings. */
-const objectsOrError = onceEach((settings: Settings): Group[] | ObjectsError => {
+/** The failure is cached too, because many rules request the objects of the same settings. */
+const specsOrError = memoize((settings: Settings): ComponentSpec[] | ObjectGenerationError => {
   try {
-    return platformObjects(stackOf(settings, NO_PROGRAMS, FIRST_UP));
+    return platformComponentSpecs(createPlatformContext(settings, EMPTY_PROGRAMS, FIRST_ROLLOUT_RECORD));
   } catch (error) {
-    return new ObjectsError(error);
+    return new ObjectGenerationError(error);
   }
 });
 
 /**
- * The objects for rules, which check settings before a deployment. Values that only a deployment knows make no difference to them.
- * @throws ObjectsError if a component throws, for example on an unknown release of Kafka
+ * Returns the component specs for the rules, which check settings before a deployment. Values that only a deployment
+ * knows are placeholders, because no rule depends on them.
+ * @throws ObjectGenerationError if a component throws, for example on an unknown release of Kafka
  */
-export function objectsOf(settings: Settings): Group[] {
-  const objects = objectsOrError(settings);
-  if (objects instanceof ObjectsError) throw objects;
+export function componentSpecsForSettings(settings: Settings): ComponentSpec[] {
+  const objects = specsOrError(settings);
+  if (objects instanceof ObjectGenerationError) throw objects;
   return objects;
 }
 
 /**
- * Reads from the objects of the settings that were applied last. This release may be unable to describe the settings of an earlier
- * release, and that must not block the deployment that corrects them.
+ * Calls `read`, which inspects the objects of the previously applied settings, and returns an empty list if they cannot
+ * be generated. This release may be unable to describe the settings of an earlier release, and that must not block the
+ * deployment that corrects them.
  */
-export function fromPreviousObjects<T>(read: () => T[]): T[] {
+export function ignoreObjectGenerationError<T>(read: () => T[]): T[] {
   try {
     return read();
   } catch (error) {
-    if (error instanceof ObjectsError) return [];
+    if (error instanceof ObjectGenerationError) return [];
     throw error;
   }
 }

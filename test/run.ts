@@ -8,7 +8,7 @@ import { readdirSync } from "node:fs";
 import { availableParallelism, setPriority } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { forgetResults, keptResults } from "./support/results.ts";
+import { clearTestResults, loadTestResults } from "./support/reporting/results.ts";
 
 const TIERS = ["component", "golden", "unit"];
 /** The checks follow one another, which takes longest where there are cores enough: tests stand back for them. */
@@ -54,12 +54,12 @@ async function checks(): Promise<number> {
 }
 
 async function tests(): Promise<readonly [passed: number, failed: number]> {
-  forgetResults(TIERS);
+  clearTestResults(TIERS);
   // More than there are cores: some tests wait.
   const jobs = ["--parallel", "--jobs", String(availableParallelism() + 2)];
   const mocha = [join(packages, "mocha", "bin", "mocha.js"), ...jobs, "--reporter-option", "record", ...testFiles()];
   const passed = await succeeds("tests", mocha, true);
-  const results = keptResults().filter(({ file }) => TIERS.some((tier) => file.startsWith(`test/${tier}/`)));
+  const results = loadTestResults().filter(({ file }) => TIERS.some((tier) => file.startsWith(`test/${tier}/`)));
   const failed = results.filter(({ state }) => state === "failed").length;
   // A run that breaks off has no failed test to show for it.
   return [results.length - failed, passed ? failed : Math.max(1, failed)];

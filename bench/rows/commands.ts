@@ -1,34 +1,34 @@
-/** What the commands take that need no engine: people wait for them at each edit of a stack file. */
+/** Measures the commands that need no engine, because users wait for them after every edit of a stack file. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { largeStack } from "../large.ts";
-import { WHOLE_ARGS } from "../production.ts";
-import { type Measurement, median, type Row } from "../row.ts";
-import { inTemporaryFolder, timed } from "../tools.ts";
+import { largeStackSettings } from "../large.ts";
+import { FULL_PRODUCTION_CLI_ARGS } from "../production.ts";
+import { type BenchMeasurement, type BenchScenario, median } from "../row.ts";
+import { runTimedProcess, withTemporaryFolder } from "../tools.ts";
 
 const ROUNDS = 9;
 const TOPICS = 10_000;
-/** Has a process tell its processor time as it ends. */
-const TELL = `data:text/javascript,process.on("exit",()=>console.log("cpu",Object.values(process.cpuUsage()).reduce((a,b)=>a+b)/1e6))`;
+/** A module that makes a process print its CPU time when it exits. */
+const PRINT_CPU_TIME_MODULE = `data:text/javascript,process.on("exit",()=>console.log("cpu",Object.values(process.cpuUsage()).reduce((a,b)=>a+b)/1e6))`;
 
-export const commands: Row = {
+export const cliCommandsBenchmark: BenchScenario = {
   name: "commands",
-  run: (say) =>
-    inTemporaryFolder(async (folder) => {
+  run: (log) =>
+    withTemporaryFolder(async (folder) => {
       const large = join(folder, "Pulumi.large.yaml");
-      const settings = Object.entries(largeStack(TOPICS)).map(
+      const settings = Object.entries(largeStackSettings(TOPICS)).map(
         ([key, value]) => [`kafka-platform:${key}`, value] as const,
       );
       writeFileSync(large, stringify({ config: Object.fromEntries(settings) }));
       const out = ["--out", join(folder, "rendered")];
-      const [whole, many] = ["production with all parts on", "10,000 topics and 1,000 users"];
+      const [fullStackLabel, largeStackLabel] = ["production with all parts on", "10,000 topics and 1,000 users"];
       return [
-        await measure("config check", whole, 0.5, WHOLE_ARGS, say),
-        await measure("render", whole, 2, [...WHOLE_ARGS, ...out], say),
-        await measure("config check", many, 4.3, ["--stack", large], say),
-        await measure("render", many, 7, ["--stack", large, ...out], say),
+        await measure("config check", fullStackLabel, 0.5, FULL_PRODUCTION_CLI_ARGS, log),
+        await measure("render", fullStackLabel, 2, [...FULL_PRODUCTION_CLI_ARGS, ...out], log),
+        await measure("config check", largeStackLabel, 4.3, ["--stack", large], log),
+        await measure("render", largeStackLabel, 7, ["--stack", large, ...out], log),
       ];
     }),
 };
@@ -38,19 +38,19 @@ async function measure(
   stack: string,
   goal: number,
   args: readonly string[],
-  say: (line: string) => void,
-): Promise<Measurement> {
-  const once = async (): Promise<number> => {
-    const command = ["--import", TELL, "deploy/command.mjs", ...name.split(" "), ...args];
-    const { stdout } = await timed(process.execPath, command, { cwd: PROJECT_ROOT, env: process.env });
+  log: (line: string) => void,
+): Promise<BenchMeasurement> {
+  const runOnce = async (): Promise<number> => {
+    const command = ["--import", PRINT_CPU_TIME_MODULE, "deploy/command.mjs", ...name.split(" "), ...args];
+    const { stdout } = await runTimedProcess(process.execPath, command, { cwd: PROJECT_ROOT, env: process.env });
     return Number(/^cpu ([\d.]+)/m.exec(stdout)?.[1]);
   };
-  // The first run compiles, and keeps what it has compiled.
-  await once();
+  // The first run is not measured, because it fills the compile cache.
+  await runOnce();
   const times: number[] = [];
-  for (let round = 0; round < ROUNDS; round += 1) times.push(await once());
+  for (let round = 0; round < ROUNDS; round += 1) times.push(await runOnce());
   const seconds = median(times);
-  say(`${name}, ${stack}: ${seconds.toFixed(2)} s`);
+  log(`${name}, ${stack}: ${seconds.toFixed(2)} s`);
   return {
     what: `Processor time of \`${name}\`, ${stack}`,
     figure: `${seconds.toFixed(2)} s`,

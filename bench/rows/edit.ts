@@ -1,18 +1,24 @@
-/** What one edit of a running stack takes, against `pulumi preview` of the same stack: the loop that people run all day. */
+/**
+ * Measures how long one edit of a running stack takes, compared with `pulumi preview` of the same stack. Users repeat
+ * this loop all day.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import type { SettingsInput } from "../../components/schema.ts";
-import { settingsOfBroker, untilInSync, withAdmin } from "../../test/support/kafkaFacts.ts";
-import { until } from "../../test/support/kube.ts";
-import { PlatformUnderTest } from "../../test/support/platformUnderTest.ts";
-import { type Measurement, median, type Row, ratio, seconds } from "../row.ts";
+import { settingsOfBroker, untilInSync, withAdmin } from "../../test/support/clients/kafkaAdmin.ts";
+import { pollUntil } from "../../test/support/cluster/kube.ts";
+import { PlatformUnderTest } from "../../test/support/cluster/platformUnderTest.ts";
+import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, formatTimeRatio, median } from "../row.ts";
 
 const ROUNDS = 5;
 const MORE_TOPICS = 200;
-/** What Strimzi 1.2.0 took for as many topics on such a machine: its operator creates them one after another. */
+/**
+ * The time that Strimzi 1.2.0 took for the same number of topics on a similar machine. Its operator creates them one at
+ * a time.
+ */
 const STRIMZI_MS = 67_000;
 const SIDECAR_MIB = 30;
 
-/** Three nodes that are broker and controller, with SelfMonitor's topics. */
+/** Three combined broker and controller nodes, with SelfMonitor's topics. */
 const PLATFORM: SettingsInput = {
   environment: "staging",
   deletionProtection: false,
@@ -21,9 +27,9 @@ const PLATFORM: SettingsInput = {
   kafka: { heap: "320m" },
 };
 
-export const edit: Row = { name: "edit", run: measure };
+export const stackEditBenchmark: BenchScenario = { name: "edit", run: measure };
 
-async function measure(say: (line: string) => void): Promise<Measurement[]> {
+async function measure(log: (line: string) => void): Promise<BenchMeasurement[]> {
   const platform = await PlatformUnderTest.open("edit", PLATFORM);
   try {
     await platform.up();
@@ -33,7 +39,7 @@ async function measure(say: (line: string) => void): Promise<Measurement[]> {
       await work();
       const took = performance.now() - begin;
       figures[what]?.push(took);
-      say(`${what}: ${seconds(took)}`);
+      log(`${what}: ${formatMsAsSeconds(took)}`);
     };
     const barePreview = await platform.stack.barePreview();
     for (let round = 0; round < ROUNDS; round += 1) {
@@ -41,39 +47,44 @@ async function measure(say: (line: string) => void): Promise<Measurement[]> {
       await timed("idle", () => platform.up());
       const name = `bench.${round}`;
       platform.keep({ topics: { items: { [name]: { partitions: 3 } } } });
-      await during(platform, () => timed("topic", () => usable(platform, [name])));
+      await whileDeploying(platform, () => timed("topic", () => waitUntilUsable(platform, [name])));
       const threads = 9 + round;
       platform.keep({ kafka: { ioThreads: threads } });
-      await during(platform, () => timed("live", () => takenOver(platform, threads)));
+      await whileDeploying(platform, () => timed("live", () => waitForIoThreads(platform, threads)));
     }
     const more = Array.from({ length: MORE_TOPICS }, (_, index) => `bench.more.${index}`);
     platform.keep({ topics: { items: Object.fromEntries(more.map((topic) => [topic, { partitions: 1 }])) } });
     const begin = performance.now();
-    let many = 0;
-    await during(platform, async () => {
-      await usable(platform, more);
-      many = performance.now() - begin;
-      say(`${MORE_TOPICS} topics: ${seconds(many)}`);
+    let manyTopicsMs = 0;
+    await whileDeploying(platform, async () => {
+      await waitUntilUsable(platform, more);
+      manyTopicsMs = performance.now() - begin;
+      log(`${MORE_TOPICS} topics: ${formatMsAsSeconds(manyTopicsMs)}`);
     });
-    const of = (what: keyof typeof figures): number => median(figures[what] ?? []);
+    const medianOf = (what: keyof typeof figures): number => median(figures[what] ?? []);
     const how = `Medians of ${ROUNDS} rounds on one platform of three combined nodes, by the deploy library, its own preview included.`;
-    const against = (what: string, figure: number, goal: number, more = ""): Measurement => ({
+    const compareWithPreview = (what: string, figure: number, goal: number, more = ""): BenchMeasurement => ({
       what: `${what}, against \`pulumi preview\` of the stack`,
-      figure: ratio(figure, of("preview")),
+      figure: formatTimeRatio(figure, medianOf("preview")),
       goal: `≤ ${goal}×`,
-      met: figure <= goal * of("preview"),
+      met: figure <= goal * medianOf("preview"),
       how: `${how}${more}`,
     });
-    const pss = median(sidecars());
+    const pss = median(sidecarPssMebibytes());
     return [
-      against("`deploy up` with nothing to change", of("idle"), 1.1),
-      against("One topic more, until writers can use it", of("topic"), 1.8, " The `up` then verifies the platform."),
-      against("A broker property that is a dynamic update, until all brokers have it", of("live"), 2),
+      compareWithPreview("`deploy up` with nothing to change", medianOf("idle"), 1.1),
+      compareWithPreview(
+        "One topic more, until writers can use it",
+        medianOf("topic"),
+        1.8,
+        " The `up` then verifies the platform.",
+      ),
+      compareWithPreview("A broker property that is a dynamic update, until all brokers have it", medianOf("live"), 2),
       {
         what: `${MORE_TOPICS} topics more, until writers can use them, against Strimzi 1.2.0`,
-        figure: ratio(many, STRIMZI_MS),
+        figure: formatTimeRatio(manyTopicsMs, STRIMZI_MS),
         goal: "≤ 0.5×",
-        met: many <= STRIMZI_MS / 2,
+        met: manyTopicsMs <= STRIMZI_MS / 2,
         how: "One run. Strimzi's figure is a constant, not of this run: measured once, on the same kind of machine with as many brokers and topics.",
       },
       {
@@ -89,15 +100,15 @@ async function measure(say: (line: string) => void): Promise<Measurement[]> {
   }
 }
 
-/** Brings the stack to its settings, and measures meanwhile. */
-async function during(platform: PlatformUnderTest, work: () => Promise<unknown>): Promise<void> {
+/** Deploys the stack's current settings, and runs `work` at the same time. */
+async function whileDeploying(platform: PlatformUnderTest, work: () => Promise<unknown>): Promise<void> {
   await Promise.all([platform.up(), work()]);
 }
 
-async function usable({ client }: PlatformUnderTest, topics: readonly string[]): Promise<void> {
-  // One connection: each one takes time of the processor that is measured.
+async function waitUntilUsable({ client }: PlatformUnderTest, topics: readonly string[]): Promise<void> {
+  // Reuse one connection, because each new connection uses CPU time on the machine that is being measured.
   await withAdmin(client, (admin) =>
-    until("the topics are there", 300, async () => {
+    pollUntil("the topics are there", 300, async () => {
       const names = new Set(await admin.listTopics());
       return topics.every((topic) => names.has(topic));
     }),
@@ -105,17 +116,20 @@ async function usable({ client }: PlatformUnderTest, topics: readonly string[]):
   await untilInSync(client, topics);
 }
 
-const takenOver = ({ client }: PlatformUnderTest, threads: number): Promise<boolean> =>
+const waitForIoThreads = ({ client }: PlatformUnderTest, threads: number): Promise<boolean> =>
   withAdmin(client, (admin) =>
-    until("all brokers have the property", 300, async () => {
+    pollUntil("all brokers have the property", 300, async () => {
       const key = "num.io.threads";
       const found = await Promise.all([0, 1, 2].map((broker) => settingsOfBroker(admin, broker, [key])));
       return found.every((settings) => settings[key] === String(threads));
     }),
   );
 
-/** Mebibytes that each sidecar on this machine has for itself, with its share of what processes have in common. */
-function sidecars(): number[] {
+/**
+ * Returns the proportional set size (Pss) of each sidecar on this machine in MiB, which is its private memory plus its
+ * share of shared memory.
+ */
+function sidecarPssMebibytes(): number[] {
   const processes = readdirSync("/proc").filter((name) => /^\d+$/.test(name));
   return processes.flatMap((pid) => {
     try {
@@ -123,7 +137,7 @@ function sidecars(): number[] {
       const kibibytes = /^Pss:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, "utf8"))?.[1];
       return kibibytes === undefined ? [] : [Number(kibibytes) / 1024];
     } catch {
-      // It has ended meanwhile.
+      // The process has exited in the meantime.
       return [];
     }
   });

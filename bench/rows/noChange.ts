@@ -1,38 +1,47 @@
-/** A reconcile of 10,000 topics that finds nothing to do: what every drift check of a large platform costs. */
+/**
+ * Measures a reconcile of 10,000 topics that finds nothing to do, which is the cost of every drift check on a large
+ * platform.
+ */
 import { join } from "node:path";
-import { startBrokers } from "../brokers.ts";
-import { type Measurement, median, type Row, seconds } from "../row.ts";
-import { inTemporaryFolder, kafkaHome, makeAgent, SMALL_LOGS, writeTopics } from "../tools.ts";
+import { startLocalBrokers } from "../brokers.ts";
+import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, median } from "../row.ts";
+import {
+  createReconcileRunner,
+  ensureKafkaHome,
+  SMALL_LOG_BROKER_CONFIG,
+  withTemporaryFolder,
+  writeTopicFiles,
+} from "../tools.ts";
 
 const TOPICS = 10_000;
 const ROUNDS = 5;
 const GOAL_MS = 3_000;
 
-export const noChange: Row = {
+export const noOpReconcileBenchmark: BenchScenario = {
   name: "no-change",
-  run: (say) => inTemporaryFolder((folder) => measure(folder, say)),
+  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
 };
 
-async function measure(folder: string, say: (line: string) => void): Promise<Measurement[]> {
-  const home = await kafkaHome(join(folder, "kafka"), say);
-  const agent = await makeAgent(folder);
+async function measure(folder: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
+  const home = await ensureKafkaHome(join(folder, "kafka"), log);
+  const agent = await createReconcileRunner(folder);
   const topics = join(folder, "topics");
-  writeTopics(topics, "topic-", TOPICS, 1);
-  const place = { folder: join(folder, "broker"), libs: join(home, "libs"), heap: "2g" };
-  const brokers = await startBrokers({ ...place, properties: SMALL_LOGS });
+  writeTopicFiles(topics, "topic-", TOPICS, 1);
+  const brokerOptions = { folder: join(folder, "broker"), libs: join(home, "libs"), heap: "2g" };
+  const brokers = await startLocalBrokers({ ...brokerOptions, properties: SMALL_LOG_BROKER_CONFIG });
   const address = brokers.addresses[0] ?? "";
   try {
-    say(`created ${TOPICS} topics: ${seconds((await agent(topics, address)).own)}`);
+    log(`created ${TOPICS} topics: ${formatMsAsSeconds((await agent(topics, address)).own)}`);
     const figures: number[] = [];
     for (let round = 0; round < ROUNDS; round += 1) {
       const { milliseconds, own } = await agent(topics, address);
-      say(`nothing to do: ${seconds(milliseconds)}, ${seconds(own)} without the start of Node`);
+      log(`nothing to do: ${formatMsAsSeconds(milliseconds)}, ${formatMsAsSeconds(own)} without the start of Node`);
       figures.push(milliseconds);
     }
     return [
       {
         what: `Reconcile of ${TOPICS.toLocaleString("en")} topics with nothing to do`,
-        figure: seconds(median(figures)),
+        figure: formatMsAsSeconds(median(figures)),
         goal: `≤ ${GOAL_MS / 1000} s`,
         met: median(figures) <= GOAL_MS,
         how: `Median of ${ROUNDS} whole runs of the agent's process, its start included, on one KRaft broker with small segments.`,

@@ -1,76 +1,86 @@
-/** What the program costs at each `pulumi preview`, against a program that only loads the same packages, and one written by hand. */
+/**
+ * Measures the program's cost in each `pulumi preview`, compared with a program that only loads the same packages and
+ * with a hand-written equivalent.
+ */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { SettingsInput } from "../../components/schema.ts";
-import { engineOptions } from "../../deploy/start/local.ts";
-import { ensureCluster, ensureEngine } from "../../local/index.ts";
+import { prepareEngineOptions } from "../../deploy/start/local.ts";
+import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { parseYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import { writeByHand } from "../handWritten.ts";
-import { WHOLE } from "../production.ts";
-import { inTurns, type Measurement, median, type Row, ratio, seconds } from "../row.ts";
-import { inTemporaryFolder, timed } from "../tools.ts";
+import { writeBaselineProgram } from "../handWritten.ts";
+import { FULL_PRODUCTION_SETTINGS } from "../production.ts";
+import {
+  type BenchMeasurement,
+  type BenchScenario,
+  formatMsAsSeconds,
+  formatTimeRatio,
+  median,
+  runAlternating,
+} from "../row.ts";
+import { runTimedProcess, withTemporaryFolder } from "../tools.ts";
 
 const ROUNDS = 7;
 const STACK = "prod";
 
-export const preview: Row = {
+export const previewBenchmark: BenchScenario = {
   name: "preview",
-  run: (say) => inTemporaryFolder((folder) => measure(folder, say)),
+  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
 };
 
-async function measure(folder: string, say: (line: string) => void): Promise<Measurement[]> {
-  const { kubeconfig } = await ensureCluster({ progress: say });
-  const engine = await ensureEngine({ progress: say });
-  const options = engineOptions(STACK, engine, { kubeconfig }, folder);
+async function measure(folder: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
+  const { kubeconfig } = await ensureEmbeddedCluster({ progress: log });
+  const engine = await ensurePulumiEngine({ progress: log });
+  const options = prepareEngineOptions(STACK, engine, { kubeconfig }, folder);
   const env = { ...process.env, PULUMI_SKIP_UPDATE_CHECK: "true", ...options.env };
   const empty = writeProgram(join(folder, "empty"), emptyProgram);
   const byHand = writeProgram(join(folder, "by-hand"), "");
-  const { resources } = await writeByHand(
+  const { resources } = await writeBaselineProgram(
     byHand,
-    loadSettings(WHOLE, { today: new Date().toISOString().slice(0, 10) }).settings,
+    loadSettings(FULL_PRODUCTION_SETTINGS, { today: new Date().toISOString().slice(0, 10) }).settings,
   );
-  const pulumi = (cwd: string, args: readonly string[]) => timed(engine.pulumi, args, { cwd, env });
+  const pulumi = (cwd: string, args: readonly string[]) => runTimedProcess(engine.pulumi, args, { cwd, env });
   const scratch = join(folder, "scratch");
   mkdirSync(scratch);
-  // `stack init` leaves its salt beside the project file, which is not to be this checkout's.
+  // `stack init` writes its salt next to the project file, so use a scratch project instead of this checkout.
   writeFileSync(join(scratch, "Pulumi.yaml"), "name: kafka-platform\nruntime: nodejs\n");
   for (const cwd of [scratch, empty, byHand]) await pulumi(cwd, ["stack", "init", STACK, "--non-interactive"]);
 
   const timedPreview = async (what: string, cwd: string, args: readonly string[]): Promise<number> => {
     const { milliseconds } = await pulumi(cwd, ["preview", "--stack", STACK, "--non-interactive", ...args]);
-    say(`${what}: ${seconds(milliseconds)}`);
+    log(`${what}: ${formatMsAsSeconds(milliseconds)}`);
     return milliseconds;
   };
   const configFile = options.configFile === undefined ? [] : ["--config-file", options.configFile];
   const ours = () => timedPreview("prod stack", PROJECT_ROOT, configFile);
   const theirs = () => timedPreview("empty program", empty, []);
-  // One run each that does not count: compile caches and the file system get warm.
+  // Run each once without measuring, to warm up the compile caches and the file system cache.
   await ours();
   await theirs();
-  const [mine, bare] = (await inTurns(ROUNDS, ours, theirs)).map(median) as [number, number];
+  const [prodMs, emptyMs] = (await runAlternating(ROUNDS, ours, theirs)).map(median) as [number, number];
 
-  const whole = join(folder, "whole.yaml");
-  writeFileSync(whole, withSettings(readFileSync(options.configFile ?? "", "utf8"), WHOLE));
-  const program = () => timedPreview("all parts", PROJECT_ROOT, ["--config-file", whole]);
+  const fullStackFile = join(folder, "whole.yaml");
+  writeFileSync(fullStackFile, withSettings(readFileSync(options.configFile ?? "", "utf8"), FULL_PRODUCTION_SETTINGS));
+  const program = () => timedPreview("all parts", PROJECT_ROOT, ["--config-file", fullStackFile]);
   const plain = () => timedPreview("the same by hand", byHand, []);
   await program();
   await plain();
-  const [made, written] = (await inTurns(ROUNDS, program, plain)).map(median) as [number, number];
+  const [programMs, baselineMs] = (await runAlternating(ROUNDS, program, plain)).map(median) as [number, number];
   return [
     {
       what: "The same of production with all parts on, against a program that registers the same objects one by one",
-      figure: ratio(made, written),
+      figure: formatTimeRatio(programMs, baselineMs),
       goal: "≤ 1.15×",
-      met: made / written <= 1.15,
+      met: programMs / baselineMs <= 1.15,
       how: `Medians of ${ROUNDS} runs in turns. The other program has the ${resources} objects as literals, and files for long texts.`,
     },
     {
       what: "`pulumi preview` of the prod stack, against an empty program that imports the same SDK packages",
-      figure: ratio(mine, bare),
+      figure: formatTimeRatio(prodMs, emptyMs),
       goal: "≤ 1.5×",
-      met: mine / bare <= 1.5,
+      met: prodMs / emptyMs <= 1.5,
       how: `Medians of ${ROUNDS} runs in turns of the whole \`pulumi\` process, with no state before.`,
     },
   ];
@@ -82,9 +92,9 @@ const emptyProgram = [
   `export const loaded = [${PACKAGES.join(", ")}].length;`,
 ].join("\n");
 
-/** The stack file with other settings; the engine's salt stays. */
+/** Returns the stack file with its settings replaced. The engine's encryption salt is kept. */
 function withSettings(stackFile: string, settings: SettingsInput): string {
-  const copy = parseYaml(stackFile);
+  const copy = parsePulumiYaml(stackFile);
   copy.set(
     "config",
     Object.fromEntries(Object.entries(settings).map(([key, value]) => [`kafka-platform:${key}`, value])),
@@ -92,7 +102,7 @@ function withSettings(stackFile: string, settings: SettingsInput): string {
   return copy.toString();
 }
 
-/** A project like this one, without its content. */
+/** Creates a project that has the same setup as this project, with `text` as its program. */
 function writeProgram(folder: string, text: string): string {
   mkdirSync(folder);
   symlinkSync(join(PROJECT_ROOT, "node_modules"), join(folder, "node_modules"));

@@ -1,19 +1,36 @@
-/** A broker emptied and another filled: `preflight` and `settle`, as an `up` runs them, against Kafka's own tool with the very same plan. */
+/**
+ * Measures draining a broker and filling it again. It compares `preflight` and `settle`, as a deployment runs them,
+ * with Kafka's own tool executing the same plan.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { planDrain, planSpread } from "../../components/rollout/planner/plan.ts";
-import { observeSizes } from "../../components/rollout/reassign/load.ts";
-import { observeCluster } from "../../components/rollout/reassign/state.ts";
-import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
-import { withAdmin } from "../../test/support/kafkaFacts.ts";
-import { preflightArgs, settleArgs } from "../../test/support/orders.ts";
-import { startBrokers } from "../brokers.ts";
-import { inTurns, type Measurement, median, type Row, ratio, seconds } from "../row.ts";
-import { inTemporaryFolder, java, kafkaHome, SMALL_LOGS, timed, writeAgent } from "../tools.ts";
+import { planDrain, planScaleUp } from "../../components/rollout/job/planner/plan.ts";
+import { readClusterSizes } from "../../components/rollout/job/reassign/load.ts";
+import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
+import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
+import { preflightArgs, settleArgs } from "../../test/support/agent/commandInputs.ts";
+import { withAdmin } from "../../test/support/clients/kafkaAdmin.ts";
+import { startLocalBrokers } from "../brokers.ts";
+import {
+  type BenchMeasurement,
+  type BenchScenario,
+  formatMsAsSeconds,
+  formatTimeRatio,
+  median,
+  runAlternating,
+} from "../row.ts";
+import {
+  ensureKafkaHome,
+  runKafkaJavaTool,
+  runTimedProcess,
+  SMALL_LOG_BROKER_CONFIG,
+  withTemporaryFolder,
+  writeAgentBundle,
+} from "../tools.ts";
 
 const BROKERS = 3;
-const TIMEOUT = 600_000;
+const TIMEOUT_MS = 600_000;
 const PARTITIONS = 600;
 const BYTES = 10_240;
 const RECORDS = 6_000;
@@ -22,74 +39,77 @@ const GOAL = 1.1;
 const TOPIC = "moved";
 const TOOL = "org.apache.kafka.tools.reassign.ReassignPartitionsCommand";
 
-export const reassign: Row = {
+export const reassignmentBenchmark: BenchScenario = {
   name: "reassign",
-  run: (say) => inTemporaryFolder((folder) => measure(folder, say)),
+  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
 };
 
-/** Milliseconds of each direction. */
+/** The duration of each direction in milliseconds. */
 interface Times {
   readonly drain: number;
   readonly spread: number;
 }
 type Mover = (address: string, brokers: number) => Promise<number>;
 
-async function measure(folder: string, say: (line: string) => void): Promise<Measurement[]> {
-  const home = await kafkaHome(join(folder, "kafka"), say);
-  const agent = await writeAgent(folder);
+async function measure(folder: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
+  const home = await ensureKafkaHome(join(folder, "kafka"), log);
+  const agent = await writeAgentBundle(folder);
 
-  const ours: Mover = async (address, brokers) => {
-    const role = brokers < BROKERS ? preflightArgs(brokers, {}, TIMEOUT) : settleArgs(brokers, {}, TIMEOUT);
+  const moveWithAgent: Mover = async (address, brokers) => {
+    const commandArgs =
+      brokers < BROKERS ? preflightArgs(brokers, {}, TIMEOUT_MS) : settleArgs(brokers, {}, TIMEOUT_MS);
     const flags = ["--brokers", address, "--termination-log", join(folder, "last-words")];
-    return (await timed(process.execPath, [agent, ...role, ...flags])).milliseconds;
+    return (await runTimedProcess(process.execPath, [agent, ...commandArgs, ...flags])).milliseconds;
   };
-  const theirs: Mover = async (address, brokers) => {
-    const load = await connected(address, async (cluster) => observeSizes(cluster, await observeCluster(cluster)));
-    const stay = load.brokers.filter(({ id }) => id < brokers);
+  const moveWithKafkaTool: Mover = async (address, brokers) => {
+    const load = await withCluster(address, async (cluster) =>
+      readClusterSizes(cluster, await readClusterState(cluster)),
+    );
+    const remainingBrokers = load.brokers.filter(({ id }) => id < brokers);
     const moves =
       brokers < BROKERS
-        ? planDrain(stay, load.partitions, (id) => id >= brokers).moves
-        : planSpread(stay, load.partitions, [BROKERS - 1]);
+        ? planDrain(remainingBrokers, load.partitions, (id) => id >= brokers).moves
+        : planScaleUp(remainingBrokers, load.partitions, [BROKERS - 1]);
     const partitions = moves.map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));
     const plan = join(folder, "plan.json");
     writeFileSync(plan, JSON.stringify({ version: 1, partitions }));
     const tool = [TOOL, "--bootstrap-server", address, "--reassignment-json-file", plan];
     const start = performance.now();
-    await java(home, [...tool, "--execute"]);
-    await untilNothingMoves(address);
-    await java(home, [...tool, "--verify"]);
+    await runKafkaJavaTool(home, [...tool, "--execute"]);
+    await waitForReassignments(address);
+    await runKafkaJavaTool(home, [...tool, "--verify"]);
     return performance.now() - start;
   };
 
   const round = async (what: string, move: Mover): Promise<Times> => {
-    const place = { folder: join(folder, "brokers"), libs: join(home, "libs"), count: BROKERS, heap: "512m" };
-    const brokers = await startBrokers({ ...place, properties: SMALL_LOGS });
+    const brokerOptions = { folder: join(folder, "brokers"), libs: join(home, "libs"), count: BROKERS, heap: "512m" };
+    const brokers = await startLocalBrokers({ ...brokerOptions, properties: SMALL_LOG_BROKER_CONFIG });
     try {
       const [address = ""] = brokers.addresses;
-      await fill(home, address);
+      await createAndFillTopic(home, address);
       const times = { drain: await move(address, 2), spread: await move(address, 3) };
-      say(`${what}: drain ${seconds(times.drain)}, spread ${seconds(times.spread)}`);
+      log(`${what}: drain ${formatMsAsSeconds(times.drain)}, spread ${formatMsAsSeconds(times.spread)}`);
       return times;
     } finally {
       await brokers.stop();
     }
   };
   const all: { readonly agent: Times[]; readonly tool: Times[] } = { agent: [], tool: [] };
-  await inTurns(
+  await runAlternating(
     ROUNDS,
-    async () => all.agent.push(await round("agent", ours)),
-    async () => all.tool.push(await round("kafka-reassign-partitions.sh", theirs)),
+    async () => all.agent.push(await round("agent", moveWithAgent)),
+    async () => all.tool.push(await round("kafka-reassign-partitions.sh", moveWithKafkaTool)),
   );
-  const row = (direction: keyof Times, what: string): Measurement => {
-    const [mine, bare] = [
-      median(all.agent.map((one) => one[direction])),
-      median(all.tool.map((one) => one[direction])),
+  const row = (direction: keyof Times, what: string): BenchMeasurement => {
+    const [agentMs, toolMs] = [
+      median(all.agent.map((times) => times[direction])),
+      median(all.tool.map((times) => times[direction])),
     ];
     return {
       what,
-      figure: ratio(mine, bare),
+      figure: formatTimeRatio(agentMs, toolMs),
       goal: `≤ ${GOAL}×`,
-      met: mine / bare <= GOAL,
+      met: agentMs / toolMs <= GOAL,
       how:
         `Medians of ${ROUNDS} rounds, in turns, on three new KRaft brokers with ${PARTITIONS} partitions of two replicas ` +
         `and ${Math.round((BYTES * RECORDS) / 1e6)} MB, unthrottled. Whole processes: \`preflight\` with its checks, \`settle\` with its elections. The tool gets the agent's plan: ` +
@@ -102,8 +122,8 @@ async function measure(folder: string, say: (line: string) => void): Promise<Mea
   ];
 }
 
-/** A topic whose every partition has a replica on broker 2, with some records in each. */
-async function fill(home: string, address: string): Promise<void> {
+/** Creates a topic in which every partition has a replica on broker 2, and writes some records to it. */
+async function createAndFillTopic(home: string, address: string): Promise<void> {
   const assignments = Array.from({ length: PARTITIONS }, (_, partition) => ({
     partition,
     brokers: partition % 2 === 0 ? [2, partition % 4 === 0 ? 0 : 1] : [partition % 4 === 1 ? 0 : 1, 2],
@@ -113,16 +133,16 @@ async function fill(home: string, address: string): Promise<void> {
   );
   const size = ["--record-size", String(BYTES), "--num-records", String(RECORDS), "--throughput", "-1"];
   const producer = ["--command-property", `bootstrap.servers=${address}`, "acks=all"];
-  await java(home, ["org.apache.kafka.tools.ProducerPerformance", "--topic", TOPIC, ...size, ...producer]);
+  await runKafkaJavaTool(home, ["org.apache.kafka.tools.ProducerPerformance", "--topic", TOPIC, ...size, ...producer]);
 }
 
-const untilNothingMoves = (address: string): Promise<void> =>
-  connected(address, async (cluster) => {
-    while ((await observeCluster(cluster)).partitions.some(({ moving }) => moving)) await sleep(200);
+const waitForReassignments = (address: string): Promise<void> =>
+  withCluster(address, async (cluster) => {
+    while ((await readClusterState(cluster)).partitions.some(({ moving }) => moving)) await sleep(200);
   });
 
-async function connected<T>(address: string, body: (cluster: Cluster) => Promise<T>): Promise<T> {
-  const cluster = openCluster({ brokers: [address], security: { protocol: "PLAINTEXT" } });
+async function withCluster<T>(address: string, body: (cluster: KafkaClusterClient) => Promise<T>): Promise<T> {
+  const cluster = createKafkaClusterClient({ brokers: [address], security: { protocol: "PLAINTEXT" } });
   try {
     return await body(cluster);
   } finally {

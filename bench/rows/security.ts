@@ -1,14 +1,17 @@
-/** What logging in and encryption cost, against plaintext on the same broker: records written and read, and connecting. */
+/**
+ * Measures the cost of authentication and encryption for producing, consuming and connecting, compared with plaintext
+ * on the same broker.
+ */
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Admin } from "@platformatic/kafka";
-import { jaasLine } from "../../kafka/access/jaas.ts";
-import { type Property, propertyLine } from "../../kafka/properties.ts";
+import { formatJaasConfig } from "../../kafka/access/jaas.ts";
+import { formatPropertyLine, type KafkaProperty } from "../../kafka/properties.ts";
 import { TLS_FILES, tlsProperties } from "../../kafka/security/tls.ts";
-import { startBrokers } from "../brokers.ts";
-import { type Measurement, median, type Row } from "../row.ts";
-import { inTemporaryFolder, java, kafkaHome } from "../tools.ts";
+import { startLocalBrokers } from "../brokers.ts";
+import { type BenchMeasurement, type BenchScenario, median } from "../row.ts";
+import { ensureKafkaHome, runKafkaJavaTool, withTemporaryFolder } from "../tools.ts";
 
 const ROUNDS = 3;
 const RECORDS = 400_000;
@@ -16,48 +19,60 @@ const RECORD_BYTES = 1024;
 const CONNECTIONS = 30;
 const [USER, PASSWORD, MECHANISM] = ["bench", "a-password-of-the-bench", "SCRAM-SHA-512"] as const;
 
-/** Protocol of each way to connect, by the name of its listener. */
-const WAYS = { CLIENT: "PLAINTEXT", LOGIN: "SASL_PLAINTEXT", TLS: "SASL_SSL" } as const;
-type Way = keyof typeof WAYS;
-const NAMES: Readonly<Record<Way, string>> = { CLIENT: "plaintext", LOGIN: "SCRAM", TLS: "SCRAM over TLS" };
+/** The security protocol of each listener. */
+const LISTENER_PROTOCOLS = { CLIENT: "PLAINTEXT", LOGIN: "SASL_PLAINTEXT", TLS: "SASL_SSL" } as const;
+type ListenerName = keyof typeof LISTENER_PROTOCOLS;
+const LISTENER_LABELS: Readonly<Record<ListenerName, string>> = {
+  CLIENT: "plaintext",
+  LOGIN: "SCRAM",
+  TLS: "SCRAM over TLS",
+};
 
 interface Figures {
-  /** MB/s. */
+  /** The throughput in MB/s. */
   readonly written: number;
   readonly read: number;
-  /** Milliseconds from nothing to the first answer. */
+  /** The milliseconds from creating a client until its first response. */
   readonly connected: number;
 }
 
-export const security: Row = {
+export const securityOverheadBenchmark: BenchScenario = {
   name: "security",
-  run: (say) => inTemporaryFolder((folder) => measure(folder, say)),
+  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
 };
 
-async function measure(folder: string, say: (line: string) => void): Promise<Measurement[]> {
-  const home = await kafkaHome(join(folder, "kafka"), say);
-  const ca = certificate(folder);
-  const brokers = await startBrokers({
+async function measure(folder: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
+  const home = await ensureKafkaHome(join(folder, "kafka"), log);
+  const ca = createCertificate(folder);
+  const brokers = await startLocalBrokers({
     folder: join(folder, "broker"),
     libs: join(home, "libs"),
-    listeners: { LOGIN: WAYS.LOGIN, TLS: WAYS.TLS },
+    listeners: { LOGIN: LISTENER_PROTOCOLS.LOGIN, TLS: LISTENER_PROTOCOLS.TLS },
     users: { [USER]: PASSWORD },
     properties: {
       ...Object.fromEntries(tlsProperties({ certificates: folder })),
-      ...Object.fromEntries(["login", "tls"].flatMap(login)),
+      ...Object.fromEntries(["login", "tls"].flatMap(scramProperties)),
       "log.retention.bytes": "1073741824",
     },
   });
   try {
-    const addresses = { CLIENT: brokers.addresses, ...brokers.further } as Readonly<Record<Way, readonly string[]>>;
-    const figures: Record<Way, Figures[]> = { CLIENT: [], LOGIN: [], TLS: [] };
+    const addresses = { CLIENT: brokers.addresses, ...brokers.further } as Readonly<
+      Record<ListenerName, readonly string[]>
+    >;
+    const figures: Record<ListenerName, Figures[]> = { CLIENT: [], LOGIN: [], TLS: [] };
     for (let round = 0; round <= ROUNDS; round += 1) {
-      const ways = Object.keys(WAYS) as Way[];
-      for (const way of round % 2 === 0 ? ways : ways.toReversed()) {
-        const found = await once(way, { folder, home, ca, address: addresses[way][0] ?? "", round });
-        say(`${NAMES[way]}: ${JSON.stringify(found)}`);
-        // The first round warms the broker's JVM up.
-        if (round > 0) figures[way].push(found);
+      const listeners = Object.keys(LISTENER_PROTOCOLS) as ListenerName[];
+      for (const listener of round % 2 === 0 ? listeners : listeners.toReversed()) {
+        const found = await measureListener(listener, {
+          folder,
+          home,
+          ca,
+          address: addresses[listener][0] ?? "",
+          round,
+        });
+        log(`${LISTENER_LABELS[listener]}: ${JSON.stringify(found)}`);
+        // The first round only warms up the broker's JVM.
+        if (round > 0) figures[listener].push(found);
       }
     }
     return rows(figures);
@@ -66,12 +81,12 @@ async function measure(folder: string, say: (line: string) => void): Promise<Mea
   }
 }
 
-const login = (listener: string): [string, string][] => [
+const scramProperties = (listener: string): [string, string][] => [
   [`listener.name.${listener}.sasl.enabled.mechanisms`, MECHANISM],
-  [`listener.name.${listener}.scram-sha-512.sasl.jaas.config`, jaasLine(MECHANISM, {})],
+  [`listener.name.${listener}.scram-sha-512.sasl.jaas.config`, formatJaasConfig(MECHANISM, {})],
 ];
 
-interface Place {
+interface RoundContext {
   readonly folder: string;
   readonly home: string;
   readonly ca: string;
@@ -79,20 +94,23 @@ interface Place {
   readonly round: number;
 }
 
-async function once(way: Way, { folder, home, ca, address, round }: Place): Promise<Figures> {
-  const client = join(folder, `${way}.properties`);
-  const entries = clientProperties(way, join(folder, TLS_FILES.ca));
-  writeFileSync(client, entries.map((entry) => `${propertyLine(entry)}\n`).join(""));
-  const topic = `${way.toLowerCase()}-${round}`;
+async function measureListener(
+  listener: ListenerName,
+  { folder, home, ca, address, round }: RoundContext,
+): Promise<Figures> {
+  const client = join(folder, `${listener}.properties`);
+  const entries = clientProperties(listener, join(folder, TLS_FILES.ca));
+  writeFileSync(client, entries.map((entry) => `${formatPropertyLine(entry)}\n`).join(""));
+  const topic = `${listener.toLowerCase()}-${round}`;
   const access = {
-    ...(way === "CLIENT" ? {} : { sasl: { mechanism: MECHANISM, username: USER, password: PASSWORD } }),
-    ...(way === "TLS" ? { tls: { ca } } : {}),
+    ...(listener === "CLIENT" ? {} : { sasl: { mechanism: MECHANISM, username: USER, password: PASSWORD } }),
+    ...(listener === "TLS" ? { tls: { ca } } : {}),
   };
   const admin = () => new Admin({ clientId: "bench", bootstrapBrokers: [address], ...access });
   const first = admin();
   await first.createTopics({ topics: [topic], partitions: 6, replicas: 1 });
   await first.close();
-  const written = await java(home, [
+  const written = await runKafkaJavaTool(home, [
     "org.apache.kafka.tools.ProducerPerformance",
     ...[
       "--topic",
@@ -106,7 +124,7 @@ async function once(way: Way, { folder, home, ca, address, round }: Place): Prom
     ],
     ...["--command-config", client, "--command-property", `bootstrap.servers=${address}`, "acks=all", "linger.ms=5"],
   ]);
-  const read = await java(home, [
+  const read = await runKafkaJavaTool(home, [
     "org.apache.kafka.tools.ConsumerPerformance",
     ...["--bootstrap-server", address, "--topic", topic, "--num-records", String(RECORDS), "--command-config", client],
     ...["--hide-header", "--timeout", "60000"],
@@ -114,21 +132,24 @@ async function once(way: Way, { folder, home, ca, address, round }: Place): Prom
   const times: number[] = [];
   for (let count = 0; count < CONNECTIONS; count += 1) {
     const start = performance.now();
-    const one = admin();
-    await one.metadata({ topics: [] });
+    const connection = admin();
+    await connection.metadata({ topics: [] });
     times.push(performance.now() - start);
-    await one.close();
+    await connection.close();
   }
   return { written: producerRate(written.stdout), read: consumerRate(read.stdout), connected: median(times) };
 }
 
-/** Of the summary at the end: `400000 records sent, 98765.4 records/sec (96.45 MB/sec), …`. */
+/** Parses the rate from the final summary, such as `400000 records sent, 98765.4 records/sec (96.45 MB/sec), …`. */
 function producerRate(stdout: string): number {
   const [, rate] = [...stdout.matchAll(/records sent, [\d.]+ records\/sec \(([\d.]+) MB\/sec\)/g)].at(-1) ?? [];
   return asNumber(rate, stdout);
 }
 
-/** Of its one line: start, end, MB, MB/s, …, MB/s of fetching alone, …; the last, as the first counts the wait for the group. */
+/**
+ * Parses the fetch rate from the tool's output line (start, end, MB, MB/s, …, fetch MB/s, …). The overall rate is not
+ * used because it includes the wait to join the group.
+ */
 const consumerRate = (stdout: string): number => asNumber(stdout.trim().split("\n").at(-1)?.split(", ")[8], stdout);
 
 function asNumber(text: string | undefined, stdout: string): number {
@@ -137,16 +158,16 @@ function asNumber(text: string | undefined, stdout: string): number {
   return value;
 }
 
-function clientProperties(way: Way, ca: string): Property[] {
+function clientProperties(listener: ListenerName, ca: string): KafkaProperty[] {
   return [
-    ["security.protocol", WAYS[way]],
-    ...(way === "CLIENT"
+    ["security.protocol", LISTENER_PROTOCOLS[listener]],
+    ...(listener === "CLIENT"
       ? []
       : ([
           ["sasl.mechanism", MECHANISM],
-          ["sasl.jaas.config", jaasLine(MECHANISM, { username: USER, password: PASSWORD })],
+          ["sasl.jaas.config", formatJaasConfig(MECHANISM, { username: USER, password: PASSWORD })],
         ] as const)),
-    ...(way === "TLS"
+    ...(listener === "TLS"
       ? ([
           ["ssl.truststore.type", "PEM"],
           ["ssl.truststore.location", ca],
@@ -155,8 +176,11 @@ function clientProperties(way: Way, ca: string): Property[] {
   ];
 }
 
-/** A certificate of this machine that signs itself, in the files that brokers read; gives whom to trust, in PEM. */
-function certificate(folder: string): string {
+/**
+ * Creates a self-signed certificate for this machine in the files that brokers read, and returns it in PEM format for
+ * clients to trust.
+ */
+function createCertificate(folder: string): string {
   const [key, ca] = [join(folder, "key"), join(folder, TLS_FILES.ca)];
   const args = ["req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2"];
   const names = ["-subj", "/CN=bench", "-addext", "subjectAltName=IP:127.0.0.1"];
@@ -169,28 +193,30 @@ function certificate(folder: string): string {
   return pem;
 }
 
-function rows(figures: Readonly<Record<Way, readonly Figures[]>>): Measurement[] {
-  const of = (way: Way, what: keyof Figures) => median(figures[way].map((found) => found[what]));
-  const rate = (what: "written" | "read") => (way: Way) =>
-    `${NAMES[way]} ${(of(way, what) / of("CLIENT", what)).toFixed(2)}× (${of(way, what).toFixed(0)} MB/s)`;
-  const time = (way: Way) => `${NAMES[way]} ${of(way, "connected").toFixed(0)} ms`;
-  const ways = Object.keys(WAYS) as Way[];
+function rows(figures: Readonly<Record<ListenerName, readonly Figures[]>>): BenchMeasurement[] {
+  const medianOf = (listener: ListenerName, what: keyof Figures) =>
+    median(figures[listener].map((found) => found[what]));
+  const rate = (what: "written" | "read") => (listener: ListenerName) =>
+    `${LISTENER_LABELS[listener]} ${(medianOf(listener, what) / medianOf("CLIENT", what)).toFixed(2)}× (${medianOf(listener, what).toFixed(0)} MB/s)`;
+  const time = (listener: ListenerName) =>
+    `${LISTENER_LABELS[listener]} ${medianOf(listener, "connected").toFixed(0)} ms`;
+  const listeners = Object.keys(LISTENER_PROTOCOLS) as ListenerName[];
   const shared = `Medians of ${ROUNDS} rounds in turns, after one to warm up, by one client on the broker's own two cores, on one KRaft broker with a listener of each kind.`;
   const records = `${RECORDS.toLocaleString("en")} records of 1 KiB, six partitions, acks=all, by Kafka's own performance tools.`;
   return [
     {
       what: "Records written, against plaintext",
-      figure: ways.map(rate("written")).join(", "),
+      figure: listeners.map(rate("written")).join(", "),
       how: `${shared} ${records}`,
     },
     {
       what: "Records read, against plaintext",
-      figure: ways.map(rate("read")).join(", "),
+      figure: listeners.map(rate("read")).join(", "),
       how: `${shared} ${records} Plaintext is sent from the page cache by the kernel; what is encrypted is not.`,
     },
     {
       what: "Connecting, up to the first answer",
-      figure: ways.map(time).join(", "),
+      figure: listeners.map(time).join(", "),
       how: `${shared} Medians of ${CONNECTIONS} connections one after the other by the agent's client; SCRAM takes 4,096 rounds of hashing on each side.`,
     },
   ];

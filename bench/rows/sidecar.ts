@@ -1,49 +1,58 @@
-/** What the sidecar costs beside every broker: memory and CPU time of the program as the pod runs it, probes included. */
+/**
+ * Measures the memory and CPU time of the sidecar that runs next to every broker. It runs as it does in a pod,
+ * including the probes.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { bundleSidecar } from "../../agent/bundle.ts";
-import { SIDECAR } from "../../components/brokers/sidecarContract.ts";
-import { startBrokers } from "../brokers.ts";
-import type { Measurement, Row } from "../row.ts";
-import { inTemporaryFolder, kafkaHome, makeAgent, SMALL_LOGS, writeTopics } from "../tools.ts";
+import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
+import { startLocalBrokers } from "../brokers.ts";
+import type { BenchMeasurement, BenchScenario } from "../row.ts";
+import {
+  createReconcileRunner,
+  ensureKafkaHome,
+  SMALL_LOG_BROKER_CONFIG,
+  withTemporaryFolder,
+  writeTopicFiles,
+} from "../tools.ts";
 
 const PARTITIONS = 4_000;
 const WARM_UP_MS = 20_000;
 const WATCHED_MS = 120_000;
 const PROBE_EVERY_MS = 1_000;
 const GOAL_MIB = 90;
-const GOAL_CORE = 1;
+const GOAL_CPU_PERCENT = 1;
 
-export const sidecar: Row = {
+export const sidecarBenchmark: BenchScenario = {
   name: "sidecar",
-  run: (say) => inTemporaryFolder((folder) => measure(folder, say)),
+  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
 };
 
-async function measure(folder: string, say: (line: string) => void): Promise<Measurement[]> {
-  const home = await kafkaHome(join(folder, "kafka"), say);
-  const agent = await makeAgent(folder);
+async function measure(folder: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
+  const home = await ensureKafkaHome(join(folder, "kafka"), log);
+  const agent = await createReconcileRunner(folder);
   const topics = join(folder, "topics");
-  writeTopics(topics, "topic-", PARTITIONS / 4, 4);
-  const place = { folder: join(folder, "broker"), libs: join(home, "libs"), heap: "1g" };
-  const brokers = await startBrokers({ ...place, properties: SMALL_LOGS });
+  writeTopicFiles(topics, "topic-", PARTITIONS / 4, 4);
+  const brokerOptions = { folder: join(folder, "broker"), libs: join(home, "libs"), heap: "1g" };
+  const brokers = await startLocalBrokers({ ...brokerOptions, properties: SMALL_LOG_BROKER_CONFIG });
   let child: ChildProcess | undefined;
   try {
     await agent(topics, brokers.addresses[0] ?? "");
-    writeFileSync(join(folder, SIDECAR.file), (await bundleSidecar()).code);
+    writeFileSync(join(folder, SIDECAR_CONTRACT.file), (await bundleSidecar()).code);
     const properties = join(folder, "broker", "0", "server.properties");
-    child = spawn(process.execPath, ["--max-semi-space-size=1", SIDECAR.file, properties], {
+    child = spawn(process.execPath, ["--max-semi-space-size=1", SIDECAR_CONTRACT.file, properties], {
       cwd: folder,
-      env: { [SIDECAR.gateSeconds]: "30" },
+      env: { [SIDECAR_CONTRACT.gateSeconds]: "30" },
       stdio: "ignore",
     });
     await probe(WARM_UP_MS);
-    const before = usage(child);
+    const before = readUsage(child);
     await probe(WATCHED_MS);
-    const after = usage(child);
-    say(`${after.mebibytes} MiB, ${after.cpuMs - before.cpuMs} ms of CPU in ${WATCHED_MS / 1000} s`);
+    const after = readUsage(child);
+    log(`${after.mebibytes} MiB, ${after.cpuMs - before.cpuMs} ms of CPU in ${WATCHED_MS / 1000} s`);
     const share = ((after.cpuMs - before.cpuMs) / WATCHED_MS) * 100;
     const how = `After ${(WARM_UP_MS + WATCHED_MS) / 1000} s beside one KRaft broker with ${PARTITIONS.toLocaleString("en")} partitions, asked for readiness every ${PROBE_EVERY_MS / 1000} s as the kubelet does.`;
     return [
@@ -57,27 +66,27 @@ async function measure(folder: string, say: (line: string) => void): Promise<Mea
       {
         what: "CPU of the sidecar of a broker that is ready",
         figure: `${share.toFixed(2)} % of a core`,
-        goal: `≤ ${GOAL_CORE} %`,
-        met: share <= GOAL_CORE,
+        goal: `≤ ${GOAL_CPU_PERCENT} %`,
+        met: share <= GOAL_CPU_PERCENT,
         how: `User and system time from /proc over ${WATCHED_MS / 1000} s of the same run.`,
       },
     ];
   } finally {
     if (child?.exitCode === null) {
-      const gone = once(child, "exit");
+      const exited = once(child, "exit");
       child.kill();
-      await gone;
+      await exited;
     }
     await brokers.stop();
   }
 }
 
 async function probe(milliseconds: number): Promise<void> {
-  const until = Date.now() + milliseconds;
+  const deadline = Date.now() + milliseconds;
   let status = 0;
-  while (Date.now() < until) {
+  while (Date.now() < deadline) {
     await sleep(PROBE_EVERY_MS);
-    status = await fetch(`http://localhost:${SIDECAR.port}${SIDECAR.paths.ready}`).then(
+    status = await fetch(`http://localhost:${SIDECAR_CONTRACT.port}${SIDECAR_CONTRACT.paths.ready}`).then(
       (response) => response.status,
       () => 0,
     );
@@ -85,8 +94,8 @@ async function probe(milliseconds: number): Promise<void> {
   if (status !== 200) throw new Error(`readiness answered ${status || "nothing"}, expected 200`);
 }
 
-/** What Linux says of a process: ticks are hundredths of a second. */
-function usage({ pid = 0 }: ChildProcess): { mebibytes: number; cpuMs: number } {
+/** Reads a process's peak memory and CPU time from /proc, where one tick is a hundredth of a second. */
+function readUsage({ pid = 0 }: ChildProcess): { mebibytes: number; cpuMs: number } {
   const peak = /VmHWM:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1];
   const fields = readFileSync(`/proc/${pid}/stat`, "utf8")
     .replace(/^.*\) /, "")

@@ -1,97 +1,114 @@
-/** Additions that would take the place of something that the platform's pods have, or that those pods could not start with. */
+/**
+ * Finds additions that would replace something in the platform's pods, or that would prevent those pods from starting.
+ */
 import { posix } from "node:path";
-import { NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
-import { formatPath, type Segment } from "../shared/settings/path.ts";
-import type { Finding } from "../shared/settings/problem.ts";
-import type { PodContainer, Workload } from "./objects.ts";
+import { exposesSecret, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
+import { formatSettingPath, type SettingPathSegment } from "../shared/settings/path.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
+import type { PodContainer, PodWorkload } from "./objects.ts";
 import type { PodAdditions } from "./settings.ts";
 
 /** Keys that Kubernetes' controllers or the platform's commands put on pods later. */
-const SET_LATER =
+const RESERVED_KEYS =
   /^(?:kafka-platform\/|(?:apps|batch|statefulset)\.kubernetes\.io\/|(?:controller-revision-hash|controller-uid|job-name|pod-template-hash)$)/;
 
-/** What start scripts set beside what a container's command shows: classArchive.sh, and ZooKeeper's java.env. */
-const OF_SCRIPTS: Readonly<Record<string, readonly string[]>> = {
+/**
+ * The variables that start scripts (classArchive.sh and ZooKeeper's java.env) set, and that a container's command does
+ * not show.
+ */
+const SCRIPT_VARIABLES: Readonly<Record<string, readonly string[]>> = {
   kafka: ["KAFKA_OPTS"],
   zookeeper: ["ZK_SERVER_HEAP", "SERVER_JVMFLAGS", "JMXDISABLE"],
 };
-const ASSIGNED = /(?:^|\bexport )([A-Z_][A-Z0-9_]*)=/g;
-const OF_THE_JVM = /_OPTS$|_JVMFLAGS$|_HEAP$/;
+const ASSIGNMENT = /(?:^|\bexport )([A-Z_][A-Z0-9_]*)=/g;
+const JVM_VARIABLE = /_OPTS$|_JVMFLAGS$|_HEAP$/;
 
-function variablesOf({ name, env = [], command = [] }: PodContainer): string[] {
+function variableNames({ name, env = [], command = [] }: PodContainer): string[] {
   const texts = command.filter((word) => typeof word === "string");
   return [
-    // Scripts take a node's id from it.
+    // The scripts derive the node id from this variable.
     "HOSTNAME",
     ...env.map((variable) => variable.name),
-    ...texts.flatMap((text) => [...text.matchAll(ASSIGNED)].map(([, variable = ""]) => variable)),
-    ...(OF_SCRIPTS[name] ?? []),
+    ...texts.flatMap((text) => [...text.matchAll(ASSIGNMENT)].map(([, variable = ""]) => variable)),
+    ...(SCRIPT_VARIABLES[name] ?? []),
   ];
 }
 
-/** A mount below another one can't be made in a read-only volume, and hides files in any other. */
-function overlap(one: string, other: string): boolean {
+/** Nested mounts conflict, because they fail inside a read-only volume and hide files in any other volume. */
+function pathsOverlap(one: string, other: string): boolean {
   const [a = "", b = ""] = [one, other].map((path) => posix.join(path, "/"));
   return a.startsWith(b) || b.startsWith(a);
 }
 
-const volumesOf = ({ template, claims }: Workload): string[] => [
+const volumeNames = ({ template, claims }: PodWorkload): string[] => [
   ...claims,
   ...(template.spec.volumes ?? []).map(({ name }) => name),
 ];
-const containersOf = ({ template: { spec } }: Workload) => [...spec.containers, ...(spec.initContainers ?? [])];
-const portsOf = ({ ports = [] }: PodContainer): string[] => ports.map(({ containerPort }) => String(containerPort));
+const allContainers = ({ template: { spec } }: PodWorkload) => [...spec.containers, ...(spec.initContainers ?? [])];
+const containerPorts = ({ ports = [] }: PodContainer): string[] =>
+  ports.map(({ containerPort }) => String(containerPort));
 
-interface Place {
+interface ConflictCheck {
   readonly noun: string;
-  /** Each with its path below the additions of the app. */
-  readonly added: (own: PodAdditions) => (readonly [path: readonly Segment[], value: string])[];
-  readonly owned: (workload: Workload) => readonly string[];
-  /** Default: where they are the same. */
+  /** Returns the added values, each with its settings path relative to the app's additions. */
+  readonly added: (additions: PodAdditions) => (readonly [path: readonly SettingPathSegment[], value: string])[];
+  readonly owned: (workload: PodWorkload) => readonly string[];
+  /** Decides whether two values conflict. Defaults to equality. */
   readonly clash?: (added: string, owned: string) => boolean;
 }
 
-const keys = (key: "labels" | "annotations", noun: string): Place => ({
+const metadataCheck = (key: "labels" | "annotations", noun: string): ConflictCheck => ({
   noun,
-  added: (own) => Object.keys(own[key] ?? {}).map((name) => [[key, name], name]),
+  added: (additions) => Object.keys(additions[key] ?? {}).map((name) => [[key, name], name]),
   owned: ({ template }) => Object.keys(template.metadata[key] ?? {}),
 });
-const names = (key: "env" | "volumes" | "containers") => (own: PodAdditions) =>
-  (own[key] ?? []).map(({ name }, index) => [[key, index, "name"], name] as const);
+const addedNames = (key: "env" | "volumes" | "containers") => (additions: PodAdditions) =>
+  (additions[key] ?? []).map(({ name }, index) => [[key, index, "name"], name] as const);
 
-const PLACES: readonly Place[] = [
-  keys("labels", "label"),
-  keys("annotations", "annotation"),
-  { noun: "variable", added: names("env"), owned: ({ template }) => variablesOf(template.spec.containers[0]) },
-  { noun: "volume", added: names("volumes"), owned: volumesOf },
-  { noun: "container", added: names("containers"), owned: (pods) => containersOf(pods).map(({ name }) => name) },
+const CONFLICT_CHECKS: readonly ConflictCheck[] = [
+  metadataCheck("labels", "label"),
+  metadataCheck("annotations", "annotation"),
+  { noun: "variable", added: addedNames("env"), owned: ({ template }) => variableNames(template.spec.containers[0]) },
+  { noun: "volume", added: addedNames("volumes"), owned: volumeNames },
+  { noun: "container", added: addedNames("containers"), owned: (pods) => allContainers(pods).map(({ name }) => name) },
   {
     noun: "mount",
     added: ({ volumeMounts = [] }) =>
       volumeMounts.map(({ mountPath }, index) => [["volumeMounts", index, "mountPath"], mountPath]),
     owned: ({ template }) => (template.spec.containers[0].volumeMounts ?? []).map(({ mountPath }) => mountPath),
-    clash: overlap,
+    clash: pathsOverlap,
   },
   {
     noun: "port",
     added: ({ containers = [] }) =>
-      containers.flatMap((one, index) => portsOf(one).map((port, at) => [["containers", index, "ports", at], port])),
-    owned: (pods) => containersOf(pods).flatMap(portsOf),
+      containers.flatMap((container, index) =>
+        containerPorts(container).map((port, at) => [["containers", index, "ports", at], port]),
+      ),
+    owned: (pods) => allContainers(pods).flatMap(containerPorts),
   },
 ];
 
-const pathOf = (app: string, below: readonly Segment[]): string => formatPath(["additions", app, ...below]);
+const additionPath = (app: string, below: readonly SettingPathSegment[]): string =>
+  formatSettingPath(["additions", app, ...below]);
 
-/** @param workloads those of the app, without additions */
-export function takenPlaces(app: string, own: PodAdditions, workloads: readonly Workload[]): Finding[] {
-  return PLACES.flatMap(({ noun, added, owned, clash = (one, other) => one === other }) => {
-    const ofPlatform = workloads.flatMap(owned);
-    return added(own).flatMap(([below, value], index, all) => {
-      const at = { path: pathOf(app, below), found: JSON.stringify(value) };
-      const isSetLater = (noun === "label" || noun === "annotation") && SET_LATER.test(value);
-      const taken = isSetLater ? value : ofPlatform.find((one) => clash(value, one));
+/**
+ * Finds additions that conflict with the platform's pods or with each other.
+ * @param workloads the app's workloads, without additions
+ */
+export function findAdditionConflicts(
+  app: string,
+  additions: PodAdditions,
+  workloads: readonly PodWorkload[],
+): RuleFinding[] {
+  return CONFLICT_CHECKS.flatMap(({ noun, added, owned, clash = (one, other) => one === other }) => {
+    const platformValues = workloads.flatMap(owned);
+    return added(additions).flatMap(([below, value], index, all) => {
+      const at = { path: additionPath(app, below), found: JSON.stringify(value) };
+      const isSetLater = (noun === "label" || noun === "annotation") && RESERVED_KEYS.test(value);
+      const taken = isSetLater ? value : platformValues.find((existing) => clash(value, existing));
       if (taken !== undefined) {
-        const instead = noun === "variable" && OF_THE_JVM.test(value) ? "; a JVM is tuned by heap and jvmOptions" : "";
+        const instead =
+          noun === "variable" && JVM_VARIABLE.test(value) ? "; a JVM is tuned by heap and jvmOptions" : "";
         const expected = `another ${noun}, as the platform sets the ${noun} ${taken} of these pods`;
         return [{ ...at, expected, remedy: `change it, or take it out${instead}` }];
       }
@@ -101,33 +118,37 @@ export function takenPlaces(app: string, own: PodAdditions, workloads: readonly 
   });
 }
 
-/** What the first container gets, and each added one, with their paths. */
-const byContainer = (own: PodAdditions) => [
-  [[], own] as const,
-  ...(own.containers ?? []).map((one, index) => [["containers", index], one] as const),
+/** Returns the additions to the first container and each added container, with their settings paths. */
+const byContainer = (additions: PodAdditions) => [
+  [[], additions] as const,
+  ...(additions.containers ?? []).map((container, index) => [["containers", index], container] as const),
 ];
 
-/** Variables whose values are secrets. */
-export const plainVariables = (app: string, own: PodAdditions): Finding[] =>
-  byContainer(own).flatMap(([above, { env = [] }]) =>
+/** Finds environment variables whose literal values are secrets. */
+export const findPlaintextEnvSecrets = (app: string, additions: PodAdditions): RuleFinding[] =>
+  byContainer(additions).flatMap(([above, { env = [] }]) =>
     env.flatMap(({ name, value = "" }, index) => {
-      if (!tellsSecret(name, value)) return [];
-      const path = pathOf(app, [...above, "env", index, "value"]);
+      if (!exposesSecret(name, value)) return [];
+      const path = additionPath(app, [...above, "env", index, "value"]);
       const remedy = "put it into a Secret, and write valueFrom: { secretKeyRef: { name: …, key: … } }";
-      return [{ path, found: NOT_SHOWN, expected: `no value of ${name} in the stack file`, remedy }];
+      return [{ path, found: REDACTED_PLACEHOLDER, expected: `no value of ${name} in the stack file`, remedy }];
     }),
   );
 
-/** Mounts of a volume that some pod of the app lacks. */
-export function missingVolumes(app: string, own: PodAdditions, workloads: readonly Workload[]): Finding[] {
-  const [first = [], ...others] = workloads.map(volumesOf);
-  const ofAll = first.filter((name) => others.every((volumes) => volumes.includes(name)));
-  const known = [...(own.volumes ?? []).map(({ name }) => name), ...ofAll];
-  return byContainer(own).flatMap(([above, { volumeMounts = [] }]) =>
+/** Finds mounts of a volume that at least one of the app's pods lacks. */
+export function findMountsWithoutVolume(
+  app: string,
+  additions: PodAdditions,
+  workloads: readonly PodWorkload[],
+): RuleFinding[] {
+  const [first = [], ...others] = workloads.map(volumeNames);
+  const commonVolumes = first.filter((name) => others.every((volumes) => volumes.includes(name)));
+  const known = [...(additions.volumes ?? []).map(({ name }) => name), ...commonVolumes];
+  return byContainer(additions).flatMap(([above, { volumeMounts = [] }]) =>
     volumeMounts.flatMap(({ name }, index) => {
       if (known.includes(name)) return [];
-      const path = pathOf(app, [...above, "volumeMounts", index, "name"]);
-      const remedy = `add it to ${pathOf(app, ["volumes"])}`;
+      const path = additionPath(app, [...above, "volumeMounts", index, "name"]);
+      const remedy = `add it to ${additionPath(app, ["volumes"])}`;
       return [{ path, found: JSON.stringify(name), expected: `a volume of these pods: ${known.join(", ")}`, remedy }];
     }),
   );
@@ -141,18 +162,28 @@ const RESTRICTED_VOLUMES = [
 const BASELINE_CONTEXT = { privileged: true };
 const RESTRICTED_CONTEXT = { ...BASELINE_CONTEXT, allowPrivilegeEscalation: true, runAsNonRoot: false, runAsUser: 0 };
 
-/** The usual things that a Pod Security Standard rejects. The API server accepts the workload, and then none of its pods. */
-export function notAdmitted(app: string, own: PodAdditions, level: "baseline" | "restricted"): Finding[] {
+/**
+ * Finds common violations of a Pod Security Standard. The API server would accept the workload but reject all of its
+ * pods.
+ */
+export function findPodSecurityViolations(
+  app: string,
+  additions: PodAdditions,
+  level: "baseline" | "restricted",
+): RuleFinding[] {
   const isRestricted = level === "restricted";
-  const volumes = (own.volumes ?? []).flatMap((volume, index) =>
+  const volumes = (additions.volumes ?? []).flatMap((volume, index) =>
     Object.keys(volume)
       .filter((key) => key !== "name" && (isRestricted ? !RESTRICTED_VOLUMES.includes(key) : key === "hostPath"))
-      .map((key) => ({ path: pathOf(app, ["volumes", index]), found: `a volume of the type ${key}` })),
+      .map((key) => ({ path: additionPath(app, ["volumes", index]), found: `a volume of the type ${key}` })),
   );
-  const contexts = (own.containers ?? []).flatMap(({ securityContext = {} }, index) =>
+  const contexts = (additions.containers ?? []).flatMap(({ securityContext = {} }, index) =>
     Object.entries(isRestricted ? RESTRICTED_CONTEXT : BASELINE_CONTEXT)
       .filter(([key, value]) => securityContext[key] === value)
-      .map(([key, value]) => ({ path: pathOf(app, ["containers", index, "securityContext", key]), found: `${value}` })),
+      .map(([key, value]) => ({
+        path: additionPath(app, ["containers", index, "securityContext", key]),
+        found: `${value}`,
+      })),
   );
   return [...volumes, ...contexts].map((finding) => ({
     ...finding,

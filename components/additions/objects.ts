@@ -1,13 +1,13 @@
 /**
- * Lays a stack's additions over the finished objects, so that every component has them without a line of its own. It only adds:
- * conflicts.ts finds what would take the place of something that a pod has already.
+ * Applies a stack's `additions` to the finished objects, so that components need no code to support them. It only adds
+ * fields, and conflicts.ts reports additions that would replace existing fields.
  */
 import { shortDigest } from "../shared/digest.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { containerResources, hardenedContainer } from "../shared/pod.ts";
-import { type Tree, valueAt, withValue } from "../shared/settings/path.ts";
-import type { AddedContainer, Additions, PodAdditions } from "./settings.ts";
+import { containerResources, HARDENED_CONTAINER_SPEC } from "../shared/pod.ts";
+import { getAtPath, type JsonObject, withValueAtPath } from "../shared/settings/path.ts";
+import type { AddedContainer, PodAdditions, PodAdditionsByApp } from "./settings.ts";
 
 interface Named {
   readonly name: string;
@@ -30,29 +30,29 @@ export interface PodTemplate {
 }
 
 const SPEC = ["body", "spec"];
-/** Where each kind that makes pods has their template. */
-const TEMPLATES: Partial<Record<PlatformObject["kind"], readonly string[]>> = {
+/** The path of the pod template in each kind of workload. */
+const TEMPLATE_PATHS: Partial<Record<PlatformObject["kind"], readonly string[]>> = {
   StatefulSet: [...SPEC, "template"],
   Deployment: [...SPEC, "template"],
   Job: [...SPEC, "template"],
   CronJob: [...SPEC, "jobTemplate", "spec", "template"],
 };
 
-export interface Workload {
+export interface PodWorkload {
   readonly app: string;
   readonly template: PodTemplate;
-  /** Kubernetes makes a volume of each claim template. */
+  /** The names of the claim templates, each of which Kubernetes turns into a volume. */
   readonly claims: readonly string[];
-  /** Whether its pods run to an end, which a further container would keep them from. */
+  /** Whether the pods run to completion, which an extra container would prevent. */
   readonly isJob: boolean;
 }
 
-/** Undefined for an object that makes no pods. */
-export function workloadOf(object: PlatformObject): Workload | undefined {
-  const path = TEMPLATES[object.kind];
+/** Returns the object's workload, or undefined if the object creates no pods. */
+export function toPodWorkload(object: PlatformObject): PodWorkload | undefined {
+  const path = TEMPLATE_PATHS[object.kind];
   if (path === undefined) return undefined;
-  const template = valueAt(object, path) as PodTemplate;
-  const claims = (valueAt(object, [...SPEC, "volumeClaimTemplates"]) ?? []) as { readonly metadata: Named }[];
+  const template = getAtPath(object, path) as PodTemplate;
+  const claims = (getAtPath(object, [...SPEC, "volumeClaimTemplates"]) ?? []) as { readonly metadata: Named }[];
   return {
     app: template.metadata.labels?.["app"] ?? "",
     template,
@@ -61,54 +61,58 @@ export function workloadOf(object: PlatformObject): Workload | undefined {
   };
 }
 
-interface AddingStack {
-  /** Settings that an earlier release has applied have none. */
-  readonly additions?: Additions;
+interface AdditionsSettingsView {
+  /** Missing from settings that an earlier release applied. */
+  readonly additions?: PodAdditionsByApp;
   readonly namespace: { readonly limitRange: { readonly max?: Ceiling | undefined } | null };
 }
 type Ceiling = Parameters<typeof containerResources>[1];
 
-export function withAdditions<One extends PlatformObject>(objects: readonly One[], stack: AddingStack): One[] {
+export function applyPodAdditions<T extends PlatformObject>(objects: readonly T[], stack: AdditionsSettingsView): T[] {
   const { additions = {} } = stack;
   return objects.map((object) => {
-    if (object.kind === "Group") return { ...object, objects: withAdditions(object.objects, stack) };
-    const workload = workloadOf(object);
-    const own = workload && Object.hasOwn(additions, workload.app) ? additions[workload.app] : undefined;
-    if (workload === undefined || own === undefined) return object;
-    const containers = workload.isJob ? [] : (own.containers ?? []);
-    const added = containers.map((one) => hardened(one, stack.namespace.limitRange?.max));
-    const template = templateWith(workload.template, own, added);
-    const changed = withValue(object as unknown as Tree, TEMPLATES[object.kind] ?? [], template);
-    if (object.kind !== "Job" || shortDigest(template) === shortDigest(workload.template)) return changed as One;
+    if (object.kind === "Group") return { ...object, objects: applyPodAdditions(object.objects, stack) };
+    const workload = toPodWorkload(object);
+    const podAdditions = workload && Object.hasOwn(additions, workload.app) ? additions[workload.app] : undefined;
+    if (workload === undefined || podAdditions === undefined) return object;
+    const containers = workload.isJob ? [] : (podAdditions.containers ?? []);
+    const added = containers.map((container) => hardenContainer(container, stack.namespace.limitRange?.max));
+    const template = extendTemplate(workload.template, podAdditions, added);
+    const changed = withValueAtPath(object as unknown as JsonObject, TEMPLATE_PATHS[object.kind] ?? [], template);
+    if (object.kind !== "Job" || shortDigest(template) === shortDigest(workload.template)) return changed as T;
     // A Job's template is immutable, so its name ends in a digest of it.
-    const name = object.name.replace(/[0-9a-f]{8}$/, (digest) => shortDigest([digest, own]));
-    return { ...changed, name } as One;
+    const name = object.name.replace(/[0-9a-f]{8}$/, (digest) => shortDigest([digest, podAdditions]));
+    return { ...changed, name } as T;
   });
 }
 
-/** Pod Security's `restricted` standard admits it, unless it says otherwise. */
-const hardened = (container: AddedContainer, ceiling: Ceiling): PodContainer & Tree => ({
-  ...hardenedContainer,
+/** Applies defaults that satisfy the `restricted` Pod Security Standard, unless the container overrides them. */
+const hardenContainer = (container: AddedContainer, ceiling: Ceiling): PodContainer & JsonObject => ({
+  ...HARDENED_CONTAINER_SPEC,
   ...container,
-  securityContext: { ...hardenedContainer.securityContext, ...container.securityContext },
+  securityContext: { ...HARDENED_CONTAINER_SPEC.securityContext, ...container.securityContext },
   resources: containerResources(container.resources, ceiling),
 });
 
-function templateWith({ metadata, spec }: PodTemplate, own: PodAdditions, added: readonly PodContainer[]): Tree {
+function extendTemplate(
+  { metadata, spec }: PodTemplate,
+  podAdditions: PodAdditions,
+  added: readonly PodContainer[],
+): JsonObject {
   const [first, ...others] = spec.containers;
-  const server = extended(first, { env: own.env, volumeMounts: own.volumeMounts });
+  const server = extend(first, { env: podAdditions.env, volumeMounts: podAdditions.volumeMounts });
   return {
-    metadata: extended(metadata, { labels: own.labels, annotations: own.annotations }),
-    spec: { ...extended(spec, { volumes: own.volumes }), containers: [server, ...others, ...added] },
+    metadata: extend(metadata, { labels: podAdditions.labels, annotations: podAdditions.annotations }),
+    spec: { ...extend(spec, { volumes: podAdditions.volumes }), containers: [server, ...others, ...added] },
   };
 }
 
-/** Appends to lists and merges into maps. An empty one adds no key, which would restart the pods. */
-function extended(base: object, more: Readonly<Record<string, object | undefined>>): Tree {
+/** Appends to lists and merges into maps. An empty addition creates no key, because that would restart the pods. */
+function extend(base: object, more: Readonly<Record<string, object | undefined>>): JsonObject {
   const entries = Object.entries(more).flatMap(([key, added = {}]) => {
-    const own = (base as Tree)[key] as object | undefined;
+    const existing = (base as JsonObject)[key] as object | undefined;
     if (Object.keys(added).length === 0) return [];
-    return [[key, Array.isArray(added) ? [own ?? [], added].flat() : { ...own, ...added }] as const];
+    return [[key, Array.isArray(added) ? [existing ?? [], added].flat() : { ...existing, ...added }] as const];
   });
   return { ...base, ...Object.fromEntries(entries) };
 }

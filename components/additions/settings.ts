@@ -1,7 +1,10 @@
-/** What a stack adds to the platform's pods. Entries are written as in a pod's spec; the API server checks the fields not named here. */
+/**
+ * The settings for additions to the platform's pods. Entries use the format of a pod spec, and the API server validates
+ * the fields that this schema omits.
+ */
 import * as z from "zod";
-import { type SettingsOf, section } from "../shared/settings/section.ts";
-import { image, labels, resources } from "../shared/settings/values.ts";
+import { defineSettingsSection, type SectionSettings } from "../shared/settings/section.ts";
+import { imageSchema, labelsSchema, resourcesSchema } from "../shared/settings/values.ts";
 
 const name = z
   .string()
@@ -22,8 +25,8 @@ const variable = z
     error: "expected either value or valueFrom",
   });
 
-/** Kubernetes takes a volume without a source for an emptyDir. */
-const volume = z.looseObject({ name }).refine((one) => Object.keys(one).length === 2, {
+/** A source is required, because Kubernetes treats a volume without a source as an emptyDir. */
+const volume = z.looseObject({ name }).refine((entry) => Object.keys(entry).length === 2, {
   error: "expected a name and one source, such as configMap, secret or emptyDir",
 });
 
@@ -34,30 +37,32 @@ const mount = z.looseObject({
 
 const container = z.looseObject({
   name,
-  image,
-  resources,
+  image: imageSchema,
+  resources: resourcesSchema,
   env: z.array(variable).optional(),
   volumeMounts: z.array(mount).optional(),
   ports: z.array(z.looseObject({ containerPort: z.int().min(1).max(65_535) })).optional(),
   securityContext: fields.optional().meta({ description: "Laid over that of the platform's containers, key by key" }),
 });
 
-const ofApp = z.strictObject({
-  labels: labels.optional().meta({ description: "Labels of the pods" }),
-  annotations: labels.optional().meta({ description: "Annotations of the pods" }),
+const appAdditions = z.strictObject({
+  labels: labelsSchema.optional().meta({ description: "Labels of the pods" }),
+  annotations: labelsSchema.optional().meta({ description: "Annotations of the pods" }),
   env: z.array(variable).optional().meta({ description: "Variables of the pods' first container" }),
   volumes: z.array(volume).optional().meta({ description: "Volumes of the pods" }),
   volumeMounts: z.array(mount).optional().meta({ description: "Mounts of the pods' first container" }),
   containers: z.array(container).optional().meta({ description: "Further containers; not for Jobs" }),
 });
 
-export const additionsSettings = section({
+export const additionsSettings = defineSettingsSection({
   key: "additions",
   description: "Additions to pods, by their label app",
-  schema: z.record(z.string(), ofApp).meta({ description: "Value of the pods' label app → what is added to them" }),
+  schema: z
+    .record(z.string(), appAdditions)
+    .meta({ description: "Value of the pods' label app → what is added to them" }),
   defaults: {},
 });
 
-export type Additions = SettingsOf<typeof additionsSettings>;
-export type PodAdditions = Additions[string];
+export type PodAdditionsByApp = SectionSettings<typeof additionsSettings>;
+export type PodAdditions = PodAdditionsByApp[string];
 export type AddedContainer = NonNullable<PodAdditions["containers"]>[number];

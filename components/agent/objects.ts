@@ -1,27 +1,27 @@
 /**
- * What every run of the in-cluster agent needs: its program, in an immutable ConfigMap named by its digest, and a
- * ServiceAccount without rights. A new agent is a new ConfigMap, so a pod never sees half of an old one.
+ * Builds the objects that every agent Job needs: an immutable ConfigMap with the program, and a ServiceAccount without
+ * permissions. The ConfigMap is named after the program's digest, so a pod never sees a mix of two versions.
  */
 
+import { serviceAccountObject } from "../shared/commonObjects.ts";
 import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
-import { AGENT_ACCOUNT } from "../shared/labels.ts";
+import { AGENT_SERVICE_ACCOUNT } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { accountObject } from "../shared/partObjects.ts";
-import type { ContainerResources, NodeChoice } from "../shared/pod.ts";
-import type { PodNamespace } from "../shared/podAccount.ts";
+import type { ContainerResources, NodeSelection } from "../shared/pod.ts";
+import type { PodNamespaceArgs } from "../shared/podAccount.ts";
 
-export interface KafkaAgentArgs extends PodNamespace {
+export interface KafkaAgentArgs extends PodNamespaceArgs {
   readonly labels: Readonly<Record<string, string>>;
-  /** The bundled program: one JavaScript module, under the 1 MiB that a ConfigMap holds. */
+  /** The bundled program as a single JavaScript module. It must fit into the 1 MiB limit of a ConfigMap. */
   readonly code: string;
   /** Hex digest of `code`. */
   readonly digest: string;
   /** A Node image, e.g. `docker.io/library/node:24.21.0-bookworm-slim`. */
   readonly image: string;
   readonly resources: ContainerResources;
-  /** Which nodes it may run on, as far as that concerns pods that hold nothing. */
-  readonly nodes: NodeChoice;
-  /** Secret with the `client.properties` by which it logs in; default: nobody logs in. */
+  /** The Kubernetes nodes that the agent's stateless pods may run on. */
+  readonly nodes: NodeSelection;
+  /** The Secret with the agent's `client.properties`. If unset, authentication is disabled. */
   readonly login?: string | undefined;
 }
 
@@ -33,25 +33,26 @@ export const agentRuntime = ({
   login,
 }: Omit<KafkaAgentArgs, "namespace">): AgentRuntime => ({
   configMap: `kafka-agent-${digest.slice(0, 8)}`,
-  serviceAccount: AGENT_ACCOUNT,
+  serviceAccount: AGENT_SERVICE_ACCOUNT,
   image,
   resources,
   nodes,
   login,
 });
 
-/** @param component its name, with which that of the program before begins */
+/** @param component the component's name, which is the prefix of the ConfigMap's old resource name */
 export const agentObjects = (args: Omit<KafkaAgentArgs, "namespace">, component = "agent"): PlatformObject[] => [
   {
-    // A resource of its own for each program: the former one goes with an `up` that comes to its end, as until then the CronJobs of
-    // before run it.
+    // Each version is a separate resource. The previous version is deleted only when a deployment completes, because
+    // the old CronJobs run it until then.
     kind: "ConfigMap",
     id: `bundle-${args.digest.slice(0, 8)}`,
     name: agentRuntime(args).configMap,
     labels: args.labels,
     body: { immutable: true, data: { "agent.mjs": args.code } },
-    // Its name before each program had one of its own. Another Node may pack the same program to other bytes.
+    // The alias is the resource's old, unversioned name. Ignore `data`, because another Node.js version may compress
+    // the same program differently.
     options: { aliases: [{ name: `${component}-bundle` }], ignoreChanges: ["data"] },
   },
-  accountObject(AGENT_ACCOUNT, args.labels, args),
+  serviceAccountObject(AGENT_SERVICE_ACCOUNT, args.labels, args),
 ];

@@ -1,21 +1,21 @@
 /** Settings of the agent's pods. */
 import * as z from "zod";
-import { section } from "../shared/settings/section.ts";
-import { image, resources } from "../shared/settings/values.ts";
+import { defineSettingsSection } from "../shared/settings/section.ts";
+import { imageSchema, resourcesSchema } from "../shared/settings/values.ts";
 
-export const agentSettings = section({
+export const agentSettings = defineSettingsSection({
   key: "agent",
   description: "Jobs and sidecars inside the cluster",
   schema: z.strictObject({
-    image: image.meta({
+    image: imageSchema.meta({
       description: "Node.js image of the Jobs and of the sidecar in every Kafka pod; a change restarts these",
     }),
-    resources: resources.meta({ description: "Resources of each Job" }),
-    sidecarResources: resources.meta({ description: "Resources of the sidecar in every Kafka pod" }),
+    resources: resourcesSchema.meta({ description: "Resources of each Job" }),
+    sidecarResources: resourcesSchema.meta({ description: "Resources of the sidecar in every Kafka pod" }),
   }),
   defaults: {
     image: "docker.io/library/node:24.21.0-bookworm-slim",
-    resources: { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "256Mi" } }, // ours: about twice its need
+    resources: { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "256Mi" } }, // about twice what a Job needs
     sidecarResources: { requests: { cpu: "10m", memory: "96Mi" }, limits: { memory: "160Mi" } },
   },
 });

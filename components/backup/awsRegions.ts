@@ -1,12 +1,15 @@
-/** AWS's parts of the world: how ARNs call each, and the domain of its services. Regions begin with the name of theirs. */
+/**
+ * The AWS partitions, each with its id in ARNs and the domain of its services. A region's prefix identifies its
+ * partition.
+ */
 
-interface Partition {
+interface AwsPartition {
   readonly id: string;
   readonly domain: string;
 }
 
-const COMMERCIAL: Partition = { id: "aws", domain: "amazonaws.com" };
-const OTHERS: Readonly<Record<string, Partition>> = {
+const COMMERCIAL_PARTITION: AwsPartition = { id: "aws", domain: "amazonaws.com" };
+const PARTITION_BY_REGION_PREFIX: Readonly<Record<string, AwsPartition>> = {
   "cn-": { id: "aws-cn", domain: "amazonaws.com.cn" },
   "us-gov-": { id: "aws-us-gov", domain: "amazonaws.com" },
   "eusc-": { id: "aws-eusc", domain: "amazonaws.eu" },
@@ -16,10 +19,10 @@ const OTHERS: Readonly<Record<string, Partition>> = {
   "us-isof-": { id: "aws-iso-f", domain: "csp.hci.ic.gov" },
 };
 
-/** Such as `eu-central-1`, `us-gov-west-1` and `eusc-de-east-1`. */
-export const AWS_REGION = /^[a-z]{2,}(-[a-z]+)+-\d{1,2}$/;
+/** Matches region names such as `eu-central-1`, `us-gov-west-1` and `eusc-de-east-1`. */
+export const AWS_REGION_PATTERN = /^[a-z]{2,}(-[a-z]+)+-\d{1,2}$/;
 
-export function awsPartition(region: string): Partition {
-  const found = Object.entries(OTHERS).find(([beginning]) => region.startsWith(beginning));
-  return found?.[1] ?? COMMERCIAL;
+export function awsPartition(region: string): AwsPartition {
+  const found = Object.entries(PARTITION_BY_REGION_PREFIX).find(([prefix]) => region.startsWith(prefix));
+  return found?.[1] ?? COMMERCIAL_PARTITION;
 }

@@ -1,6 +1,7 @@
 /**
- * A bucket on AWS for the backups of a stack: private, encrypted, versioned, over TLS alone. It stays where it is when the stack lets
- * go of it, until somebody deletes it by name; so does all that protects it.
+ * The AWS bucket for a stack's backups. It is private, encrypted, versioned and only reachable over TLS. When it is
+ * removed from the stack, the bucket and everything that protects it are retained until someone deletes them
+ * explicitly.
  */
 import { Bucket } from "@pulumi/aws/s3/bucket.js";
 import { BucketLifecycleConfiguration } from "@pulumi/aws/s3/bucketLifecycleConfiguration.js";
@@ -10,23 +11,25 @@ import { BucketPublicAccessBlock } from "@pulumi/aws/s3/bucketPublicAccessBlock.
 import { BucketServerSideEncryptionConfiguration } from "@pulumi/aws/s3/bucketServerSideEncryptionConfiguration.js";
 import { BucketVersioning } from "@pulumi/aws/s3/bucketVersioning.js";
 import * as pulumi from "@pulumi/pulumi";
-import { overTls } from "./policies.ts";
+import { tlsOnlyBucketPolicy } from "./policies.ts";
 
 export interface BackupBucketArgs {
-  /** Globally unique. */
+  /** The bucket name, which must be globally unique. */
   readonly bucket: pulumi.Input<string>;
-  /** `aws`, or that of China or GovCloud. */
+  /** The AWS partition: `aws`, or the id of the China or GovCloud partition. */
   readonly partition: string;
-  /** KMS key that encrypts it; null for S3's own keys. */
+  /** The KMS key that encrypts the bucket, or null to use S3-managed keys. */
   readonly kmsKey: string | null;
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** How long what the agent has deleted or overwritten can still be brought back. */
-const UNDO_DAYS = 30;
+/** How many days an object can still be recovered after the agent has deleted or overwritten it. */
+const OLD_VERSION_RETENTION_DAYS = 30;
 
-/** With a key for the bucket, S3 asks KMS once for many objects. */
-const encryptionBy = (kmsKey: string | null) =>
+/**
+ * Returns the bucket's encryption rule. With KMS it enables a bucket key, so that S3 calls KMS once for many objects.
+ */
+const encryptionRule = (kmsKey: string | null) =>
   kmsKey === null
     ? { applyServerSideEncryptionByDefault: { sseAlgorithm: "AES256" } }
     : {
@@ -35,36 +38,36 @@ const encryptionBy = (kmsKey: string | null) =>
       };
 
 export class KafkaBackupBucket extends pulumi.ComponentResource {
-  /** Name of the bucket, once it is private and encrypted. */
+  /** The bucket name. It resolves only after the bucket is private and encrypted. */
   public readonly bucket: pulumi.Output<string>;
 
   constructor(name: string, args: BackupBucketArgs, opts?: pulumi.ComponentResourceOptions) {
     super("kafka:index:KafkaBackupBucket", name, {}, opts);
     const options = { parent: this, retainOnDelete: true };
-    const made = new Bucket(`${name}-bucket`, { bucket: args.bucket, tags: args.labels }, options);
-    const bucket = made.bucket;
-    const isPrivate = new BucketPublicAccessBlock(
+    const bucketResource = new Bucket(`${name}-bucket`, { bucket: args.bucket, tags: args.labels }, options);
+    const bucket = bucketResource.bucket;
+    const publicAccessBlock = new BucketPublicAccessBlock(
       `${name}-private`,
       { bucket, blockPublicAcls: true, blockPublicPolicy: true, ignorePublicAcls: true, restrictPublicBuckets: true },
       options,
     );
-    const owned = new BucketOwnershipControls(
+    const ownership = new BucketOwnershipControls(
       `${name}-owner`,
       { bucket, rule: { objectOwnership: "BucketOwnerEnforced" } },
       options,
     );
-    const encrypted = new BucketServerSideEncryptionConfiguration(
+    const encryption = new BucketServerSideEncryptionConfiguration(
       `${name}-encryption`,
-      { bucket, rules: [encryptionBy(args.kmsKey)] },
+      { bucket, rules: [encryptionRule(args.kmsKey)] },
       options,
     );
-    const versioned = new BucketVersioning(
+    const versioning = new BucketVersioning(
       `${name}-versions`,
       { bucket, versioningConfiguration: { status: "Enabled" } },
       options,
     );
-    const policy = pulumi.output(args.bucket).apply((id) => JSON.stringify(overTls(args.partition, id)));
-    const tls = new BucketPolicy(`${name}-tls`, { bucket, policy }, { ...options, dependsOn: isPrivate });
+    const policy = pulumi.output(args.bucket).apply((id) => JSON.stringify(tlsOnlyBucketPolicy(args.partition, id)));
+    const tls = new BucketPolicy(`${name}-tls`, { bucket, policy }, { ...options, dependsOn: publicAccessBlock });
     new BucketLifecycleConfiguration(
       `${name}-lifecycle`,
       {
@@ -74,15 +77,17 @@ export class KafkaBackupBucket extends pulumi.ComponentResource {
             id: "deleted-backups",
             status: "Enabled",
             filter: { prefix: "" },
-            noncurrentVersionExpiration: { noncurrentDays: UNDO_DAYS },
+            noncurrentVersionExpiration: { noncurrentDays: OLD_VERSION_RETENTION_DAYS },
             expiration: { expiredObjectDeleteMarker: true },
             abortIncompleteMultipartUpload: { daysAfterInitiation: 1 },
           },
         ],
       },
-      { ...options, dependsOn: versioned },
+      { ...options, dependsOn: versioning },
     );
-    this.bucket = pulumi.all([isPrivate, owned, encrypted, versioned, tls].map(({ id }) => id)).apply(() => bucket);
+    this.bucket = pulumi
+      .all([publicAccessBlock, ownership, encryption, versioning, tls].map(({ id }) => id))
+      .apply(() => bucket);
     this.registerOutputs({ bucket: this.bucket });
   }
 }

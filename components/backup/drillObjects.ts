@@ -1,14 +1,20 @@
-/** What drills stand on: a ConfigMap that says when a restore of each topic was last proven, and the right to write there. */
+/**
+ * The objects that restore drills need: a ConfigMap that records each topic's last proven restore, and the permission
+ * to update it.
+ */
 
-import { roleObjects } from "../shared/jobs/apiAccount.ts";
+import { rbacRoleObjects } from "../shared/jobs/apiAccount.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import type { backupNames } from "./part.ts";
+import type { backupObjectNames } from "./part.ts";
 
-export const drillObjects = ({ backup, drill }: ReturnType<typeof backupNames>, labels: Labels): PlatformObject[] => [
-  // Drills fill it.
+export const restoreDrillObjects = (
+  { backup, drill }: ReturnType<typeof backupObjectNames>,
+  labels: Labels,
+): PlatformObject[] => [
+  // The drills write the data, so Pulumi must ignore it.
   { kind: "ConfigMap", id: "proven", name: drill, labels, body: {}, options: { ignoreChanges: ["data"] } },
-  ...roleObjects({ name: drill, labels, account: backup, prefix: "drill-" }, [
+  ...rbacRoleObjects({ name: drill, labels, account: backup, prefix: "drill-" }, [
     { apiGroups: [""], resources: ["configmaps"], resourceNames: [drill], verbs: ["patch"] },
   ]),
 ];

@@ -1,18 +1,27 @@
-/** Where backups of a stack go, and what is missing for them. */
+/** Works out where a stack's backups go, and which required settings are still missing. */
 
-import { type Acl, CLUSTER_NAME, distinct } from "../../kafka/access/acl.ts";
+import { ACL_CLUSTER_RESOURCE_NAME, type Acl, uniqueSortedAcls } from "../../kafka/access/acl.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import type { BackupSettings } from "./settings.ts";
 
 export type { BackupSettings };
 
-export interface Missing {
+export interface MissingBackupSetting {
   readonly key: "region" | "bucket" | "secret" | "oidcProvider";
   readonly expected: string;
 }
 
-/** What only a person can name, in the order in which to name it; the part waits for the first. */
-export function missingKey({ bucket, region, endpoint, secret, oidcProvider }: BackupSettings): Missing | undefined {
+/**
+ * Returns the first required setting that the user has not provided yet. Backups are not deployed until none is
+ * missing.
+ */
+export function findMissingBackupSetting({
+  bucket,
+  region,
+  endpoint,
+  secret,
+  oidcProvider,
+}: BackupSettings): MissingBackupSetting | undefined {
   if (endpoint === null) {
     if (region === null)
       return { key: "region", expected: "the AWS region of the bucket, or backup.endpoint for another S3 server" };
@@ -24,13 +33,13 @@ export function missingKey({ bucket, region, endpoint, secret, oidcProvider }: B
   return secret === null ? { key: "secret", expected: "a Secret with keys to backup.endpoint" } : undefined;
 }
 
-/** What all keys in the bucket begin with. */
-export const prefixOf = (
+/** Returns the prefix of all of the stack's keys in the bucket. */
+export const backupKeyPrefix = (
   { prefix }: Pick<BackupSettings, "prefix">,
   { environment, namespace }: { readonly environment: string; readonly namespace: { readonly name: string } },
 ): string => `${(prefix ?? `${environment}/${namespace.name}`).replace(/^\/+|\/+$/g, "")}/`.replace(/^\/$/, "");
 
-/** Topics that are archived: one that the stack deletes is not, though a preset names it. */
+/** Returns the topics to archive. A topic that the stack deletes is excluded, even if a preset lists it. */
 export const archivedTopics = ({
   backup,
   topics,
@@ -42,15 +51,15 @@ export const archivedTopics = ({
   return backup.topics.filter((name) => !deleted.has(name));
 };
 
-/** Those of them whose restore is tried by schedule. */
-export const drilledTopics = (
+/** Returns the archived topics that the scheduled restore drill tests. */
+export const restoreDrillTopics = (
   stack: Parameters<typeof archivedTopics>[0] & { readonly backup: BackupSettings },
 ): string[] => {
   const { enabled, drill } = stack.backup;
-  return enabled && drill.enabled && missingKey(stack.backup) === undefined ? archivedTopics(stack) : [];
+  return enabled && drill.enabled && findMissingBackupSetting(stack.backup) === undefined ? archivedTopics(stack) : [];
 };
 
-/** What reads the records of topics, and nothing else. */
+/** Returns the ACLs that allow reading the records of the topics, and nothing else. */
 export const archiveAcls = (topics: readonly string[]): readonly Acl[] =>
   topics.map((name) => ({
     permission: "allow",
@@ -61,11 +70,11 @@ export const archiveAcls = (topics: readonly string[]): readonly Acl[] =>
     host: "*",
   }));
 
-/** What names of topics begin with that a drill restores into. */
-export const SCRATCH_TOPIC = "_kafka-platform-drill-";
+/** The name prefix of the temporary topics that a drill restores into. */
+export const DRILL_TOPIC_PREFIX = "_kafka-platform-drill-";
 
-/** What restores records of topics into a topic of its own, and compares both. */
-export const drillAcls = (topics: readonly string[]): readonly Acl[] => [
+/** Returns the ACLs that a drill needs to restore the topics' records into a temporary topic and to compare the two. */
+export const restoreDrillAcls = (topics: readonly string[]): readonly Acl[] => [
   // A restore reads the timestamp type of the source, and the size limits of its target.
   ...archiveAcls(topics).flatMap((read): Acl[] => [read, { ...read, operation: "DescribeConfigs" }]),
   ...(["Create", "Delete", "DescribeConfigs", "Read", "Write"] as const).map(
@@ -74,17 +83,17 @@ export const drillAcls = (topics: readonly string[]): readonly Acl[] => [
       operation,
       resource: "topic",
       pattern: "prefixed",
-      name: SCRATCH_TOPIC,
+      name: DRILL_TOPIC_PREFIX,
       host: "*",
     }),
   ),
 ];
 
-/** What reads a cluster's metadata, and changes none of it. */
-export const BACKUP_ACLS: readonly Acl[] = distinct(
+/** The ACLs that allow reading a cluster's metadata without changing it. */
+export const BACKUP_ACLS: readonly Acl[] = uniqueSortedAcls(
   (
     [
-      ["cluster", CLUSTER_NAME, ["Describe", "DescribeConfigs"]],
+      ["cluster", ACL_CLUSTER_RESOURCE_NAME, ["Describe", "DescribeConfigs"]],
       ["topic", "*", ["Describe", "DescribeConfigs"]],
       ["group", "*", ["Describe"]],
     ] as const
@@ -95,11 +104,13 @@ export const BACKUP_ACLS: readonly Acl[] = distinct(
   ),
 );
 
-/** Names of its objects, by that of the brokers' StatefulSet. */
-export const backupNames = (brokers: string) => ({
+/**
+ * Returns the names of the backup component's Kubernetes objects, derived from the name of the brokers' StatefulSet.
+ */
+export const backupObjectNames = (brokers: string) => ({
   backup: `${brokers}-backup`,
   restore: `${brokers}-restore`,
   archive: `${brokers}-archive`,
-  /** Also of the ConfigMap that says when restores were last proven. */
+  /** The name of the drill CronJob, and also of the ConfigMap that records the last proven restores. */
   drill: `${brokers}-drill`,
 });

@@ -1,7 +1,7 @@
-/** What AWS lets the backups' role do, and what it refuses everybody. */
-import { OIDC_PROVIDER } from "./values.ts";
+/** The AWS policies for backups: what the IAM role may do, and what the bucket denies to everyone. */
+import { OIDC_PROVIDER_ARN_PATTERN } from "./values.ts";
 
-interface Statement {
+interface IamStatement {
   readonly Sid?: string;
   readonly Effect: "Allow" | "Deny";
   readonly Principal?: "*" | Readonly<Record<string, string>>;
@@ -9,15 +9,18 @@ interface Statement {
   readonly Resource?: string | readonly string[];
   readonly Condition?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
-export interface Policy {
+export interface IamPolicy {
   readonly Version: "2012-10-17";
-  readonly Statement: readonly Statement[];
+  readonly Statement: readonly IamStatement[];
 }
 
-const policy = (...statements: readonly Statement[]): Policy => ({ Version: "2012-10-17", Statement: statements });
+const policy = (...statements: readonly IamStatement[]): IamPolicy => ({
+  Version: "2012-10-17",
+  Statement: statements,
+});
 
-/** Of a bucket: no request without TLS. */
-export function overTls(partition: string, bucket: string): Policy {
+/** Returns the bucket policy that denies every request without TLS. */
+export function tlsOnlyBucketPolicy(partition: string, bucket: string): IamPolicy {
   const arn = `arn:${partition}:s3:::${bucket}`;
   return policy({
     Sid: "OverTlsAlone",
@@ -29,12 +32,15 @@ export function overTls(partition: string, bucket: string): Policy {
   });
 }
 
-/** Of the role: backups of this stack, and nothing else in the bucket. Older versions stay out of its reach. */
-export function ownBackups(
+/**
+ * Returns the role's policy, which grants access to this stack's backups and to nothing else in the bucket. The role
+ * cannot access older object versions.
+ */
+export function backupAccessPolicy(
   partition: string,
   bucket: string,
   { prefix, kmsKey }: { readonly prefix: string; readonly kmsKey: string | null },
-): Policy {
+): IamPolicy {
   const arn = `arn:${partition}:s3:::${bucket}`;
   return policy(
     {
@@ -48,16 +54,16 @@ export function ownBackups(
       Action: ["s3:GetObject", "s3:PutObject", "s3:DeleteObject"],
       Resource: `${arn}/${prefix}*`,
     },
-    // S3 encrypts and decrypts by it on behalf of whoever writes and reads.
+    // S3 uses the key on behalf of the caller to encrypt and decrypt objects.
     ...(kmsKey === null
       ? []
       : [{ Effect: "Allow" as const, Action: ["kms:GenerateDataKey", "kms:Decrypt"], Resource: kmsKey }]),
   );
 }
 
-/** Who may take the role: pods of one ServiceAccount. */
-export function oneAccount(oidcProvider: string, namespace: string, account: string): Policy {
-  const [, , , issuer = ""] = OIDC_PROVIDER.exec(oidcProvider) ?? [];
+/** Returns the trust policy that lets only the pods of one ServiceAccount assume the role. */
+export function serviceAccountTrustPolicy(oidcProvider: string, namespace: string, account: string): IamPolicy {
+  const [, , , issuer = ""] = OIDC_PROVIDER_ARN_PATTERN.exec(oidcProvider) ?? [];
   return policy({
     Effect: "Allow",
     Principal: { Federated: oidcProvider },

@@ -1,48 +1,55 @@
-/** Rules of backups and archives. */
+/** The rules that check the backup and archive settings. */
 
-import { nearest } from "../../kafka/values/nearest.ts";
-import { durationMs, humanDuration } from "../../kafka/values/units.ts";
-import { starredNames } from "../../kafka/values/wildcards.ts";
-import type { PartRule } from "../shared/part.ts";
-import { ERROR, WARNING } from "../shared/rule.ts";
-import type { Finding } from "../shared/settings/problem.ts";
-import { AWS_REGION } from "./awsRegions.ts";
-import { missingKey } from "./location.ts";
-import type { BackupStack } from "./settings.ts";
+import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
+import { formatDuration, parseDurationMs } from "../../kafka/values/units.ts";
+import { formatGlobMatches } from "../../kafka/values/wildcards.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
+import { AWS_REGION_PATTERN } from "./awsRegions.ts";
+import { findMissingBackupSetting } from "./location.ts";
+import type { BackupSettingsView } from "./settings.ts";
 
-/** Records must be there for so many runs: one may fail, or begin late. */
-const RUNS = 2;
-/** Kafka's default for the age at which tombstones go. */
-const TOMBSTONES_MS = 24 * 3_600_000;
+/** Records must be retained for this many archive runs, because a run may fail or start late. */
+const MIN_RETAINED_RUNS = 2;
+/** Kafka's default for how long tombstones are kept. */
+const DEFAULT_DELETE_RETENTION_MS = 24 * 3_600_000;
 
-/** Why a topic's records may be gone before they are archived; a tombstone goes by an age of its own. */
-function fleeting({ topics: { items }, backup }: BackupStack, name: string, path: string): Finding[] {
+/**
+ * Returns findings if a topic's records may be deleted before they are archived. Tombstones have their own retention,
+ * so it is checked too.
+ */
+function shortRetentionFindings(
+  { topics: { items }, backup }: BackupSettingsView,
+  name: string,
+  path: string,
+): RuleFinding[] {
   const config = items.find((topic) => topic.name === name && topic.state === "present")?.config ?? {};
-  const needed = RUNS * (durationMs(backup.archiveEvery) ?? 0);
+  const needed = MIN_RETAINED_RUNS * (parseDurationMs(backup.archiveEvery) ?? 0);
   const isCompacted = config["cleanup.policy"]?.includes("compact") ?? false;
-  const ages = { "retention.ms": -1, ...(isCompacted ? { "delete.retention.ms": TOMBSTONES_MS } : {}) };
-  return Object.entries(ages).flatMap(([key, unset]) => {
-    const age = Number(config[key] ?? unset);
+  const ages = { "retention.ms": -1, ...(isCompacted ? { "delete.retention.ms": DEFAULT_DELETE_RETENTION_MS } : {}) };
+  return Object.entries(ages).flatMap(([key, defaultAge]) => {
+    const age = Number(config[key] ?? defaultAge);
     if (age < 0 || age >= needed) return [];
     return [
       {
         path,
-        found: `${name}, whose ${key} is ${humanDuration(age)}`,
-        expected: `at least ${humanDuration(needed)}: ${RUNS} runs of the archive, which come every ${backup.archiveEvery}`,
+        found: `${name}, whose ${key} is ${formatDuration(age)}`,
+        expected: `at least ${formatDuration(needed)}: ${MIN_RETAINED_RUNS} runs of the archive, which come every ${backup.archiveEvery}`,
         remedy: "set backup.archiveEvery=5m, or keep its records longer",
       },
     ];
   });
 }
 
-export const RULES: readonly PartRule<BackupStack>[] = [
+export const BACKUP_RULES: readonly ComponentRule<BackupSettingsView>[] = [
   {
     id: "backup-waits",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Backups have a bucket and credentials for it: without them the stack is deployed without backups.",
-    check: ({ backup: own }) => {
-      const missing = own.enabled ? missingKey(own) : undefined;
+    check: ({ backup: settings }) => {
+      const missing = settings.enabled ? findMissingBackupSetting(settings) : undefined;
       if (!missing) return [];
       const path = `backup.${missing.key}`;
       const remedy = `set ${path}, as docs/backup.md shows, or backup.enabled=false`;
@@ -51,11 +58,11 @@ export const RULES: readonly PartRule<BackupStack>[] = [
   },
   {
     id: "backup-region-unknown",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Without `backup.endpoint`, `backup.region` is an AWS region.",
     check: ({ backup: { region, endpoint } }) =>
-      endpoint !== null || region === null || AWS_REGION.test(region)
+      endpoint !== null || region === null || AWS_REGION_PATTERN.test(region)
         ? []
         : [
             {
@@ -68,16 +75,17 @@ export const RULES: readonly PartRule<BackupStack>[] = [
   },
   {
     id: "archive-of-unknown-topic",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary: "Archived topics are declared: a misspelt one would never be archived.",
-    check: ({ backup: own, topics: { items } }) => {
+    check: ({ backup: settings, topics: { items } }) => {
       const names = items.map(({ name }) => name);
-      return own.topics.flatMap((name, index) => {
-        if (!own.enabled || names.includes(name)) return [];
-        const [meant] = nearest(name, names);
-        const starred = name.includes("*") ? (starredNames(name, names) ?? "the name of each topic") : undefined;
-        const declare = meant === undefined ? `declare topics.items.${name}, or take it out` : `did you mean ${meant}?`;
+      return settings.topics.flatMap((name, index) => {
+        if (!settings.enabled || names.includes(name)) return [];
+        const [suggestion] = suggestSimilarWords(name, names);
+        const starred = name.includes("*") ? (formatGlobMatches(name, names) ?? "the name of each topic") : undefined;
+        const declare =
+          suggestion === undefined ? `declare topics.items.${name}, or take it out` : `did you mean ${suggestion}?`;
         const remedy = starred === undefined ? declare : `write ${starred}`;
         return [{ path: `backup.topics[${index}]`, found: name, expected: "a topic of topics.items", remedy }];
       });
@@ -85,12 +93,12 @@ export const RULES: readonly PartRule<BackupStack>[] = [
   },
   {
     id: "archive-behind-retention",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Archived topics retain records for at least two runs of the archive.",
     check: (stack) =>
       stack.backup.enabled
-        ? stack.backup.topics.flatMap((name, index) => fleeting(stack, name, `backup.topics[${index}]`))
+        ? stack.backup.topics.flatMap((name, index) => shortRetentionFindings(stack, name, `backup.topics[${index}]`))
         : [],
   },
 ];

@@ -1,32 +1,34 @@
-/** The part of the schema that says where backups go, of what, how often, and how long they stay. */
+/** The `backup` settings: where backups go, what they contain, how often they run and how long they are kept. */
 
 import * as z from "zod";
-import type { PartStack } from "../shared/part.ts";
-import type { RegistryKind } from "../shared/services.ts";
-import { bucketKeys } from "../shared/settings/bucket.ts";
-import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
-import { duration, quantity } from "../shared/settings/values.ts";
-import { ARCHIVE_SCHEDULES, type ArchiveInterval, KMS_KEY, OIDC_PROVIDER } from "./values.ts";
+import type { BaseSettings } from "../shared/part.ts";
+import type { SchemaRegistryKind } from "../shared/services.ts";
+import { s3BucketSchemaFields } from "../shared/settings/bucket.ts";
+import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
+import { durationSchema, quantitySchema } from "../shared/settings/values.ts";
+import { ARCHIVE_SCHEDULES, type ArchiveInterval, KMS_KEY_ARN_PATTERN, OIDC_PROVIDER_ARN_PATTERN } from "./values.ts";
 
-export const backupSettings = section({
+export const backupSettings = defineSettingsSection({
   key: "backup",
   description: "Backups to S3",
-  schema: switchable({
-    ...bucketKeys,
-    bucket: bucketKeys.bucket.meta({ description: "S3 bucket that exists; null makes one on AWS" }),
+  schema: schemaWithEnabledFlag({
+    ...s3BucketSchemaFields,
+    bucket: s3BucketSchemaFields.bucket.meta({ description: "S3 bucket that exists; null makes one on AWS" }),
     oidcProvider: z
       .string()
-      .regex(OIDC_PROVIDER, { error: 'expected an ARN such as "arn:aws:iam::123456789012:oidc-provider/…"' })
+      .regex(OIDC_PROVIDER_ARN_PATTERN, {
+        error: 'expected an ARN such as "arn:aws:iam::123456789012:oidc-provider/…"',
+      })
       .nullable()
       .meta({ description: "IAM OIDC provider of the EKS cluster, for the IAM role (IRSA); null for none" }),
     kmsKey: z
       .string()
-      .regex(KMS_KEY, { error: 'expected an ARN such as "arn:aws:kms:eu-central-1:123456789012:key/…"' })
+      .regex(KMS_KEY_ARN_PATTERN, { error: 'expected an ARN such as "arn:aws:kms:eu-central-1:123456789012:key/…"' })
       .nullable()
       .meta({ description: "KMS key that encrypts the bucket on AWS, which the role may use; null for S3's own keys" }),
     prefix: z.string().nullable().meta({ description: "Folder in the bucket; null for <environment>/<namespace>" }),
     schedule: z.string().meta({ description: "Cron schedule of backups, in UTC" }),
-    keep: duration.meta({
+    keep: durationSchema.meta({
       description: "How long backups of metadata stay; the newest seven stay in any case, and so do archived records",
     }),
     topics: z
@@ -40,7 +42,7 @@ export const backupSettings = section({
         description: "Restore a sample of each archived topic by schedule, compare it, and delete it again",
       }),
       schedule: z.string().meta({ description: "Cron schedule, in UTC" }),
-      sample: quantity.meta({
+      sample: quantitySchema.meta({
         description: "About how much of each topic's archive is restored at a time; the next run continues after it",
       }),
     }),
@@ -54,23 +56,23 @@ export const backupSettings = section({
     oidcProvider: null,
     kmsKey: null,
     prefix: null,
-    // Ours: by night in Europe and America, off the full hour; a month of backups.
+    // Our own defaults: run at night in Europe and America, not on the full hour, and keep a month of backups.
     schedule: "17 2 * * *",
     keep: "30d",
     topics: [],
-    archiveEvery: "1h", // ours: a run makes an object a partition, and thousands of them a day serve nobody
-    drill: { enabled: true, schedule: "47 3 * * *", sample: "64Mi" }, // ours: after the backup, and some seconds a topic
+    archiveEvery: "1h", // our choice: each run writes an object per partition, and thousands a day help nobody
+    drill: { enabled: true, schedule: "47 3 * * *", sample: "64Mi" }, // our choice: after the backup; seconds per topic
   },
 });
 
-export type BackupSettings = SettingsOf<typeof backupSettings>;
+export type BackupSettings = SectionSettings<typeof backupSettings>;
 
-export interface BackupStack extends PartStack {
+export interface BackupSettingsView extends BaseSettings {
   readonly backup: BackupSettings;
   readonly environment: string;
   readonly schemaRegistry: {
     readonly enabled: boolean;
-    readonly distribution: RegistryKind;
+    readonly distribution: SchemaRegistryKind;
     readonly applicationsRegister: boolean;
   };
 }

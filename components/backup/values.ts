@@ -1,6 +1,9 @@
-/** Values that the settings of backups may have. */
+/** The values that the backup settings accept. */
 
-/** Times between two runs of the archive, and when CronJobs run it: spans that fit into an hour or a day, off the full hour. */
+/**
+ * The cron schedule for each archive interval. Every interval divides an hour or a day, and the longer ones avoid the
+ * full hour.
+ */
 export const ARCHIVE_SCHEDULES = {
   "5m": "*/5 * * * *",
   "10m": "*/10 * * * *",
@@ -15,8 +18,11 @@ export const ARCHIVE_SCHEDULES = {
 } as const;
 export type ArchiveInterval = keyof typeof ARCHIVE_SCHEDULES;
 
-/** Partition, account and issuer of `arn:aws:iam::123456789012:oidc-provider/oidc.eks.eu-central-1.amazonaws.com/id/ABC`. */
-export const OIDC_PROVIDER = /^arn:(aws[a-z-]*):iam::(\d{12}):oidc-provider\/(.+)$/;
+/**
+ * Captures the partition, account and issuer of an ARN such as
+ * `arn:aws:iam::123456789012:oidc-provider/oidc.eks.eu-central-1.amazonaws.com/id/ABC`.
+ */
+export const OIDC_PROVIDER_ARN_PATTERN = /^arn:(aws[a-z-]*):iam::(\d{12}):oidc-provider\/(.+)$/;
 
-/** Of a key, not of an alias: policies name keys alone. */
-export const KMS_KEY = /^arn:aws[a-z-]*:kms:[a-z0-9-]+:\d{12}:key\/[\w-]+$/;
+/** Matches the ARN of a key but not of an alias, because policies can only refer to keys. */
+export const KMS_KEY_ARN_PATTERN = /^arn:aws[a-z-]*:kms:[a-z0-9-]+:\d{12}:key\/[\w-]+$/;

@@ -1,8 +1,11 @@
-/** Alerts on disks that fill and on uneven brokers; metrics.ts has their numbers. */
-import type { Alert } from "../shared/alert.ts";
-import { type BalanceStack, GUARD_APP, hasBalance } from "./stack.ts";
+/**
+ * Alerts for disks that are filling up and for unevenly loaded brokers. Their metrics come from
+ * components/balance/job/metrics.ts.
+ */
+import type { AlertDefinition } from "../shared/alert.ts";
+import { type BalanceSettingsView, DISK_GUARD_APP, hasBalanceSettings } from "./settingsView.ts";
 
-export const ALERTS = {
+export const BALANCE_ALERTS = {
   KafkaProducersThrottled: {
     summary: "A broker's disk is nearly full: the disk guard throttles producers to {{ $value | humanize1024 }}B/s",
     runbook: "alerts.md#disks",
@@ -32,18 +35,18 @@ export const ALERTS = {
     below: true,
     for: "15m",
     severity: "warning",
-    when: (stack) => hasBalance(stack) && (stack.kafka.diskGuard !== null || stack.kafka.storage.max !== null),
+    when: (stack) => hasBalanceSettings(stack) && (stack.kafka.diskGuard !== null || stack.kafka.storage.max !== null),
     expr: ({ of }, threshold) =>
-      `max(${of("kube_deployment_status_replicas_available", `deployment="${GUARD_APP}"`)}) < ${threshold}`,
+      `max(${of("kube_deployment_status_replicas_available", `deployment="${DISK_GUARD_APP}"`)}) < ${threshold}`,
   },
   KafkaBrokersUneven: {
     summary: "Broker {{ $labels.broker }} has {{ $value }} % more than its share: `deploy balance` shows what to move",
     runbook: "alerts.md#disks",
-    // As for a scheduled balance.
+    // A scheduled rebalance starts at the same threshold.
     threshold: ({ kafka }) => 1.5 * kafka.rebalance.within,
     unit: "percent",
     for: "1h",
     severity: "info",
     expr: ({ of }, threshold) => `max by (broker) (${of("kafka_broker_over_average_percent")}) > ${threshold}`,
   },
-} as const satisfies Readonly<Record<string, Alert<BalanceStack>>>;
+} as const satisfies Readonly<Record<string, AlertDefinition<BalanceSettingsView>>>;

@@ -1,52 +1,59 @@
-/** The CronJob that balances, and the Deployment of the disk guard. */
-import { reservedPercent } from "../../kafka/diskHeadroom.ts";
-import { quantityBytes } from "../../kafka/values/units.ts";
-import { renewalsName } from "../rollout/renewals/restarts.ts";
-import { seconds } from "../shared/availability.ts";
+/** Builds the CronJob that rebalances the brokers, and the Deployment of the disk guard. */
+import { reservedDiskPercent } from "../../kafka/diskHeadroom.ts";
+import { parseQuantityBytes } from "../../kafka/values/units.ts";
+import { certificateRestartCronJobName } from "../rollout/job/renewals/restarts.ts";
+import { toSecondsRoundedUp } from "../shared/availability.ts";
+import { SKIP_AWAIT_ANNOTATION } from "../shared/commonObjects.ts";
 import { shortDigest } from "../shared/digest.ts";
-import { agentPod } from "../shared/jobs/agentPod.ts";
-import { apiAccountObjects } from "../shared/jobs/apiAccount.ts";
-import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
-import { cronJobSpec, NEVER } from "../shared/jobs/cronJob.ts";
-import { JOB_OVERHEAD_MS, throttleOf } from "../shared/jobs/rebalance.ts";
-import { selector, WITHOUT_MESH } from "../shared/labels.ts";
-import { idsOf, type PlatformObject } from "../shared/objects.ts";
-import type { PartInput } from "../shared/part.ts";
-import { withoutAwait } from "../shared/partObjects.ts";
-import { besideNodes, placement } from "../shared/pod.ts";
-import { pacingOf } from "./guard/pacing.ts";
-import { balanceRole, guardRole, unguardRole } from "./job.ts";
-import { BALANCE, type BalanceStack, GUARD_APP } from "./stack.ts";
+import { agentPodSpec } from "../shared/jobs/agentPod.ts";
+import { serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
+import { oneShotJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
+import { cronJobSpec, NEVER_SCHEDULE } from "../shared/jobs/cronJob.ts";
+import { JOB_OVERHEAD_MS, throttleBytesPerSecond } from "../shared/jobs/rebalance.ts";
+import { appSelector, SERVICE_MESH_OPT_OUT } from "../shared/labels.ts";
+import { objectIds, type PlatformObject } from "../shared/objects.ts";
+import type { ComponentContext } from "../shared/part.ts";
+import { podPlacement, withPreferredSpreading } from "../shared/pod.ts";
+import { computeThrottlePacing } from "./job/guard/pacing.ts";
+import { balanceCommand, diskGuardCommand, removeDiskGuardCommand } from "./job/index.ts";
+import { BALANCE_CRONJOB_NAME, type BalanceSettingsView, DISK_GUARD_APP } from "./settingsView.ts";
 
-type Input = PartInput<BalanceStack>;
+type BalanceContext = ComponentContext<BalanceSettingsView>;
 
-const UNGUARD_MS = 3_600_000;
+const QUOTA_REMOVAL_TIMEOUT_MS = 3_600_000;
 /** No deployment waits for the Job that removes the guard's quotas, so Kubernetes has to run it again if it fails. */
-const UNGUARD_RETRIES = 10;
+const QUOTA_REMOVAL_RETRIES = 10;
 const READINESS_PORT = 8080;
 
-const claimsOf = ({ names, kafka }: BalanceStack, brokers = kafka.replicas): string[] =>
+const dataClaimNames = ({ names, kafka }: BalanceSettingsView, brokers = kafka.replicas): string[] =>
   Array.from({ length: brokers }, (_, ordinal) => `data-${names.brokers}-${ordinal}`);
 
-const isGuardOn = ({ kafka }: BalanceStack): boolean => kafka.diskGuard !== null || kafka.storage.max !== null;
+const isGuardOn = ({ kafka }: BalanceSettingsView): boolean => kafka.diskGuard !== null || kafka.storage.max !== null;
 
 /**
  * A deployment that adds brokers moves replicas to them before it updates the guard. The guard has to expand their claims before that
  * move, so with `storage.max` it may also expand the claims of brokers that don't exist yet.
  */
-const expandableClaims = (stack: BalanceStack): string[] =>
-  claimsOf(stack, stack.kafka.replicas + (stack.kafka.storage.max === null ? 0 : Math.max(6, stack.kafka.replicas)));
+const expandableClaims = (stack: BalanceSettingsView): string[] =>
+  dataClaimNames(
+    stack,
+    stack.kafka.replicas + (stack.kafka.storage.max === null ? 0 : Math.max(6, stack.kafka.replicas)),
+  );
 
-/** Whether they exist or not. */
-const nodeSetsOf = ({ names }: BalanceStack): string[] => [names.brokers, names.controllers, names.zookeeper];
+/** Returns the names of all possible StatefulSets, whether or not they exist. */
+const statefulSetNames = ({ names }: BalanceSettingsView): string[] => [
+  names.brokers,
+  names.controllers,
+  names.zookeeper,
+];
 
-export function balanceObjects(input: Input): PlatformObject[] {
-  const { stack, imagePullSecrets } = input;
-  const name = BALANCE;
-  const account = apiAccountObjects({ name, labels: input.labels("kafka-agent"), imagePullSecrets }, [
-    // A balance gives way to the Jobs of an `up`, and to a rolling restart.
+export function balanceObjects(context: BalanceContext): PlatformObject[] {
+  const { stack, imagePullSecrets } = context;
+  const name = BALANCE_CRONJOB_NAME;
+  const account = serviceAccountWithRoleObjects({ name, labels: context.labels("kafka-agent"), imagePullSecrets }, [
+    // A rebalance yields to the Jobs of a deployment and to a rolling restart.
     { apiGroups: ["batch"], resources: ["jobs"], verbs: ["list"] },
-    { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: nodeSetsOf(stack), verbs: ["get"] },
+    { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: statefulSetNames(stack), verbs: ["get"] },
     ...(!isGuardOn(stack)
       ? []
       : [
@@ -58,56 +65,69 @@ export function balanceObjects(input: Input): PlatformObject[] {
           },
         ]),
   ]);
-  // Reassignments and quotas take ALTER and ALTER_CONFIGS on the cluster, with which a user of its own could give itself all other ACLs.
-  const own = { ...input, agent: { ...input.agent, serviceAccount: name, login: input.adminLogin } };
-  return [...account, cronJob(own, idsOf(account)), ...guard(own, idsOf(account))];
+  // Use the admin credentials. Reassignments and quotas need ALTER and ALTER_CONFIGS on the cluster, with which a
+  // dedicated user could grant itself every other ACL anyway.
+  const adminContext = { ...context, agent: { ...context.agent, serviceAccount: name, login: context.adminLogin } };
+  return [
+    ...account,
+    balanceCronJob(adminContext, objectIds(account)),
+    ...diskGuardObjects(adminContext, objectIds(account)),
+  ];
 }
 
-function cronJob({ stack, agent, brokers, labels }: Input, after: readonly string[]): PlatformObject {
+function balanceCronJob({ stack, agent, brokers, labels }: BalanceContext, after: readonly string[]): PlatformObject {
   const { replicas, storage, rebalance, diskGuard } = stack.kafka;
   const { preflightJob, settleJob } = stack.names;
-  const name = BALANCE;
-  const order = balanceRole.order(
+  const name = BALANCE_CRONJOB_NAME;
+  const command = balanceCommand.withInput(
     {
       action: "scheduled",
       replicas,
-      volumeBytes: quantityBytes(storage.data) ?? 0,
+      volumeBytes: parseQuantityBytes(storage.data) ?? 0,
       within: rebalance.within,
-      throttle: throttleOf(rebalance),
-      // No copy makes the guard throttle producers.
-      keepFree: reservedPercent(diskGuard?.free ?? null) / 100,
-      jobs: { preflight: preflightJob, settle: settleJob, renewals: renewalsName(stack.names.brokers), balance: name },
-      nodeSets: nodeSetsOf(stack),
+      throttle: throttleBytesPerSecond(rebalance),
+      // This reserve keeps a copy from filling a disk so far that the guard throttles producers.
+      keepFree: reservedDiskPercent(diskGuard?.free ?? null) / 100,
+      jobs: {
+        preflight: preflightJob,
+        settle: settleJob,
+        renewals: certificateRestartCronJobName(stack.names.brokers),
+        balance: name,
+      },
+      nodeSets: statefulSetNames(stack),
     },
     rebalance.timeout,
   );
-  const pod = agentPod(agent, { ...order, brokers, inputs: {}, apiToken: true });
-  const job = jobSpec(labels("kafka-agent"), pod, seconds(rebalance.timeout + JOB_OVERHEAD_MS));
-  const spec = cronJobSpec(rebalance.schedule ?? NEVER, job, rebalance.schedule === null);
+  const pod = agentPodSpec(agent, { ...command, brokers, inputs: {}, apiToken: true });
+  const job = oneShotJobSpec(labels("kafka-agent"), pod, toSecondsRoundedUp(rebalance.timeout + JOB_OVERHEAD_MS));
+  const spec = cronJobSpec(rebalance.schedule ?? NEVER_SCHEDULE, job, rebalance.schedule === null);
   return { kind: "CronJob", id: "schedule", name, labels: labels("kafka-agent"), after, body: { spec } };
 }
 
-/** No `up` waits for any of it: a guard that cannot start is no reason to hold up a change. */
-function guard(input: Input, after: readonly string[]): PlatformObject[] {
-  const { stack, brokers } = input;
+/**
+ * Builds the disk guard's objects. A deployment does not wait for them, because a guard that cannot start should not
+ * block a change.
+ */
+function diskGuardObjects(context: BalanceContext, after: readonly string[]): PlatformObject[] {
+  const { stack, brokers } = context;
   const { storage, diskGuard, rebalance } = stack.kafka;
-  const [name, labels] = [GUARD_APP, input.labels(GUARD_APP)];
-  const stated = input.resources(stack.agent.sidecarResources);
-  // A quota may have been sized to the last byte for the other pods, and must still admit the Jobs of an `up`.
-  const requests = stack.namespace.quota ? { ...stated.requests, cpu: "0", memory: "0" } : stated.requests;
-  const agent = { ...input.agent, resources: { ...stated, requests } };
-  const maxBytes = storage.max === null ? null : (quantityBytes(storage.max) ?? 0);
+  const [name, labels] = [DISK_GUARD_APP, context.labels(DISK_GUARD_APP)];
+  const configured = context.resources(stack.agent.sidecarResources);
+  // A ResourceQuota may be sized exactly for the other pods, and it must still admit the Jobs of a deployment.
+  const requests = stack.namespace.quota ? { ...configured.requests, cpu: "0", memory: "0" } : configured.requests;
+  const agent = { ...context.agent, resources: { ...configured, requests } };
+  const maxBytes = storage.max === null ? null : (parseQuantityBytes(storage.max) ?? 0);
   const isOn = isGuardOn(stack);
-  const pod = agentPod(agent, {
-    ...guardRole.order({
+  const pod = agentPodSpec(agent, {
+    ...diskGuardCommand.withInput({
       free: diskGuard?.free ?? null,
       expand: maxBytes === null ? null : { claims: expandableClaims(stack), maxBytes },
-      declared: { claims: claimsOf(stack), bytes: quantityBytes(storage.data) ?? 0 },
-      pacing: pacingOf(
+      declared: { claims: dataClaimNames(stack), bytes: parseQuantityBytes(storage.data) ?? 0 },
+      pacing: computeThrottlePacing(
         { kafka: { config: stack.kafka.config ?? {} }, topics: stack.topics },
         diskGuard?.producersPerClientId,
       ),
-      throttle: throttleOf(rebalance),
+      throttle: throttleBytesPerSecond(rebalance),
       port: READINESS_PORT,
     }),
     probes: { readinessProbe: { httpGet: { path: "/", port: READINESS_PORT }, periodSeconds: 5, timeoutSeconds: 3 } },
@@ -122,19 +142,23 @@ function guard(input: Input, after: readonly string[]): PlatformObject[] {
     id: "guard",
     name,
     labels,
-    annotations: withoutAwait,
+    annotations: SKIP_AWAIT_ANNOTATION,
     after,
     body: {
       spec: {
-        // Pulumi deletes last: a guard that was merely left out would set its quotas again after the Job below.
+        // A disabled guard is scaled to zero rather than left out. Pulumi deletes resources last, so the guard would
+        // otherwise set its quotas again after the Job below has removed them.
         replicas: isOn ? 1 : 0,
         strategy: { type: "Recreate" },
-        selector: { matchLabels: selector(GUARD_APP) },
+        selector: { matchLabels: appSelector(DISK_GUARD_APP) },
         template: {
-          metadata: { labels: { ...labels, ...WITHOUT_MESH.labels }, annotations: WITHOUT_MESH.annotations },
+          metadata: {
+            labels: { ...labels, ...SERVICE_MESH_OPT_OUT.labels },
+            annotations: SERVICE_MESH_OPT_OUT.annotations,
+          },
           spec: {
             ...pod,
-            ...placement(besideNodes(stack.scheduling), selector(name)),
+            ...podPlacement(withPreferredSpreading(stack.scheduling), appSelector(name)),
             terminationGracePeriodSeconds: 5,
           },
         },
@@ -142,12 +166,12 @@ function guard(input: Input, after: readonly string[]): PlatformObject[] {
     },
   };
   if (isOn) return [deployment];
-  const run = { ...unguardRole.order({ after: 10_000 }, UNGUARD_MS), brokers, inputs: {} };
+  const run = { ...removeDiskGuardCommand.withInput({ after: 10_000 }, QUOTA_REMOVAL_TIMEOUT_MS), brokers, inputs: {} };
   const spec = {
-    ...jobSpec(labels, agentPod(agent, run), seconds(UNGUARD_MS + 60_000)),
-    backoffLimit: UNGUARD_RETRIES,
+    ...oneShotJobSpec(labels, agentPodSpec(agent, run), toSecondsRoundedUp(QUOTA_REMOVAL_TIMEOUT_MS + 60_000)),
+    backoffLimit: QUOTA_REMOVAL_RETRIES,
   };
-  const job = jobObject({
+  const job = oneShotJobObject({
     id: "unguard",
     labels,
     name: `${name}-off`,
@@ -155,5 +179,5 @@ function guard(input: Input, after: readonly string[]): PlatformObject[] {
     spec,
     after: ["guard"],
   });
-  return [deployment, { ...job, annotations: withoutAwait }];
+  return [deployment, { ...job, annotations: SKIP_AWAIT_ANNOTATION }];
 }

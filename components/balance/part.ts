@@ -1,13 +1,16 @@
-/** Even brokers and disks that don't fill: `deploy balance` and the disk guard. Their settings are below `kafka`. */
-import { quantityBytes } from "../../kafka/values/units.ts";
-import type { Part } from "../shared/part.ts";
-import { ALERTS } from "./alerts.ts";
-import { type BalanceStack, GUARD_APP, hasBalance } from "./stack.ts";
+/**
+ * The component for `deploy balance` and the disk guard, which keep the brokers evenly loaded and their disks from
+ * filling up. Its settings are in the `kafka` section.
+ */
+import { parseQuantityBytes } from "../../kafka/values/units.ts";
+import type { ComponentDefinition } from "../shared/part.ts";
+import { BALANCE_ALERTS } from "./alerts.ts";
+import { type BalanceSettingsView, DISK_GUARD_APP, hasBalanceSettings } from "./settingsView.ts";
 
 export const balance = {
   title: "Balance and disk guard",
   resource: { type: "KafkaBalance", id: "balance" },
-  isOn: hasBalance,
+  isOn: hasBalanceSettings,
   rules: [
     {
       id: "storage-max-too-small",
@@ -15,7 +18,7 @@ export const balance = {
       overridable: false,
       summary: "The size up to which data volumes are expanded is not less than the size that they start with.",
       check: ({ kafka: { storage } }) =>
-        storage.max !== null && (quantityBytes(storage.max) ?? 0) < (quantityBytes(storage.data) ?? 0)
+        storage.max !== null && (parseQuantityBytes(storage.max) ?? 0) < (parseQuantityBytes(storage.data) ?? 0)
           ? [
               {
                 path: "kafka.storage.max",
@@ -27,7 +30,7 @@ export const balance = {
           : [],
     },
   ],
-  alerts: ALERTS,
-  // The Jobs that balance are pods of the agent.
-  pods: () => [{ app: GUARD_APP, ports: [] }],
-} satisfies Part<BalanceStack>;
+  alerts: BALANCE_ALERTS,
+  // Only the guard is listed, because the rebalance Jobs run as agent pods.
+  pods: () => [{ app: DISK_GUARD_APP, ports: [] }],
+} satisfies ComponentDefinition<BalanceSettingsView>;

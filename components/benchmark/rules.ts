@@ -1,13 +1,13 @@
-/** What the brokers are to keep up with, against what their volumes take. */
+/** The rule that compares the throughput target with the throughput of the brokers' volumes. */
 
-import { humanBytes } from "../../kafka/values/units.ts";
-import { bytes, type Rule, WARNING } from "../rule.ts";
-import { volumeNeed, volumeSum } from "./volumeLoad.ts";
+import { formatBytes } from "../../kafka/values/units.ts";
+import { ALWAYS_WARNING, type SettingsRule, sizeInBytes } from "../rule.ts";
+import { describeVolumeLoad, requiredVolumeThroughput } from "./volumeLoad.ts";
 
-export const BENCHMARK_RULES: readonly Rule[] = [
+export const BENCHMARK_RULES: readonly SettingsRule[] = [
   {
     id: "target-over-volumes",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "The brokers' volumes have the throughput that the target needs, all replicas included.",
     check: ({ benchmark, kafka }) => {
@@ -15,14 +15,14 @@ export const BENCHMARK_RULES: readonly Rule[] = [
       if (target === null || volumeThroughput === null) return [];
       const { replicationFactor, replicas: brokers } = kafka;
       const load = { rate: target.messagesPerSecond, recordBytes, replicationFactor, brokers };
-      const [need, each] = [volumeNeed(load), bytes(volumeThroughput)];
-      if (need <= each) return [];
+      const [required, available] = [requiredVolumeThroughput(load), sizeInBytes(volumeThroughput)];
+      if (required <= available) return [];
       return [
         {
           path: "benchmark.target.messagesPerSecond",
-          found: `${volumeSum(load)}, if nothing is compressed`,
-          expected: `at most the ${humanBytes(each)}/s of benchmark.volumeThroughput`,
-          remedy: `set kafka.replicas=${Math.ceil((brokers * need) / each)}, or benchmark.volumeThroughput to what faster volumes take`,
+          found: `${describeVolumeLoad(load)}, if nothing is compressed`,
+          expected: `at most the ${formatBytes(available)}/s of benchmark.volumeThroughput`,
+          remedy: `set kafka.replicas=${Math.ceil((brokers * required) / available)}, or benchmark.volumeThroughput to what faster volumes take`,
         },
       ];
     },

@@ -1,21 +1,24 @@
-/** What a write load asks of the brokers' volumes: each copy of each record is written once. */
-import { humanBytes } from "../../kafka/values/units.ts";
+/**
+ * Computes the throughput that a write load requires from the brokers' volumes. Each replica of each record is written
+ * once.
+ */
+import { formatBytes } from "../../kafka/values/units.ts";
 
-export interface VolumeLoad {
-  /** Records a second, of the whole cluster. */
+export interface VolumeWriteLoad {
+  /** The records per second for the whole cluster. */
   readonly rate: number;
   readonly recordBytes: number;
   readonly replicationFactor: number;
   readonly brokers: number;
 }
 
-/** Bytes a second that each broker's volume has to take, if nothing is compressed. */
-export const volumeNeed = ({ rate, recordBytes, replicationFactor, brokers }: VolumeLoad): number =>
+/** Returns the bytes per second that each broker's volume must sustain, assuming no compression. */
+export const requiredVolumeThroughput = ({ rate, recordBytes, replicationFactor, brokers }: VolumeWriteLoad): number =>
   (rate * recordBytes * replicationFactor) / brokers;
 
-/** `1,000,000 records/s × 1,024 B × 3 replicas over 3 volumes are 977 MiB/s each` */
-export function volumeSum(load: VolumeLoad): string {
-  const count = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: 1 });
+/** Returns a text such as `1,000,000 records/s × 1,024 B × 3 replicas over 3 volumes are 977 MiB/s each`. */
+export function describeVolumeLoad(load: VolumeWriteLoad): string {
+  const formatNumber = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: 1 });
   const { rate, recordBytes, replicationFactor, brokers } = load;
-  return `${count(rate)} records/s × ${count(recordBytes)} B × ${replicationFactor} replicas over ${brokers} volumes are ${humanBytes(volumeNeed(load))}/s each`;
+  return `${formatNumber(rate)} records/s × ${formatNumber(recordBytes)} B × ${replicationFactor} replicas over ${brokers} volumes are ${formatBytes(requiredVolumeThroughput(load))}/s each`;
 }

@@ -1,39 +1,45 @@
-/** What brokers and controllers are made of. */
+/** The arguments of the broker and controller components. */
 
 import type * as pulumi from "@pulumi/pulumi";
 import type { Labels } from "../shared/labels.ts";
-import type { ContainerResources, Scheduling } from "../shared/pod.ts";
-import type { PodNamespace } from "../shared/podAccount.ts";
-import type { ClusterShape } from "./cluster.ts";
+import type { ContainerResources, SchedulingSettings } from "../shared/pod.ts";
+import type { PodNamespaceArgs } from "../shared/podAccount.ts";
+import type { KafkaClusterSpec } from "./cluster.ts";
 import type { SidecarRuntime } from "./sidecarObjects.ts";
-import type { ZoneReader } from "./zone.ts";
+import type { ZoneReaderOptions } from "./zone.ts";
 
-export interface KafkaBrokersArgs extends PodNamespace {
+export interface KafkaBrokersArgs extends PodNamespaceArgs {
   readonly labels: Labels;
   readonly clusterId: pulumi.Input<string>;
-  readonly cluster: ClusterShape & {
+  readonly cluster: KafkaClusterSpec & {
     readonly names: { readonly bootstrap: string; readonly aliases: readonly string[] };
   };
-  /** Where the set of voters can change: node ids of those that the cluster began with; default all that there are to be. */
+  /**
+   * For a dynamic quorum, the node ids of the voters that the cluster was created with. Defaults to all configured
+   * voters.
+   */
   readonly firstVoters?: readonly number[] | undefined;
   readonly resources: ContainerResources;
-  readonly scheduling: Scheduling;
+  readonly scheduling: SchedulingSettings;
   readonly sidecar: SidecarRuntime;
-  /** Reads the zone of a pod's node; used where zones come from there. */
-  readonly zoneReader: ZoneReader;
-  /** Refuse to delete or replace the brokers. */
+  /** The container that reads the zone of the pod's Kubernetes node. It is used only if the stack lists no zones. */
+  readonly zoneReader: ZoneReaderOptions;
+  /** Protects the brokers from being deleted or replaced. */
   readonly deletionProtection: boolean;
 }
 
-export interface KafkaControllersArgs extends PodNamespace {
+export interface KafkaControllersArgs extends PodNamespaceArgs {
   readonly labels: Labels;
   readonly clusterId: pulumi.Input<string>;
-  readonly cluster: ClusterShape;
-  /** Where the set of voters can change: node ids of those that the cluster began with; default all that there are to be. */
+  readonly cluster: KafkaClusterSpec;
+  /**
+   * For a dynamic quorum, the node ids of the voters that the cluster was created with. Defaults to all configured
+   * voters.
+   */
   readonly firstVoters?: readonly number[] | undefined;
   readonly resources: ContainerResources;
-  readonly scheduling: Scheduling;
+  readonly scheduling: SchedulingSettings;
   readonly sidecar: SidecarRuntime;
-  /** Refuse to delete or replace the controllers. */
+  /** Protects the controllers from being deleted or replaced. */
   readonly deletionProtection: boolean;
 }

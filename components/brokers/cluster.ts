@@ -1,41 +1,50 @@
-/** What brokers and controllers of one cluster have to agree on. */
+/** The settings that the brokers and controllers of a cluster share. */
 
-import type { Distribution } from "../../kafka/versions.ts";
-import type { IssuerChoice } from "../certificates/objects.ts";
-import type { ExternalServices } from "../externalAccess/objects.ts";
-import type { NodeStorage } from "../shared/statefulSets.ts";
-import type { TieredSettings } from "../tieredStorage/settings.ts";
-import type { PropertiesInput } from "./config/serverProperties.ts";
+import type { KafkaDistribution } from "../../kafka/versions.ts";
+import type { IssuerSettings } from "../certificates/objects.ts";
+import type { ExternalAccessConfig } from "../externalAccess/objects.ts";
+import type { NodeStorageSettings } from "../shared/statefulSets.ts";
+import type { TieredStorageSettings } from "../tieredStorage/settings.ts";
+import type { ServerPropertiesInput } from "./config/serverProperties.ts";
 
-/** The shape of a cluster; plain, because it decides how many resources there are. Durations in milliseconds. */
-export interface ClusterShape extends PropertiesInput {
-  readonly kafka: PropertiesInput["kafka"] & {
-    readonly distribution: Distribution;
+/**
+ * Describes a Kafka cluster. It contains plain values rather than Pulumi outputs, because they decide how many
+ * resources exist. Durations are in milliseconds.
+ */
+export interface KafkaClusterSpec extends ServerPropertiesInput {
+  readonly kafka: ServerPropertiesInput["kafka"] & {
+    readonly distribution: KafkaDistribution;
     /** Level of `metadata.version`, e.g. `4.3-IV0`. */
     readonly metadataVersion: string;
     readonly image: string;
     /** JVM heap of a broker. */
     readonly heap: string;
     readonly jvmOptions: readonly string[];
-    readonly storage: NodeStorage;
+    readonly storage: NodeStorageSettings;
     readonly terminationGrace: number;
     readonly startupBudget: number;
   };
   readonly rackAwareness: {
-    /** Replicas spread over zones. */
+    /** Whether replicas are spread across zones. */
     readonly enabled: boolean;
-    /** Zones by ordinal, in turn; empty: each broker has that of its node. */
+    /**
+     * The zones to assign round-robin by pod ordinal. If the list is empty, each broker uses the zone of its Kubernetes
+     * node.
+     */
     readonly zones: readonly string[];
   };
-  /** What brokers' pods need for it; its properties are in `kafka.config`. Default none. */
-  readonly tieredStorage?: TieredSettings;
-  readonly externalAccess: ExternalServices;
-  /** Who issues the certificates of nodes, where connections are encrypted. */
-  readonly certificates: IssuerChoice;
-  readonly controllers: PropertiesInput["controllers"] & {
+  /**
+   * The tiered storage settings that affect the broker pods, if any. The matching broker properties are in
+   * `kafka.config`.
+   */
+  readonly tieredStorage?: TieredStorageSettings;
+  readonly externalAccess: ExternalAccessConfig;
+  /** The issuer of the Kafka nodes' certificates, used if connections are encrypted. */
+  readonly certificates: IssuerSettings;
+  readonly controllers: ServerPropertiesInput["controllers"] & {
     /** JVM heap of a dedicated controller. */
     readonly heap: string;
     readonly jvmOptions: readonly string[];
-    readonly storage: NodeStorage;
+    readonly storage: NodeStorageSettings;
   };
 }

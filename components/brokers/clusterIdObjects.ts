@@ -1,21 +1,21 @@
 /**
- * The id of a KRaft cluster: drawn once, kept in the state, and never drawn again. Formatted volumes carry it, so a new
- * one would lock every broker out of its own data.
+ * The id of a KRaft cluster, which is generated once and kept in the Pulumi state. It must never change, because
+ * formatted volumes record it and a new id would lock every broker out of its data.
  */
 import type { PlatformObject } from "../shared/objects.ts";
 
-/** Name of the component in a stack. */
-export const CLUSTER = "cluster";
+/** The name of the cluster id component within a stack. */
+export const CLUSTER_ID_COMPONENT = "cluster";
 
-/** Name of the resource in it that draws the id. */
-export const drawnId = (name: string): string => `${name}-id`;
+/** Returns the name of the resource that generates the id, given the name of its component. */
+export const clusterIdResourceName = (name: string): string => `${name}-id`;
 
 export interface KafkaClusterIdArgs {
-  /** Refuse to delete or redraw the id. */
+  /** Protects the id from being deleted or regenerated. */
   readonly deletionProtection: boolean;
 }
 
-// A redrawn id would not match the formatted volumes.
+// A regenerated id would not match the formatted volumes.
 export const clusterIdObjects = ({ deletionProtection }: KafkaClusterIdArgs): PlatformObject[] => [
   { kind: "RandomId", id: "id", options: { protect: deletionProtection } },
 ];

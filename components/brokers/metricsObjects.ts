@@ -1,41 +1,44 @@
 /**
- * What lets nodes tell Prometheus their metrics, as parts of their pod. Without monitoring there is none of it, so that switching it
- * on is what rolls the nodes, and nothing else.
+ * The parts of a Kafka pod that expose its metrics to Prometheus. They exist only if monitoring is enabled, so enabling
+ * it is the only thing here that restarts the Kafka nodes.
  */
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { stringify } from "yaml";
 import {
-  jmxMap,
-  METRICS_PORT,
-  type MetricsInput,
-  NODE_METRICS,
-  REPORTER_DIGEST,
-  reporterMap,
+  jmxExporterConfigMapName,
+  METRICS_PORT_NAME,
+  type MetricsSettingsView,
+  NODE_METRICS_CONFIG,
+  REPORTER_JAR_DIGEST,
+  reporterConfigMapName,
 } from "../../kafka/metrics.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { type ContainerResources, hardenedContainer, scratch } from "../shared/pod.ts";
+import { type ContainerResources, emptyDirVolume, HARDENED_CONTAINER_SPEC } from "../shared/pod.ts";
 import { jmxExporterConfig } from "./config/jmxExporter.ts";
 
-/** What pods mount. */
-export interface NodeMetrics {
+/** The metrics files that a Kafka pod mounts. */
+export interface NodeMetricsConfig {
   readonly configMap: string;
-  /** Image and path of the JMX exporter's agent; default: nodes have the reporter. */
+  /** The image and path of the JMX exporter's Java agent. If unset, the nodes use the platform's metrics reporter. */
   readonly jmx?: { readonly image: string; readonly jar: string };
 }
 
-/** @param brokers name of the brokers' set, with which the ConfigMap's begins */
-export function nodeMetrics({ monitoring }: MetricsInput, brokers: string): NodeMetrics | undefined {
+/**
+ * Returns the metrics files to mount, or undefined if monitoring is disabled.
+ * @param brokers the name of the brokers' StatefulSet, which is the prefix of the ConfigMap's name
+ */
+export function nodeMetricsConfig({ monitoring }: MetricsSettingsView, brokers: string): NodeMetricsConfig | undefined {
   const { exporter, jmx } = monitoring.nodes;
   if (!monitoring.enabled) return undefined;
   return exporter === "jmx"
-    ? { configMap: jmxMap(brokers), jmx: { image: jmx.image ?? "", jar: jmx.jar } }
-    : { configMap: reporterMap(brokers) };
+    ? { configMap: jmxExporterConfigMapName(brokers), jmx: { image: jmx.image ?? "", jar: jmx.jar } }
+    : { configMap: reporterConfigMapName(brokers) };
 }
 
-interface MetricsParts {
-  /** Of the server's JVM. */
+interface MetricsPodParts {
+  /** The Java agents for the Kafka JVM. */
   readonly agents: readonly string[];
   readonly mounts: readonly types.input.core.v1.VolumeMount[];
   readonly ports: readonly types.input.core.v1.ContainerPort[];
@@ -43,29 +46,38 @@ interface MetricsParts {
   readonly initContainers: readonly types.input.core.v1.Container[];
 }
 
-const { folder, reporter, port, jmxConfig, agentFolder } = NODE_METRICS;
-const AGENT = `${agentFolder}/agent.jar`;
+const { folder, reporter, port, jmxConfig, agentFolder } = NODE_METRICS_CONFIG;
+const JMX_AGENT_JAR = `${agentFolder}/agent.jar`;
 
-/** Parts of the server's container and its pod. @param resources of a container that copies a file */
-export function metricsParts(metrics: NodeMetrics | undefined, resources: ContainerResources): MetricsParts {
+/**
+ * Returns the additions to the Kafka container and its pod that metrics need.
+ * @param resources the resources of the init container that copies the JMX exporter's jar
+ */
+export function metricsPodParts(
+  metrics: NodeMetricsConfig | undefined,
+  resources: ContainerResources,
+): MetricsPodParts {
   if (!metrics) return { agents: [], mounts: [], ports: [], volumes: [], initContainers: [] };
   const { configMap, jmx } = metrics;
   const agentMount = { name: "jmx-exporter", mountPath: agentFolder };
   return {
-    agents: [jmx ? `${AGENT}=${port}:${folder}/${jmxConfig}` : `${folder}/${reporter}`],
+    agents: [jmx ? `${JMX_AGENT_JAR}=${port}:${folder}/${jmxConfig}` : `${folder}/${reporter}`],
     mounts: [
       { name: "metrics", mountPath: folder, readOnly: true },
       ...(jmx ? [{ ...agentMount, readOnly: true }] : []),
     ],
-    ports: [{ name: METRICS_PORT, containerPort: port }],
-    volumes: [{ name: "metrics", configMap: { name: configMap } }, ...(jmx ? [scratch("jmx-exporter", "16Mi")] : [])],
+    ports: [{ name: METRICS_PORT_NAME, containerPort: port }],
+    volumes: [
+      { name: "metrics", configMap: { name: configMap } },
+      ...(jmx ? [emptyDirVolume("jmx-exporter", "16Mi")] : []),
+    ],
     initContainers: jmx
       ? [
           {
-            ...hardenedContainer,
+            ...HARDENED_CONTAINER_SPEC,
             name: "jmx-exporter",
             image: jmx.image,
-            command: ["cp", jmx.jar, AGENT],
+            command: ["cp", jmx.jar, JMX_AGENT_JAR],
             resources,
             volumeMounts: [agentMount],
           },
@@ -81,23 +93,27 @@ export interface KafkaNodeMetricsArgs {
   readonly names: readonly string[];
   /** The reporter's jar, in base64. */
   readonly reporter: string;
-  /** MBeans that the JMX exporter tells beside those that the platform reads. */
+  /** The MBeans that the JMX exporter exposes in addition to those that the platform uses. */
   readonly include: readonly string[];
 }
 
-/** The ConfigMaps that bring the reporter, or tell the JMX exporter what to tell: nothing is fetched when a pod starts. */
+/**
+ * Returns the ConfigMaps that contain the reporter's jar or the JMX exporter's configuration, so that a starting pod
+ * downloads nothing.
+ */
 export const nodeMetricsObjects = (args: Omit<KafkaNodeMetricsArgs, "namespace">): PlatformObject[] =>
   args.names.map((name) => {
-    // The reporter is a resource of its own for each release of it: pods of before mount the former one until they have rolled.
-    const brings = name.endsWith(REPORTER_DIGEST);
+    // Each version of the reporter is a separate resource, because old pods mount the previous version until they
+    // restart.
+    const isReporter = name.endsWith(REPORTER_JAR_DIGEST);
     return {
       kind: "ConfigMap",
-      id: brings ? REPORTER_DIGEST : "jmx",
+      id: isReporter ? REPORTER_JAR_DIGEST : "jmx",
       name,
       labels: args.labels,
-      body: brings
+      body: isReporter
         ? { immutable: true, binaryData: { [reporter]: args.reporter } }
-        : // The exporter reads it anew when it changes.
+        : // The exporter reloads this file when it changes.
           { data: { [jmxConfig]: stringify(jmxExporterConfig(args.include), { lineWidth: 0 }) } },
     };
   });

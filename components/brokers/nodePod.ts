@@ -1,36 +1,39 @@
-/** The pod of a Kafka node: the sidecar, and the server, whose container prepares configuration and storage first. */
+/**
+ * Builds the pod of a Kafka node. It contains the sidecar and the Kafka container, which prepares configuration and
+ * storage before it starts the server.
+ */
 
 import type { types } from "@pulumi/kubernetes";
-import type { Listener, ListenerPurpose } from "../../kafka/listeners.ts";
-import { NODE_PATHS } from "../../kafka/paths.ts";
-import type { Property } from "../../kafka/properties.ts";
+import type { KafkaListener, ListenerPurpose } from "../../kafka/listeners.ts";
+import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
+import type { KafkaProperty } from "../../kafka/properties.ts";
 import { certificateVolume } from "../certificates/volume.ts";
-import { seconds } from "../shared/availability.ts";
-import { initEnvironment, serverEnvironment } from "../shared/jvm.ts";
-import { CLUSTER_ID, learned } from "../shared/learned.ts";
-import { hardenedContainer, hardenedPod, placement, scratch } from "../shared/pod.ts";
-import { configName, configVolume } from "../shared/statefulSets.ts";
-import { metricsParts } from "./metricsObjects.ts";
-import type { NodeSetArgs } from "./nodeSetArgs.ts";
+import { toSecondsRoundedUp } from "../shared/availability.ts";
+import { CLUSTER_ID_KEY, deferred } from "../shared/deferred.ts";
+import { initContainerEnvironment, kafkaServerEnvironment } from "../shared/jvm.ts";
+import { emptyDirVolume, HARDENED_CONTAINER_SPEC, HARDENED_POD_SPEC, podPlacement } from "../shared/pod.ts";
+import { nodeConfigVolume, nodeSetConfigMapName } from "../shared/statefulSets.ts";
+import { metricsPodParts } from "./metricsObjects.ts";
+import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
 import { sidecarContainer, sidecarVolume } from "./sidecarObjects.ts";
-import { nodeProbes, stopGate } from "./start/probes.ts";
-import { initCommand, startCommand } from "./start/startScripts.ts";
-import { tokenParts } from "./tokenKeys.ts";
-import { zoneContainer, zoneVolume } from "./zone.ts";
+import { kafkaProbes, stopGateLifecycle } from "./start/probes.ts";
+import { kafkaInitCommand, kafkaStartCommand } from "./start/startScripts.ts";
+import { tokenAuthPodParts } from "./tokenKeys.ts";
+import { zoneInitContainer, zoneTokenVolume } from "./zone.ts";
 
-/** Annotation that changes with whatever a running server reads at its start alone. */
-export const REVISION = "kafka-platform/config";
+/** The annotation that changes whenever a setting changes that the server reads only at startup. */
+export const CONFIG_REVISION_ANNOTATION = "kafka-platform/config";
 
-export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
-  const metrics = metricsParts(args.metrics, args.sidecar.resources);
-  const tokens = tokenParts(args.tokens);
+export function kafkaPodSpec(args: KafkaNodeSetArgs): types.input.core.v1.PodSpec {
+  const metrics = metricsPodParts(args.metrics, args.sidecar.resources);
+  const tokens = tokenAuthPodParts(args.tokens);
   const { tiered } = args;
   const mounts = [
-    { name: "data", mountPath: NODE_PATHS.data },
-    { name: "logs", mountPath: NODE_PATHS.logs },
-    { name: "config", mountPath: NODE_PATHS.config, readOnly: true },
-    { name: "rendered", mountPath: NODE_PATHS.rendered },
-    { name: "tmp", mountPath: NODE_PATHS.tmp },
+    { name: "data", mountPath: KAFKA_NODE_PATHS.data },
+    { name: "logs", mountPath: KAFKA_NODE_PATHS.logs },
+    { name: "config", mountPath: KAFKA_NODE_PATHS.config, readOnly: true },
+    { name: "rendered", mountPath: KAFKA_NODE_PATHS.rendered },
+    { name: "tmp", mountPath: KAFKA_NODE_PATHS.tmp },
     ...secretMounts(args),
     ...metrics.mounts,
     ...tokens.mounts,
@@ -38,36 +41,44 @@ export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
   ];
   const zoneReader = args.zones === "node" ? args.zoneReader : undefined;
   return {
-    ...hardenedPod,
-    ...placement(args.scheduling, args.selector),
+    ...HARDENED_POD_SPEC,
+    ...podPlacement(args.scheduling, args.selector),
     serviceAccountName: args.name,
-    terminationGracePeriodSeconds: seconds(args.terminationGrace),
+    terminationGracePeriodSeconds: toSecondsRoundedUp(args.terminationGrace),
     initContainers: [
-      ...(zoneReader ? [zoneContainer(zoneReader)] : []),
+      ...(zoneReader ? [zoneInitContainer(zoneReader)] : []),
       ...metrics.initContainers,
       ...(tiered?.initContainers ?? []),
     ],
     containers: [
       {
-        ...hardenedContainer,
+        ...HARDENED_CONTAINER_SPEC,
         name: "kafka",
         image: args.image,
         resources: tiered?.resources ?? args.resources,
         volumeMounts: mounts,
-        // In one container, as each further one before the server's costs a start, and a roll, a second and more.
-        command: [...forInitScript(args), ...initCommand(), ...forServer(args), ...startCommand(args.distribution)],
-        lifecycle: stopGate(args.terminationGrace),
+        // The init script runs in this container, because each init container adds at least a second to every restart.
+        command: [
+          ...initScriptEnvPrefix(args),
+          ...kafkaInitCommand(),
+          ...serverEnvPrefix(args),
+          ...kafkaStartCommand(args.distribution),
+        ],
+        lifecycle: stopGateLifecycle(args.terminationGrace),
         env: [
-          { name: "CLUSTER_ID", value: learned(CLUSTER_ID) },
-          { name: "REVISION", valueFrom: { fieldRef: { fieldPath: `metadata.annotations['${REVISION}']` } } },
-          ...environment(forEveryone(args)),
+          { name: "CLUSTER_ID", value: deferred(CLUSTER_ID_KEY) },
+          {
+            name: "REVISION",
+            valueFrom: { fieldRef: { fieldPath: `metadata.annotations['${CONFIG_REVISION_ANNOTATION}']` } },
+          },
+          ...toEnvVars(containerVariables(args)),
           ...(tiered?.env ?? []),
         ],
         ports: [
-          ...args.listeners.map((listener) => ({ name: portName(listener), containerPort: listener.port })),
+          ...args.listeners.map((listener) => ({ name: listenerPortName(listener), containerPort: listener.port })),
           ...metrics.ports,
         ],
-        ...nodeProbes(portName(peerListener(args.listeners)), args.startupBudget),
+        ...kafkaProbes(listenerPortName(peerListener(args.listeners)), args.startupBudget),
       },
       sidecarContainer(
         args.sidecar,
@@ -77,13 +88,13 @@ export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
       ),
     ],
     volumes: [
-      configVolume(configName(args.name), args.voters),
+      nodeConfigVolume(nodeSetConfigMapName(args.name), args.voters),
       sidecarVolume(args.sidecar),
       ...secretVolumes(args),
-      scratch("rendered", "1Mi"),
-      scratch("tmp"),
-      ...(args.storage.logs ? [] : [scratch("logs")]),
-      ...(zoneReader ? [zoneVolume] : []),
+      emptyDirVolume("rendered", "1Mi"),
+      emptyDirVolume("tmp"),
+      ...(args.storage.logs ? [] : [emptyDirVolume("logs")]),
+      ...(zoneReader ? [zoneTokenVolume] : []),
       ...metrics.volumes,
       ...tokens.volumes,
       ...(tiered?.volumes ?? []),
@@ -91,15 +102,15 @@ export function nodePod(args: NodeSetArgs): types.input.core.v1.PodSpec {
   };
 }
 
-/** Whole folders: a file that is mounted by itself would never be brought up to date. */
-const secretMounts = (args: NodeSetArgs) =>
-  secretVolumes(args).map(({ name }) => ({ name, mountPath: NODE_PATHS[name], readOnly: true }));
-const secretVolumes = ({ secret, certificate }: NodeSetArgs) => [
+/** Mounts whole folders, because the kubelet never updates a file that is mounted with `subPath`. */
+const secretMounts = (args: KafkaNodeSetArgs) =>
+  secretVolumes(args).map(({ name }) => ({ name, mountPath: KAFKA_NODE_PATHS[name], readOnly: true }));
+const secretVolumes = ({ secret, certificate }: KafkaNodeSetArgs) => [
   ...(secret === undefined ? [] : [{ name: "secrets" as const, secret: { secretName: secret } }]),
   ...(certificate === undefined ? [] : [certificateVolume(certificate)]),
 ];
 
-/** At most 15 characters, and a mesh reads the protocol from the prefix. */
+/** Port names are limited to 15 characters, and a service mesh reads the protocol from the prefix. */
 const PORT_NAMES: Readonly<Record<ListenerPurpose, readonly [used: string, alongside: string]>> = {
   CLIENT: ["tcp-client", "tcp-client-2"],
   REPLICATION: ["tcp-replication", "tcp-replica-2"],
@@ -107,40 +118,41 @@ const PORT_NAMES: Readonly<Record<ListenerPurpose, readonly [used: string, along
   EXTERNAL: ["tcp-external", "tcp-external-2"],
   MIRROR: ["tcp-mirror", "tcp-mirror-2"],
 };
-export const portName = ({ purpose, used }: Pick<Listener, "purpose" | "used">): string =>
+export const listenerPortName = ({ purpose, used }: Pick<KafkaListener, "purpose" | "used">): string =>
   PORT_NAMES[purpose][used ? 0 : 1];
 
-/** The listener that peers use: the one that shows a node alive, whatever clients may do to theirs. */
-const peerListener = (listeners: readonly Listener[]): Pick<Listener, "purpose" | "used"> => ({
+/** Returns the listener that other Kafka nodes use. Probes check this listener, because clients cannot overload it. */
+const peerListener = (listeners: readonly KafkaListener[]): Pick<KafkaListener, "purpose" | "used"> => ({
   purpose: listeners.some(({ purpose }) => purpose === "REPLICATION") ? "REPLICATION" : "CONTROLLER",
   used: true,
 });
 
-export const logsOf = ({ version, storage, secret, tokens }: NodeSetArgs) => ({
+export const nodeLoggingOptions = ({ version, storage, secret, tokens }: KafkaNodeSetArgs) => ({
   version,
   logVolume: Boolean(storage.logs),
-  // Where nodes have passwords everybody logs in, and an authorizer decides.
+  // If the nodes have passwords, all clients authenticate and an authorizer is active.
   audit: secret !== undefined,
   tokens: tokens !== undefined,
 });
 
 /**
- * Admin tools are run in the server's container (`kubectl exec`), share its memory and inherit its environment: with the
- * server's heap each of them would take as much again. So they get only the folder for logs, and their own small defaults.
+ * Returns the variables for the whole container, which is only the log folder. Admin tools run in this container
+ * (`kubectl exec`), share its memory and inherit its environment. If they inherited the server's heap size, each tool
+ * would use as much memory as the server.
  */
-const forEveryone = (args: NodeSetArgs) => serverVariables(args).filter(([name]) => name === "LOG_DIR");
-const forInitScript = (args: NodeSetArgs) => assigned(initEnvironment(logsOf(args)));
-const forServer = (args: NodeSetArgs) => assigned(serverVariables(args));
-const assigned = (variables: readonly Property[]) => [
+const containerVariables = (args: KafkaNodeSetArgs) => serverVariables(args).filter(([name]) => name === "LOG_DIR");
+const initScriptEnvPrefix = (args: KafkaNodeSetArgs) => envCommand(initContainerEnvironment(nodeLoggingOptions(args)));
+const serverEnvPrefix = (args: KafkaNodeSetArgs) => envCommand(serverVariables(args));
+const envCommand = (variables: readonly KafkaProperty[]) => [
   "env",
   ...variables.filter(([name]) => name !== "LOG_DIR").map(([name, value]) => `${name}=${value}`),
 ];
-const serverVariables = (args: NodeSetArgs) =>
-  serverEnvironment({
+const serverVariables = (args: KafkaNodeSetArgs) =>
+  kafkaServerEnvironment({
     ...args,
-    ...logsOf(args),
-    agents: [...metricsParts(args.metrics, args.sidecar.resources).agents, ...tokenParts(args.tokens).agents],
-    tokenKeys: tokenParts(args.tokens).files,
+    ...nodeLoggingOptions(args),
+    agents: [...metricsPodParts(args.metrics, args.sidecar.resources).agents, ...tokenAuthPodParts(args.tokens).agents],
+    tokenKeys: tokenAuthPodParts(args.tokens).files,
   });
 
-const environment = (variables: readonly Property[]) => variables.map(([name, value]) => ({ name, value }));
+const toEnvVars = (variables: readonly KafkaProperty[]) => variables.map(([name, value]) => ({ name, value }));

@@ -1,42 +1,55 @@
-/** Services of a set of Kafka nodes. */
+/** The Services of a set of Kafka nodes. */
 import type { types } from "@pulumi/kubernetes";
-import type { Listener } from "../../kafka/listeners.ts";
-import { portName } from "./nodePod.ts";
+import type { KafkaListener } from "../../kafka/listeners.ts";
+import { listenerPortName } from "./nodePod.ts";
 
 type ServiceSpec = types.input.core.v1.ServiceSpec;
 
-/** Names of single pods: nodes must find each other before any of them is ready. */
-export function headlessService(
+/**
+ * Gives each pod a DNS name. It includes unready pods, because nodes must find each other before any of them is ready.
+ */
+export function headlessServiceSpec(
   selector: Readonly<Record<string, string>>,
-  listeners: readonly Listener[],
+  listeners: readonly KafkaListener[],
 ): ServiceSpec {
-  return { clusterIP: "None", publishNotReadyAddresses: true, selector, ports: ports(listeners.filter(inside)) };
+  return {
+    clusterIP: "None",
+    publishNotReadyAddresses: true,
+    selector,
+    ports: servicePorts(listeners.filter(isInternal)),
+  };
 }
 
-/** The address for clients: the only one that readiness filters. */
-export function clientService(selector: Readonly<Record<string, string>>, listeners: readonly Listener[]): ServiceSpec {
-  return { type: "ClusterIP", selector, ports: ports(clientPorts(listeners)) };
+/** The bootstrap address for clients. This is the only Service that excludes unready pods. */
+export function bootstrapServiceSpec(
+  selector: Readonly<Record<string, string>>,
+  listeners: readonly KafkaListener[],
+): ServiceSpec {
+  return { type: "ClusterIP", selector, ports: servicePorts(clientPorts(listeners)) };
 }
 
-/** The address of one broker, ready or not: a client that was told to go there must be able to. */
-export function brokerService(pod: string, listeners: readonly Listener[]): ServiceSpec {
+/**
+ * The address of a single broker. It ignores readiness, because a client that is directed to this broker must be able
+ * to reach it.
+ */
+export function brokerServiceSpec(pod: string, listeners: readonly KafkaListener[]): ServiceSpec {
   return {
     type: "ClusterIP",
     publishNotReadyAddresses: true,
     selector: { "statefulset.kubernetes.io/pod-name": pod },
-    ports: ports(clientPorts(listeners)),
+    ports: servicePorts(clientPorts(listeners)),
   };
 }
 
-/** What is for clients outside has Services of its own. */
-const inside = ({ purpose }: Listener) => purpose !== "EXTERNAL" && purpose !== "MIRROR";
-const clientPorts = (listeners: readonly Listener[]) => listeners.filter(({ purpose }) => purpose === "CLIENT");
+/** Listeners for external clients have separate Services. */
+const isInternal = ({ purpose }: KafkaListener) => purpose !== "EXTERNAL" && purpose !== "MIRROR";
+const clientPorts = (listeners: readonly KafkaListener[]) => listeners.filter(({ purpose }) => purpose === "CLIENT");
 
-function ports(listeners: readonly Listener[]): types.input.core.v1.ServicePort[] {
+function servicePorts(listeners: readonly KafkaListener[]): types.input.core.v1.ServicePort[] {
   return listeners.map((listener) => ({
-    name: portName(listener),
+    name: listenerPortName(listener),
     port: listener.port,
-    // By number: in a roll that changes which listeners are in use, a name means another port from pod to pod.
+    // Use the number, because a name refers to different ports on old and new pods while the active listeners change.
     targetPort: listener.port,
     protocol: "TCP",
   }));

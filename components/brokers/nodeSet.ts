@@ -1,36 +1,40 @@
 /**
- * What brokers, combined nodes and dedicated controllers share: the pods of a StatefulSet whose server.properties, identity
- * and storage an init script prepares, and which come up, stop and roll one at a time without losing data.
+ * Builds the StatefulSet that brokers, combined nodes and dedicated controllers have in common. An init script prepares
+ * each pod's server.properties, identity and storage. The pods start, stop and restart one at a time without losing
+ * data.
  */
 import type { types } from "@pulumi/kubernetes";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
-import { NODE_METRICS } from "../../kafka/metrics.ts";
-import { FILES } from "../../kafka/paths.ts";
+import { NODE_METRICS_CONFIG } from "../../kafka/metrics.ts";
+import { NODE_CONFIG_FILES } from "../../kafka/paths.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { shortDigest } from "../shared/digest.ts";
-import { loggingConfig } from "../shared/logging.ts";
-import { ROLLING_UPDATE } from "../shared/pod.ts";
-import { claims } from "../shared/statefulSets.ts";
-import { splitDynamic } from "./config/serverProperties.ts";
-import { logsOf, nodePod, REVISION } from "./nodePod.ts";
-import type { NodeSetArgs } from "./nodeSetArgs.ts";
-import { SIDECAR } from "./sidecarContract.ts";
-import { initScript } from "./start/startScripts.ts";
-import { zoneScript } from "./start/zone.ts";
+import { nodeLoggingConfig } from "../shared/logging.ts";
+import { ROLLING_UPDATE_STRATEGY } from "../shared/pod.ts";
+import { volumeClaimTemplates } from "../shared/statefulSets.ts";
+import { splitStaticAndDynamic } from "./config/serverProperties.ts";
+import { CONFIG_REVISION_ANNOTATION, kafkaPodSpec, nodeLoggingOptions } from "./nodePod.ts";
+import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
+import { SIDECAR_CONTRACT } from "./sidecarContract.ts";
+import { kafkaInitScript } from "./start/startScripts.ts";
+import { zoneLookupScript } from "./start/zone.ts";
 
-/** The ConfigMap's files: server.properties with placeholders, the init script and what else the server reads. */
-export function nodeFiles(args: NodeSetArgs): Record<string, string> {
+/**
+ * Returns the files of the ConfigMap: server.properties with placeholders, the init script and the other files that the
+ * server reads.
+ */
+export function nodeConfigFiles(args: KafkaNodeSetArgs): Record<string, string> {
   const { distribution, nodeIdBase, node, zookeeper, zones, externalHosts, externalPortBase, firstVoters, tokens } =
     args;
-  // Left out where it says nothing new, as some builds of Kafka know other names.
+  // Omit the version if it is the default, because some Kafka builds use different names for it.
   const metadataVersion =
     args.metadataVersion === defaultMetadataVersion(args.version) ? undefined : args.metadataVersion;
-  const logging = loggingConfig(logsOf(args));
-  const initialScramUsers = votes(args) ? args.initialScramUsers : undefined;
+  const logging = nodeLoggingConfig(nodeLoggingOptions(args));
+  const initialScramUsers = storesInitialUsers(args) ? args.initialScramUsers : undefined;
   return {
-    [FILES.properties]: renderProperties(args.properties),
+    [NODE_CONFIG_FILES.properties]: renderProperties(args.properties),
     ...Object.fromEntries(Object.entries(args.admin).map(([file, text]) => [file, renderProperties(text)])),
-    [FILES.init]: initScript({
+    [NODE_CONFIG_FILES.init]: kafkaInitScript({
       distribution,
       nodeIdBase,
       metadataVersion,
@@ -44,60 +48,71 @@ export function nodeFiles(args: NodeSetArgs): Record<string, string> {
       tokens,
       sizeSetting: `${args.kind === "broker" ? "kafka" : "controllers"}.storage.data`,
     }),
-    ...(args.zones === "node" ? { [FILES.zoneScript]: zoneScript() } : {}),
+    ...(args.zones === "node" ? { [NODE_CONFIG_FILES.zoneScript]: zoneLookupScript() } : {}),
     [logging.file]: logging.text,
-    [FILES.revision]: restartDigest(args),
+    [NODE_CONFIG_FILES.revision]: restartDigest(args),
   };
 }
 
-/** Voters keep what new storage begins with; on ZooKeeper any broker may write it there. */
-const votes = ({ listeners, node }: NodeSetArgs): boolean =>
+/**
+ * Whether the node writes the initial SCRAM users. On KRaft the voters store them, and on ZooKeeper any broker may
+ * write them.
+ */
+const storesInitialUsers = ({ listeners, node }: KafkaNodeSetArgs): boolean =>
   node === "zookeeper" || listeners.some(({ purpose }) => purpose === "CONTROLLER");
 
-export function nodeSetSpec(args: NodeSetArgs): types.input.apps.v1.StatefulSetSpec {
+export function kafkaStatefulSetSpec(args: KafkaNodeSetArgs): types.input.apps.v1.StatefulSetSpec {
   return {
     replicas: args.replicas,
     serviceName: args.headless,
     selector: { matchLabels: args.selector },
-    // A cold start needs peers, and one bad revision must not block the way to the next.
+    // A cold start needs several pods at once, and a bad revision must not block the next rollout.
     podManagementPolicy: "Parallel",
-    updateStrategy: ROLLING_UPDATE,
-    // No minReadySeconds: ready is in sync, and the gate before each stop asks all peers anew. A wait would only make a roll
-    // longer, by more than it says (the controller counts in whole seconds and may sleep until something else happens).
+    updateStrategy: ROLLING_UPDATE_STRATEGY,
+    // There is no minReadySeconds, because a ready broker is in sync and the stop gate checks all peers again before
+    // each stop. It would only slow a rolling restart, and by more than its value, because the StatefulSet controller
+    // counts in whole seconds and may sleep until the next event.
     persistentVolumeClaimRetentionPolicy: { whenDeleted: "Retain", whenScaled: "Retain" },
     template: {
       metadata: {
         labels: args.labels,
         annotations: {
-          [REVISION]: restartDigest(args),
-          ...outsideMesh(args),
+          [CONFIG_REVISION_ANNOTATION]: restartDigest(args),
+          ...meshAnnotations(args),
         },
       },
-      spec: nodePod(args),
+      spec: kafkaPodSpec(args),
     },
-    volumeClaimTemplates: claims(args.storage, args.selector),
+    volumeClaimTemplates: volumeClaimTemplates(args.storage, args.selector),
   };
 }
 
-/** A mesh's proxy may leave as soon as its pod is told to stop: peers could no longer ask whose turn it is. */
-const outsideMesh = ({ metrics }: NodeSetArgs) => ({
+/**
+ * Keeps the sidecar's traffic out of the service mesh. The mesh proxy may exit as soon as the pod terminates, and peers
+ * could then no longer agree on which node stops next.
+ */
+const meshAnnotations = ({ metrics }: KafkaNodeSetArgs) => ({
   // Prometheus may be outside the mesh.
-  "traffic.sidecar.istio.io/excludeInboundPorts": [SIDECAR.port, ...(metrics ? [NODE_METRICS.port] : [])].join(","),
-  "traffic.sidecar.istio.io/excludeOutboundPorts": String(SIDECAR.port),
-  // One that starts before the server and ends after it (Istio 1.24): else a node that waits to stop could reach nobody.
+  "traffic.sidecar.istio.io/excludeInboundPorts": [
+    SIDECAR_CONTRACT.port,
+    ...(metrics ? [NODE_METRICS_CONFIG.port] : []),
+  ].join(","),
+  "traffic.sidecar.istio.io/excludeOutboundPorts": String(SIDECAR_CONTRACT.port),
+  // A native proxy (Istio 1.24) starts before the server and exits after it, so a node that waits to stop keeps its
+  // network.
   "sidecar.istio.io/nativeSidecar": "true",
 });
 
 /**
- * Changes with what a running server reads at its start alone: its logging, and the properties that it does not take over
- * while it runs, whatever their order and comments. The init script does not count: it has done its work; nor do the files
- * for tools, which each of them reads anew.
+ * Returns a digest of everything that the server reads only at startup: the logging configuration and the static
+ * properties, ignoring order and comments. It excludes the init script, which has already run, and the files for admin
+ * tools, which are read on every use.
  */
-function restartDigest(args: NodeSetArgs): string {
+function restartDigest(args: KafkaNodeSetArgs): string {
   return shortDigest({
-    properties: Object.fromEntries(splitDynamic(args.properties, args.version).restart),
-    logging: loggingConfig(logsOf(args)).text,
-    // The init script puts them in place of words in the properties.
+    properties: Object.fromEntries(splitStaticAndDynamic(args.properties, args.version).restart),
+    logging: nodeLoggingConfig(nodeLoggingOptions(args)).text,
+    // The init script substitutes these values for placeholders in the properties.
     ...(args.externalHosts === undefined ? {} : { externalHosts: args.externalHosts }),
     ...(args.externalPortBase === undefined ? {} : { externalPortBase: args.externalPortBase }),
   });

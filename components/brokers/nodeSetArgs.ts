@@ -1,25 +1,25 @@
-/** What the set of pods of Kafka nodes is made of. */
+/** The arguments for a StatefulSet of Kafka nodes. */
 
 import type * as pulumi from "@pulumi/pulumi";
-import type { NodeCoordination } from "../../kafka/coordination.ts";
-import type { Listener } from "../../kafka/listeners.ts";
-import type { Properties } from "../../kafka/properties.ts";
-import type { Voter } from "../../kafka/quorum.ts";
-import type { KeySources } from "../../kafka/security/tokens.ts";
-import type { Distribution } from "../../kafka/versions.ts";
-import type { NodeCertificate } from "../certificates/objects.ts";
-import type { NodeKind } from "../shared/availability.ts";
+import type { NodeCoordinationMode } from "../../kafka/coordination.ts";
+import type { KafkaListener } from "../../kafka/listeners.ts";
+import type { GroupedProperties } from "../../kafka/properties.ts";
+import type { QuorumVoter } from "../../kafka/quorum.ts";
+import type { TokenKeySources } from "../../kafka/security/tokens.ts";
+import type { KafkaDistribution } from "../../kafka/versions.ts";
+import type { NodeCertificateRefs } from "../certificates/objects.ts";
+import type { NodeSetKind } from "../shared/availability.ts";
 import type { Labels } from "../shared/labels.ts";
-import type { ContainerResources, Scheduling } from "../shared/pod.ts";
-import type { NodeStorage } from "../shared/statefulSets.ts";
-import type { TieredPods } from "../tieredStorage/pods.ts";
-import type { ZooKeeperAccess } from "../zookeeper/zookeeperStorage.ts";
-import type { NodeMetrics } from "./metricsObjects.ts";
+import type { ContainerResources, SchedulingSettings } from "../shared/pod.ts";
+import type { NodeStorageSettings } from "../shared/statefulSets.ts";
+import type { TieredStoragePodParts } from "../tieredStorage/pods.ts";
+import type { ZooKeeperConnection } from "../zookeeper/zookeeperConnection.ts";
+import type { NodeMetricsConfig } from "./metricsObjects.ts";
 import type { SidecarRuntime } from "./sidecarObjects.ts";
 import type { ZoneSource } from "./start/zone.ts";
-import type { ZoneReader } from "./zone.ts";
+import type { ZoneReaderOptions } from "./zone.ts";
 
-export interface NodeSetArgs {
+export interface KafkaNodeSetArgs {
   /** Name of the StatefulSet; pods are `<name>-<ordinal>`. */
   readonly name: string;
   /** Name of its headless Service. */
@@ -27,57 +27,57 @@ export interface NodeSetArgs {
   readonly replicas: number;
   /** node.id of the pod with ordinal 0. */
   readonly nodeIdBase: number;
-  readonly kind: NodeKind;
+  readonly kind: NodeSetKind;
   readonly labels: Labels;
   readonly selector: Labels;
-  readonly distribution: Distribution;
+  readonly distribution: KafkaDistribution;
   /** Kafka release, e.g. `4.3.1`. */
   readonly version: string;
   /** Level of `metadata.version`, e.g. `4.3-IV0`. */
   readonly metadataVersion: string;
   readonly image: pulumi.Input<string>;
-  /** How the nodes take part in coordination. */
-  readonly node: NodeCoordination;
-  /** How those that use ZooKeeper reach it. */
-  readonly zookeeper: ZooKeeperAccess;
-  readonly properties: Properties;
-  /** Files for Kafka's own tools in the pod, by name. */
-  readonly admin: Readonly<Record<string, Properties>>;
-  readonly listeners: readonly Listener[];
+  /** The nodes' coordination mode (ZooKeeper, KRaft or a migration phase). */
+  readonly node: NodeCoordinationMode;
+  /** How the nodes connect to ZooKeeper, if they use it. */
+  readonly zookeeper: ZooKeeperConnection;
+  readonly properties: GroupedProperties;
+  /** The configuration files for Kafka's admin tools in the pod, by file name. */
+  readonly admin: Readonly<Record<string, GroupedProperties>>;
+  readonly listeners: readonly KafkaListener[];
   /** JVM heap, e.g. `4g`. */
   readonly heap: string;
-  /** JVM flags after the program's own. */
+  /** Extra JVM flags, appended to the platform's flags. */
   readonly jvmOptions: readonly string[];
   readonly resources: ContainerResources;
-  readonly storage: NodeStorage;
-  readonly scheduling: Scheduling;
-  /** Port of a node that leads to the broker with ordinal 0; default: ports of nodes lead to none. */
+  readonly storage: NodeStorageSettings;
+  readonly scheduling: SchedulingSettings;
+  /** The node port of the broker with ordinal 0. Unset unless external access uses node ports. */
   readonly externalPortBase?: number;
-  /** Addresses of load balancers by ordinal, where brokers advertise these; default: names. */
+  /** The load balancer addresses that brokers advertise, by ordinal. Unset if brokers advertise DNS names. */
   readonly externalHosts?: readonly string[];
-  /** Where a broker gets its zone from; default: it has none. */
+  /** The source of each broker's zone. If unset, brokers have no zone. */
   readonly zones?: ZoneSource;
-  /** Reads the zone of a pod's node, where zones come from there. */
-  readonly zoneReader?: ZoneReader;
+  /** The container that reads the zone of the pod's Kubernetes node, used if `zones` is `node`. */
+  readonly zoneReader?: ZoneReaderOptions;
   /** Time for a controlled shutdown, in milliseconds. */
   readonly terminationGrace: number;
-  /** Time to come up, log recovery included, in milliseconds. */
+  /** The time allowed for startup, including log recovery, in milliseconds. */
   readonly startupBudget: number;
   readonly sidecar: SidecarRuntime;
-  /** How Prometheus learns of the nodes; default: not at all. */
-  readonly metrics?: NodeMetrics | undefined;
-  /** What tiered storage adds to the pods; default: there is none. */
-  readonly tiered?: TieredPods | undefined;
-  /** ConfigMap that says who has voted. */
+  /** How the nodes expose metrics to Prometheus. If unset, they expose none. */
+  readonly metrics?: NodeMetricsConfig | undefined;
+  /** The additions to the pods for tiered storage, if it is enabled. */
+  readonly tiered?: TieredStoragePodParts | undefined;
+  /** The name of the ConfigMap that lists the pods that have been voters. */
   readonly voters: string;
-  /** Of voters whose set can change: those that the cluster begins with. */
-  readonly firstVoters?: readonly Voter[] | undefined;
-  /** Secret with the passwords of the nodes; default: nobody logs in. */
+  /** For voters of a dynamic quorum, the initial voters of the cluster. */
+  readonly firstVoters?: readonly QuorumVoter[] | undefined;
+  /** The Secret with the nodes' passwords. If unset, authentication is disabled. */
   readonly secret?: string;
-  /** Users that new storage knows from the start, with the files of their passwords in the Secret. */
+  /** The SCRAM users to create when storage is formatted, each with the name of its password file in the Secret. */
   readonly initialScramUsers?: Readonly<Record<string, string>>;
-  /** Keys by which clients that log in by tokens are verified; default: there are none. */
-  readonly tokens?: KeySources | undefined;
-  /** Certificate of the nodes; default: connections are not encrypted. */
-  readonly certificate?: NodeCertificate;
+  /** The sources of the keys that verify client tokens. If unset, token authentication is disabled. */
+  readonly tokens?: TokenKeySources | undefined;
+  /** The nodes' certificate. If unset, connections are not encrypted. */
+  readonly certificate?: NodeCertificateRefs;
 }

@@ -1,74 +1,74 @@
-/** Which sets of Kafka nodes a cluster has: their arguments, as pure functions, and what tells that pods will change. */
-import { platformSecrets } from "../../kafka/access/secrets.ts";
-import { phaseFacts } from "../../kafka/coordination.ts";
-import { nodeListeners, podHost, serviceHost } from "../../kafka/listeners.ts";
-import { isDynamic, nodeIdBase, type Voter, voters } from "../../kafka/quorum.ts";
-import { encrypts, initialScramUsers, listenerSets, logsIn } from "../../kafka/security/modes.ts";
-import { keySources } from "../../kafka/security/tokens.ts";
-import { nodeCertificate } from "../certificates/objects.ts";
-import { outsideCertificate } from "../externalAccess/certificate.ts";
-import { externalPort } from "../externalAccess/listener.ts";
-import { type Labels, selector } from "../shared/labels.ts";
-import { votersName } from "../shared/statefulSets.ts";
-import { tieredPods } from "../tieredStorage/pods.ts";
-import { zookeeperAccess } from "../zookeeper/zookeeperStorage.ts";
+/** Pure functions that derive the arguments of the broker and controller StatefulSets, and the brokers' addresses. */
+import { platformSecretNames } from "../../kafka/access/secrets.ts";
+import { migrationPhaseLayout } from "../../kafka/coordination.ts";
+import { nodeListeners, podHostname, serviceHostname } from "../../kafka/listeners.ts";
+import { firstNodeId, isDynamicQuorum, listQuorumVoters, type QuorumVoter } from "../../kafka/quorum.ts";
+import { buildListenerSets, initialScramUsers, usesSasl, usesTls } from "../../kafka/security/modes.ts";
+import { tokenKeySources } from "../../kafka/security/tokens.ts";
+import { nodeCertificateRefs } from "../certificates/objects.ts";
+import { externalCertificateName } from "../externalAccess/certificate.ts";
+import { externalBrokerPort } from "../externalAccess/listener.ts";
+import { appSelector, type Labels } from "../shared/labels.ts";
+import { votersConfigMapName } from "../shared/statefulSets.ts";
+import { tieredStoragePodParts } from "../tieredStorage/pods.ts";
+import { zookeeperConnection } from "../zookeeper/zookeeperConnection.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
-import type { ClusterShape } from "./cluster.ts";
-import { adminFiles } from "./config/adminProperties.ts";
+import type { KafkaClusterSpec } from "./cluster.ts";
+import { adminConfigFiles } from "./config/adminProperties.ts";
 import {
   brokerProperties,
   brokerRole,
-  controllerCoordination,
+  controllerCoordinationMode,
   controllerProperties,
 } from "./config/serverProperties.ts";
-import { nodeMetrics } from "./metricsObjects.ts";
-import type { NodeSetArgs } from "./nodeSetArgs.ts";
+import { nodeMetricsConfig } from "./metricsObjects.ts";
+import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
 
-/** Controllers stop in seconds, once they may: half of it is for waiting. Milliseconds. */
-const TERMINATION_GRACE = 120_000;
-/** They hold metadata alone: there is no log of records to recover. Milliseconds. */
-const STARTUP_BUDGET = 300_000;
+/** A controller stops within seconds once it is allowed to. Half of this time is for waiting at the stop gate. */
+const CONTROLLER_GRACE_MS = 120_000;
+/** Controllers store only metadata, so they have no topic logs to recover. */
+const CONTROLLER_STARTUP_MS = 300_000;
 
-type Of<Args> = Pick<
+type NodeSetInput<Args> = Pick<
   Args,
   Extract<keyof Args, "cluster" | "firstVoters" | "resources" | "scheduling" | "sidecar" | "zoneReader">
 > & {
   readonly labels: Labels;
 };
 
-/** The brokers, or the combined nodes. */
-export function brokerNodes(args: Of<KafkaBrokersArgs>): NodeSetArgs {
+/** Returns the StatefulSet arguments for the brokers or combined nodes. */
+export function brokerNodeSetArgs(args: NodeSetInput<KafkaBrokersArgs>): KafkaNodeSetArgs {
   const { cluster } = args;
   const { externalAccess, rackAwareness } = cluster;
   const zones = rackAwareness.zones.length > 0 ? rackAwareness.zones : "node";
   return {
     ...cluster.kafka,
-    node: phaseFacts(cluster.coordination).brokers,
-    zookeeper: zookeeperAccess(cluster),
+    node: migrationPhaseLayout(cluster.coordination).brokers,
+    zookeeper: zookeeperConnection(cluster),
     name: cluster.names.brokers,
-    voters: votersName(cluster.names.brokers),
-    firstVoters: brokerRole(cluster) === "combined" ? firstVoters(args) : undefined,
+    voters: votersConfigMapName(cluster.names.brokers),
+    firstVoters: brokerRole(cluster) === "combined" ? initialVoters(args) : undefined,
     headless: cluster.names.headless,
-    nodeIdBase: nodeIdBase("brokers"),
+    nodeIdBase: firstNodeId("brokers"),
     kind: "broker",
     labels: args.labels,
-    selector: selector("kafka"),
+    selector: appSelector("kafka"),
     properties: brokerProperties(cluster),
-    admin: adminFiles(cluster, brokerRole(cluster)),
-    listeners: nodeListeners(brokerRole(cluster), listenerSets(cluster)),
+    admin: adminConfigFiles(cluster, brokerRole(cluster)),
+    listeners: nodeListeners(brokerRole(cluster), buildListenerSets(cluster)),
     resources: args.resources,
     scheduling: args.scheduling,
     sidecar: args.sidecar,
-    metrics: nodeMetrics(cluster, cluster.names.brokers),
-    tiered: tieredPods(cluster.tieredStorage, {
+    metrics: nodeMetricsConfig(cluster, cluster.names.brokers),
+    tiered: tieredStoragePodParts(cluster.tieredStorage, {
       name: cluster.names.brokers,
       resources: args.resources,
       agent: args.zoneReader,
     }),
-    ...nodeSecrets(cluster, cluster.names.brokers, outsideCertificate(cluster)),
-    tokens: logsIn(cluster) ? keySources(cluster.security.tokens) : undefined,
+    ...nodeSecrets(cluster, cluster.names.brokers, externalCertificateName(cluster)),
+    tokens: usesSasl(cluster) ? tokenKeySources(cluster.security.tokens) : undefined,
     ...(externalAccess.enabled && externalAccess.type === "nodePort"
-      ? { externalPortBase: externalPort(externalAccess, 0) }
+      ? { externalPortBase: externalBrokerPort(externalAccess, 0) }
       : {}),
     ...(externalAccess.enabled && externalAccess.hostTemplate === null
       ? { externalHosts: externalAccess.addresses.brokers }
@@ -77,61 +77,61 @@ export function brokerNodes(args: Of<KafkaBrokersArgs>): NodeSetArgs {
   };
 }
 
-/** The dedicated controllers. */
-export function controllerNodes(args: Of<KafkaControllersArgs>): NodeSetArgs {
+/** Returns the StatefulSet arguments for the dedicated controllers. */
+export function controllerNodeSetArgs(args: NodeSetInput<KafkaControllersArgs>): KafkaNodeSetArgs {
   const { kafka, controllers, names } = args.cluster;
   return {
     name: names.controllers,
-    voters: votersName(names.brokers),
-    firstVoters: firstVoters(args),
+    voters: votersConfigMapName(names.brokers),
+    firstVoters: initialVoters(args),
     headless: names.controllersHeadless,
-    replicas: phaseFacts(args.cluster.coordination).controllers === "stopped" ? 0 : controllers.replicas,
-    nodeIdBase: nodeIdBase("controllers"),
+    replicas: migrationPhaseLayout(args.cluster.coordination).controllers === "stopped" ? 0 : controllers.replicas,
+    nodeIdBase: firstNodeId("controllers"),
     kind: "ensemble",
-    node: controllerCoordination(args.cluster),
-    zookeeper: zookeeperAccess(args.cluster),
+    node: controllerCoordinationMode(args.cluster),
+    zookeeper: zookeeperConnection(args.cluster),
     labels: args.labels,
-    selector: selector("kafka-controller"),
+    selector: appSelector("kafka-controller"),
     distribution: kafka.distribution,
     version: kafka.version,
     metadataVersion: kafka.metadataVersion,
     image: kafka.image,
     properties: controllerProperties(args.cluster),
-    admin: adminFiles(args.cluster, "controller"),
-    listeners: nodeListeners("controller", listenerSets(args.cluster)),
+    admin: adminConfigFiles(args.cluster, "controller"),
+    listeners: nodeListeners("controller", buildListenerSets(args.cluster)),
     heap: controllers.heap,
     jvmOptions: controllers.jvmOptions,
     resources: args.resources,
     storage: controllers.storage,
     scheduling: args.scheduling,
-    terminationGrace: TERMINATION_GRACE,
-    startupBudget: STARTUP_BUDGET,
+    terminationGrace: CONTROLLER_GRACE_MS,
+    startupBudget: CONTROLLER_STARTUP_MS,
     sidecar: args.sidecar,
-    metrics: nodeMetrics(args.cluster, names.brokers),
+    metrics: nodeMetricsConfig(args.cluster, names.brokers),
     ...nodeSecrets(args.cluster, names.controllers),
   };
 }
 
-function firstVoters({
+function initialVoters({
   cluster,
   firstVoters: ids,
-}: Pick<KafkaControllersArgs, "cluster" | "firstVoters">): Voter[] | undefined {
-  if (!isDynamic(cluster)) return undefined;
-  return voters(cluster).filter(({ id }) => ids === undefined || ids.includes(id));
+}: Pick<KafkaControllersArgs, "cluster" | "firstVoters">): QuorumVoter[] | undefined {
+  if (!isDynamicQuorum(cluster)) return undefined;
+  return listQuorumVoters(cluster).filter(({ id }) => ids === undefined || ids.includes(id));
 }
 
 const nodeSecrets = (
-  cluster: ClusterShape,
-  set: string,
+  cluster: KafkaClusterSpec,
+  setName: string,
   outside?: string,
-): Pick<NodeSetArgs, "secret" | "initialScramUsers" | "certificate"> => ({
-  ...(logsIn(cluster)
-    ? { secret: platformSecrets(cluster.names.brokers).nodes, initialScramUsers: initialScramUsers(cluster) }
+): Pick<KafkaNodeSetArgs, "secret" | "initialScramUsers" | "certificate"> => ({
+  ...(usesSasl(cluster)
+    ? { secret: platformSecretNames(cluster.names.brokers).nodes, initialScramUsers: initialScramUsers(cluster) }
     : {}),
-  ...(encrypts(cluster)
+  ...(usesTls(cluster)
     ? {
         certificate: {
-          ...nodeCertificate(set, cluster.names.brokers, cluster.certificates),
+          ...nodeCertificateRefs(setName, cluster.names.brokers, cluster.certificates),
           ...(outside && { outside }),
         },
       }
@@ -139,24 +139,24 @@ const nodeSecrets = (
 });
 
 /**
- * Every broker, `host:port` separated by commas: what clients should be given.
- * @param port default that of the client listener in use
+ * Returns the comma-separated `host:port` addresses of all brokers. Clients should use this list.
+ * @param port defaults to the port of the active client listener
  */
-export function brokerAddresses(cluster: ClusterShape, port = cluster.listeners.client.port): string {
+export function brokerAddresses(cluster: KafkaClusterSpec, port = cluster.listeners.client.port): string {
   const { names, namespace, kafka } = cluster;
   const hosts = Array.from({ length: kafka.replicas }, (_, ordinal) =>
-    podHost(`${names.brokers}-${ordinal}`, names.headless, namespace),
+    podHostname(`${names.brokers}-${ordinal}`, names.headless, namespace),
   );
   return hosts.map((host) => `${host}:${port}`).join(",");
 }
 
 /**
- * The client Service, `host:port`.
- * @param port default that of the client listener in use
+ * Returns the `host:port` address of the bootstrap Service.
+ * @param port defaults to the port of the active client listener
  */
 export function bootstrapAddress(
-  { names, namespace, listeners }: ClusterShape & { readonly names: { readonly bootstrap: string } },
+  { names, namespace, listeners }: KafkaClusterSpec & { readonly names: { readonly bootstrap: string } },
   port = listeners.client.port,
 ): string {
-  return `${serviceHost(names.bootstrap, namespace)}:${port}`;
+  return `${serviceHostname(names.bootstrap, namespace)}:${port}`;
 }

@@ -1,112 +1,122 @@
-/** The objects of a set of Kafka nodes: its pods, and what they and those who look for them need. */
+/** Builds the Kubernetes objects for a set of Kafka nodes: the StatefulSet, its Services and its supporting objects. */
 
-import { nodeIdBase } from "../../kafka/quorum.ts";
-import { externalObjects } from "../externalAccess/objects.ts";
-import { evictionPolicy } from "../shared/availability.ts";
-import { ownPods } from "../shared/labels.ts";
+import { firstNodeId } from "../../kafka/quorum.ts";
+import { externalAccessObjects } from "../externalAccess/objects.ts";
+import { unhealthyPodEvictionPolicy } from "../shared/availability.ts";
+import { SKIP_AWAIT_ANNOTATION, serviceAccountObject } from "../shared/commonObjects.ts";
+import { platformPodSelector } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { accountObject, withoutAwait } from "../shared/partObjects.ts";
-import { configName, deletionPropagation, nodeSetOptions, volumeSizes } from "../shared/statefulSets.ts";
+import {
+  deletionPolicyAnnotation,
+  nodeSetConfigMapName,
+  statefulSetResourceOptions,
+  volumeSizesAnnotation,
+} from "../shared/statefulSets.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
-import { brokerService, clientService, headlessService } from "./nodeServices.ts";
-import { nodeFiles, nodeSetSpec } from "./nodeSet.ts";
-import type { NodeSetArgs } from "./nodeSetArgs.ts";
-import { brokerNodes, controllerNodes } from "./nodeSets.ts";
-import { nodePrograms } from "./tokenKeys.ts";
-import { zoneAccess } from "./zone.ts";
+import { bootstrapServiceSpec, brokerServiceSpec, headlessServiceSpec } from "./nodeServices.ts";
+import { kafkaStatefulSetSpec, nodeConfigFiles } from "./nodeSet.ts";
+import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
+import { brokerNodeSetArgs, controllerNodeSetArgs } from "./nodeSets.ts";
+import { tokenValidatorJarData } from "./tokenKeys.ts";
+import { zoneRbacObjects } from "./zone.ts";
 
-/** What objects follow from: all that is known before an `up`. */
-export type Before<Args> = Omit<Args, "namespace" | "clusterId">;
+/** The arguments that are known before a deployment starts, from which the objects are built. */
+export type PreDeploymentNodeArgs<Args> = Omit<Args, "namespace" | "clusterId">;
 
 /**
- * The brokers, or combined nodes that are brokers and voters in one.
- * @param formerBrokers how many there were, where there will be fewer
+ * Returns the objects for the brokers, or for combined nodes that are both brokers and voters.
+ * @param previousBrokerCount the number of brokers before a scale-down
  */
-export function brokerObjects(args: Before<KafkaBrokersArgs>, formerBrokers = 0): PlatformObject[] {
+export function brokerObjects(
+  args: PreDeploymentNodeArgs<KafkaBrokersArgs>,
+  previousBrokerCount = 0,
+): PlatformObject[] {
   const { cluster, labels } = args;
   const { names, externalAccess } = cluster;
-  const nodes = brokerNodes(args);
-  const selected = ownPods(nodes.selector);
+  const nodes = brokerNodeSetArgs(args);
+  const selected = platformPodSelector(nodes.selector);
   const podsUpTo = (length: number) => Array.from({ length }, (_, ordinal) => `${names.brokers}-${ordinal}`);
   const pods = podsUpTo(nodes.replicas);
-  // Clients remember a removed broker for minutes. A gateway may answer a host without a route with a certificate of its own, which is
-  // fatal for a Java client; a route without a pod only closes the connection.
-  const routed = externalAccess.type === "gateway" ? podsUpTo(Math.max(nodes.replicas, formerBrokers)) : pods;
-  const service = (id: string, name: string, spec: ReturnType<typeof clientService>) =>
-    ({ kind: "Service", id, name, labels, annotations: withoutAwait, body: { spec } }) as const;
+  // Keep the routes of removed brokers, because clients remember them for minutes. A gateway may answer an unrouted
+  // host with its own certificate, which is fatal for a Java client, whereas a route without a pod only closes the
+  // connection.
+  const routed = externalAccess.type === "gateway" ? podsUpTo(Math.max(nodes.replicas, previousBrokerCount)) : pods;
+  const service = (id: string, name: string, spec: ReturnType<typeof bootstrapServiceSpec>) =>
+    ({ kind: "Service", id, name, labels, annotations: SKIP_AWAIT_ANNOTATION, body: { spec } }) as const;
   return nodeSetObjects(nodes, args, [
-    service("bootstrap", names.bootstrap, clientService(selected, nodes.listeners)),
-    ...names.aliases.map((alias) => service(`alias-${alias}`, alias, clientService(selected, nodes.listeners))),
-    ...pods.map((pod, ordinal) => service(`broker-${ordinal}`, pod, brokerService(pod, nodes.listeners))),
+    service("bootstrap", names.bootstrap, bootstrapServiceSpec(selected, nodes.listeners)),
+    ...names.aliases.map((alias) => service(`alias-${alias}`, alias, bootstrapServiceSpec(selected, nodes.listeners))),
+    ...pods.map((pod, ordinal) => service(`broker-${ordinal}`, pod, brokerServiceSpec(pod, nodes.listeners))),
     ...(externalAccess.enabled
-      ? externalObjects(externalAccess, {
+      ? externalAccessObjects(externalAccess, {
           labels,
           bootstrap: names.bootstrap,
           pods: routed,
-          nodeIdBase: nodeIdBase("brokers"),
+          nodeIdBase: firstNodeId("brokers"),
           selector: selected,
         })
       : []),
-    ...(nodes.zones === "node" ? zoneAccess(cluster.namespace.name, names.brokers, labels) : []),
+    ...(nodes.zones === "node" ? zoneRbacObjects(cluster.namespace.name, names.brokers, labels) : []),
   ]);
 }
 
-/** Dedicated controllers. */
-export const controllerObjects = (args: Before<KafkaControllersArgs>): PlatformObject[] =>
-  nodeSetObjects(controllerNodes(args), args);
+/** Returns the objects for the dedicated controllers. */
+export const controllerObjects = (args: PreDeploymentNodeArgs<KafkaControllersArgs>): PlatformObject[] =>
+  nodeSetObjects(controllerNodeSetArgs(args), args);
 
-/** @param more what else must be there before the first pod starts */
+/** @param extraObjects other objects that must exist before the first pod starts */
 function nodeSetObjects(
-  args: NodeSetArgs,
-  { imagePullSecrets, deletionProtection }: Before<KafkaControllersArgs>,
-  more: readonly PlatformObject[] = [],
+  args: KafkaNodeSetArgs,
+  { imagePullSecrets, deletionProtection }: PreDeploymentNodeArgs<KafkaControllersArgs>,
+  extraObjects: readonly PlatformObject[] = [],
 ): PlatformObject[] {
   const { name, labels } = args;
-  const selected = ownPods(args.selector);
-  const before: PlatformObject[] = [
+  const selected = platformPodSelector(args.selector);
+  const prerequisites: PlatformObject[] = [
     {
       kind: "ConfigMap",
       id: "config",
-      name: configName(name),
+      name: nodeSetConfigMapName(name),
       labels,
-      body: { data: nodeFiles(args), ...nodePrograms(args) },
+      body: { data: nodeConfigFiles(args), ...tokenValidatorJarData(args) },
     },
-    accountObject(name, labels, { imagePullSecrets, annotations: args.tiered?.accountAnnotations }),
+    serviceAccountObject(name, labels, { imagePullSecrets, annotations: args.tiered?.accountAnnotations }),
     {
       kind: "Service",
       id: "headless",
       name: args.headless,
       labels,
-      annotations: withoutAwait,
-      body: { spec: headlessService(selected, args.listeners) },
+      annotations: SKIP_AWAIT_ANNOTATION,
+      body: { spec: headlessServiceSpec(selected, args.listeners) },
     },
     {
       kind: "PodDisruptionBudget",
       id: "budget",
       name,
       labels,
-      // One at a time, whatever the size: a second one down can take partitions, or the quorum, below their minimum.
+      // Allow only one eviction at any cluster size, because a second could take partitions or the quorum below their
+      // minimum.
       body: {
         spec: {
           maxUnavailable: 1,
           selector: { matchLabels: selected },
-          unhealthyPodEvictionPolicy: evictionPolicy(args.replicas),
+          unhealthyPodEvictionPolicy: unhealthyPodEvictionPolicy(args.replicas),
         },
       },
     },
-    ...more,
+    ...extraObjects,
   ];
   return [
-    ...before,
+    ...prerequisites,
     {
       kind: "StatefulSet",
       id: "nodes",
       name,
       labels,
-      annotations: { ...deletionPropagation(deletionProtection), ...volumeSizes(args.storage) },
-      body: { spec: nodeSetSpec(args) },
-      after: before.map(({ id }) => id),
-      options: nodeSetOptions(args, deletionProtection),
+      annotations: { ...deletionPolicyAnnotation(deletionProtection), ...volumeSizesAnnotation(args.storage) },
+      body: { spec: kafkaStatefulSetSpec(args) },
+      after: prerequisites.map(({ id }) => id),
+      options: statefulSetResourceOptions(args, deletionProtection),
     },
   ];
 }

@@ -1,27 +1,27 @@
-/** Settings of Kafka nodes: brokers, controllers, their quorum, zones and listeners. */
+/** The settings of the Kafka nodes: brokers, controllers, the quorum, zones and listeners. */
 
 import * as z from "zod";
-import { TOPIC_COMPRESSIONS } from "../../kafka/compressions.ts";
-import { PHASES } from "../../kafka/coordination.ts";
-import { kafkaRelease } from "../../kafka/images.ts";
+import { TOPIC_COMPRESSION_TYPES } from "../../kafka/compressions.ts";
+import { MIGRATION_PHASES } from "../../kafka/coordination.ts";
+import { kafkaVersionFromImage } from "../../kafka/images.ts";
 import { QUORUM_KINDS } from "../../kafka/quorum.ts";
-import { defaultVersion } from "../../kafka/versions.ts";
-import { section, switchable } from "../shared/settings/section.ts";
-import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { defineSettingsSection, schemaWithEnabledFlag } from "../shared/settings/section.ts";
+import { markSharedByNodes } from "../shared/settings/sharedByNodes.ts";
 import {
-  count,
-  duration,
-  heap,
-  image,
-  nodeStorage,
-  port,
-  propertyMap,
-  quantity,
-  rate,
-  resources,
-  retention,
-  retentionBytes,
-  serverTime,
+  byteRateSchema,
+  countSchema,
+  durationSchema,
+  heapSizeSchema,
+  imageSchema,
+  nodeStorageSchema,
+  propertyMapSchema,
+  quantitySchema,
+  resourcesSchema,
+  retentionBytesSchema,
+  retentionSchema,
+  serverTimeoutSchema,
+  unprivilegedPortSchema,
 } from "../shared/settings/values.ts";
 
 const brokers = z.strictObject({
@@ -29,7 +29,7 @@ const brokers = z.strictObject({
     .string()
     .optional()
     .meta({
-      description: `Apache Kafka version; default that of the image's tag, else ${defaultVersion("kraft")} on KRaft, ${defaultVersion("zookeeper")} on ZooKeeper`,
+      description: `Apache Kafka version; default that of the image's tag, else ${defaultKafkaVersion("kraft")} on KRaft, ${defaultKafkaVersion("zookeeper")} on ZooKeeper`,
     }),
   metadataVersion: z.string().optional().meta({
     description:
@@ -38,49 +38,53 @@ const brokers = z.strictObject({
   distribution: z
     .enum(["apache", "confluent"])
     .meta({ description: "Distribution of the image; decides the paths in it" }),
-  image: image.optional().meta({ description: "Image reference; default follows distribution and version" }),
-  replicas: count.meta({ description: "Brokers; with combined controllers also voters" }),
-  heap: heap
+  image: imageSchema.optional().meta({ description: "Image reference; default follows distribution and version" }),
+  replicas: countSchema.meta({ description: "Brokers; with combined controllers also voters" }),
+  heap: heapSizeSchema
     .optional()
     .meta({ description: "Broker JVM heap (-Xms = -Xmx); default half of the memory request, 6g at most" }),
-  resources,
-  storage: nodeStorage.extend({
-    max: quantity.nullable().meta({
+  resources: resourcesSchema,
+  storage: nodeStorageSchema.extend({
+    max: quantitySchema.nullable().meta({
       description: "Size up to which the disk guard expands a data volume that is 75 % full; default null: never",
     }),
   }),
-  networkThreads: count.meta({ description: "num.network.threads; default 3" }),
-  ioThreads: count.meta({ description: "num.io.threads; default 8" }),
+  networkThreads: countSchema.meta({ description: "num.network.threads; default 3" }),
+  ioThreads: countSchema.meta({ description: "num.io.threads; default 8" }),
   compression: z
-    .enum(TOPIC_COMPRESSIONS)
+    .enum(TOPIC_COMPRESSION_TYPES)
     .meta({ description: "Default compression.type of topics; producer keeps the producer's" }),
   autoCreateTopics: z.boolean().meta({ description: "Brokers create topics on first use; default false" }),
-  defaultPartitions: count.meta({ description: "Default partitions of topics; default 1" }),
-  replicationFactor: count
+  defaultPartitions: countSchema.meta({ description: "Default partitions of topics; default 1" }),
+  replicationFactor: countSchema
     .optional()
     .meta({ description: "Default and internal replication factor; default 3, capped by replicas" }),
-  minInSyncReplicas: count.optional().meta({ description: "Default 2, capped by replicationFactor - 1 (at least 1)" }),
-  retention: retention.meta({ description: "Default retention of topics; default 7d" }),
-  retentionBytes: retentionBytes.meta({
+  minInSyncReplicas: countSchema
+    .optional()
+    .meta({ description: "Default 2, capped by replicationFactor - 1 (at least 1)" }),
+  retention: retentionSchema.meta({ description: "Default retention of topics; default 7d" }),
+  retentionBytes: retentionBytesSchema.meta({
     description: "Default retention.bytes of topics, for each partition; default unlimited",
   }),
-  terminationGrace: serverTime.meta({
+  terminationGrace: serverTimeoutSchema.meta({
     description: "Time that a broker gets to stop, at most half of it for waiting until that is safe; default 300s",
   }),
-  startupBudget: serverTime.meta({ description: "Time a broker gets to come up, log recovery included; default 1h" }),
+  startupBudget: serverTimeoutSchema.meta({
+    description: "Time a broker gets to come up, log recovery included; default 1h",
+  }),
   load: z
     .strictObject({
       messagesPerSecond: z.number().min(0).meta({ description: "Mean records a second, of the whole cluster" }),
-      recordBytes: count.meta({ description: "Mean bytes of a record" }),
+      recordBytes: countSchema.meta({ description: "Mean bytes of a record" }),
     })
     .nullable()
     .meta({ description: "Expected mean write load; the disk rule compares it with retention. null skips the rule" }),
   rebalance: z
     .strictObject({
-      throttle: rate.meta({
+      throttle: byteRateSchema.meta({
         description: "Replication throttle of each broker during reassignments, per second, or unlimited",
       }),
-      timeout: duration.meta({
+      timeout: durationSchema.meta({
         description: "Maximum time for reassignments in one up; the next one continues; default 4h",
       }),
       onScaleUp: z.enum(["spread", "leave"]).meta({ description: "spread reassigns partitions to new brokers" }),
@@ -97,47 +101,47 @@ const brokers = z.strictObject({
       free: z.number().min(1).max(50).meta({
         description: "Percent of a data volume; with less free, producers are throttled; default 5",
       }),
-      producersPerClientId: count.optional().meta({
+      producersPerClientId: countSchema.optional().meta({
         description:
           "How many producers may share a user and client id and still resume within a minute of throttling; default 4",
       }),
     })
     .nullable()
     .meta({ description: "Throttles producers before a broker's disk is full; null: off" }),
-  config: propertyMap.meta({
+  config: propertyMapSchema.meta({
     description: "Additional broker properties; keys that the program sets itself are refused",
   }),
   jvmOptions: z.array(z.string()).meta({ description: "JVM flags of brokers, after the program's own" }),
 });
 
-/** An image names its version too: who states the one need not state the other. */
-export const kafka = brokers.overwrite((stated) => {
-  const { image: reference, distribution, version } = stated;
-  const release = version ?? (reference === undefined ? undefined : kafkaRelease(reference, distribution));
-  return release === undefined ? stated : { ...stated, version: release };
+/** The schema of the `kafka` section. If only an image is specified, the version is taken from its tag. */
+export const kafkaSchema = brokers.overwrite((input) => {
+  const { image: reference, distribution, version } = input;
+  const release = version ?? (reference === undefined ? undefined : kafkaVersionFromImage(reference, distribution));
+  return release === undefined ? input : { ...input, version: release };
 });
 
-export const kafkaSettings = section({
+export const kafkaSettings = defineSettingsSection({
   key: "kafka",
   description: "Brokers",
-  schema: kafka,
+  schema: kafkaSchema,
   defaults: {
     distribution: "apache",
     replicas: 3,
-    // Ours. No CPU limit: throttling makes a broker fall out of the ISR.
+    // Our choice. There is no CPU limit, because throttling makes a broker fall out of the ISR.
     resources: { requests: { cpu: "500m", memory: "2Gi" }, limits: { memory: "2Gi" } },
     storage: { class: null, data: "20Gi", logs: null, max: null },
     networkThreads: 3, // Kafka's default
     ioThreads: 8, // Kafka's default
     compression: "producer", // Kafka's default
-    autoCreateTopics: false, // Kafka's default is true; it hides misspelt names
+    autoCreateTopics: false, // Kafka defaults to true, which hides typos in topic names
     defaultPartitions: 1, // Kafka's default
     retention: "7d", // Kafka's default
     retentionBytes: "unlimited", // Kafka's default
-    terminationGrace: "300s", // ours: a broker moves its leaders away before it stops
-    startupBudget: "1h", // ours: the port opens only after log recovery (KAFKA-14658)
+    terminationGrace: "300s", // allows a broker to move its leaders before it stops
+    startupBudget: "1h", // the port opens only after log recovery (KAFKA-14658)
     load: null,
-    // Ours: less than half of a 1 Gbit/s link.
+    // We chose a throttle below half of a 1 Gbit/s link.
     rebalance: { throttle: "50Mi", timeout: "4h", onScaleUp: "spread", within: 10, schedule: null },
     diskGuard: { free: 5 },
     config: {},
@@ -149,62 +153,64 @@ const controllers = z.strictObject({
   mode: z
     .enum(["combined", "dedicated"])
     .meta({ description: "combined: brokers are the voters; dedicated: own pods" }),
-  joining: sharedByNodes(
+  joining: markSharedByNodes(
     z.boolean().optional().meta({
       description:
         "true in the up in which dedicated controllers take over from combined nodes; these lose the role by the next up, without it",
     }),
   ),
-  replicas: count.optional().meta({ description: "Voters in dedicated mode; odd; default 3, or 1 with one broker" }),
-  heap: heap.meta({ description: "Controller JVM heap, e.g. 512m" }),
+  replicas: countSchema
+    .optional()
+    .meta({ description: "Voters in dedicated mode; odd; default 3, or 1 with one broker" }),
+  heap: heapSizeSchema.meta({ description: "Controller JVM heap, e.g. 512m" }),
   jvmOptions: z.array(z.string()).meta({ description: "JVM flags of dedicated controllers, after the program's own" }),
-  resources,
-  storage: nodeStorage,
+  resources: resourcesSchema,
+  storage: nodeStorageSchema,
 });
 
-export const controllersSettings = section({
+export const controllersSettings = defineSettingsSection({
   key: "controllers",
   description: "KRaft controllers",
   schema: controllers,
   defaults: {
     mode: "dedicated",
-    // Ours: metadata of some thousand partitions fits many times over.
+    // Our choice. It is many times what the metadata of a few thousand partitions needs.
     heap: "512m",
     jvmOptions: [],
     resources: { requests: { cpu: "250m", memory: "1Gi" }, limits: { memory: "1Gi" } },
     storage: { class: null, data: "10Gi", logs: null },
   },
-  resolve: (own, { kafka: { replicas } }) => ({
-    ...own,
-    replicas: own.replicas ?? (own.mode === "combined" || replicas === 1 ? replicas : 3),
+  resolve: (values, { kafka: { replicas } }) => ({
+    ...values,
+    replicas: values.replicas ?? (values.mode === "combined" || replicas === 1 ? replicas : 3),
   }),
 });
 
-const listener = z.strictObject({ port: port.meta({ description: "TCP port, 1024 to 65535" }) });
-export const listeners = z.strictObject({
+const listener = z.strictObject({ port: unprivilegedPortSchema.meta({ description: "TCP port, 1024 to 65535" }) });
+export const listenersSchema = z.strictObject({
   client: listener.meta({ description: "Where applications connect; default 9092" }),
   replication: listener.meta({ description: "Between brokers; default 9091" }),
   controller: listener.meta({ description: "Between brokers and controllers; default 9093" }),
 });
 
-export const listenersSettings = section({
+export const listenersSettings = defineSettingsSection({
   key: "listeners",
   description: "Ports of the listeners",
-  schema: sharedByNodes(listeners),
+  schema: markSharedByNodes(listenersSchema),
   defaults: { client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } },
 });
 
-export const coordinationSettings = section({
+export const coordinationSettings = defineSettingsSection({
   key: "coordination",
   description: "Where cluster metadata lives, KRaft or ZooKeeper",
   schema: z.strictObject({
     mode: z
       .enum(["kraft", "zookeeper"])
       .meta({ description: "Where cluster metadata lives; ZooKeeper ends with Kafka 3.9" }),
-    // Nothing leads back from the last phase; of the others the preflight asks the brokers how far they are.
-    phase: sharedByNodes(
+    // The last phase cannot be rolled back. For the other phases, the preflight checks the brokers' progress.
+    phase: markSharedByNodes(
       z
-        .enum(PHASES)
+        .enum(MIGRATION_PHASES)
         .optional()
         .meta({ description: "Phase of the migration from ZooKeeper to KRaft; default zookeeper, the start" }),
       { only: '"kraft"' },
@@ -227,17 +233,17 @@ export const coordinationSettings = section({
   }),
   defaults: { mode: "kraft", quorum: null, emptyVoters: [] },
   // A KRaft cluster is at the end of the migration, a ZooKeeper cluster at its start.
-  resolve: (own) => ({ ...own, phase: own.phase ?? own.mode }),
+  resolve: (values) => ({ ...values, phase: values.phase ?? values.mode }),
 });
 
 const zoneName = z
   .string()
   .regex(/^[A-Za-z0-9._-]+$/, { error: 'expected the name of a zone such as "eu-central-1a"' });
 
-export const rackAwarenessSettings = section({
+export const rackAwarenessSettings = defineSettingsSection({
   key: "rackAwareness",
   description: "Replicas spread over zones by broker.rack",
-  schema: switchable({
+  schema: schemaWithEnabledFlag({
     zones: z.array(zoneName).meta({
       description:
         "Zones of the brokers by ordinal, in turn, for a cluster that lets no program read nodes; empty reads each node's",

@@ -1,39 +1,44 @@
-/** What the pod of a Kafka node and the sidecar in it agree on. */
-export const SIDECAR = {
-  /** HTTP; the kubelet asks it for readiness, the sidecars of peers for its state. */
+/** The ports, paths and environment variables that a Kafka pod's spec and its sidecar must agree on. */
+export const SIDECAR_CONTRACT = {
+  /** The HTTP port on which the kubelet checks readiness and other sidecars read this sidecar's state. */
   port: 9080,
-  /** HTTP on loopback alone: the hook before a stop asks it, and nobody from outside the pod can. */
+  /** The HTTP port for the preStop hook. It is bound to loopback, so it cannot be reached from outside the pod. */
   gatePort: 9081,
   paths: {
-    /** 200 when the node is ready, else 503; the body says why not. */
+    /** Returns 200 if the node is ready, or 503 with the reasons in the body. */
     ready: "/readyz",
-    /** Answers as soon as the node may stop. */
+    /** Responds as soon as the node may stop. */
     gate: "/gate",
-    /** What peers have to know before one of them stops, as JSON. */
+    /** Returns, as JSON, the state that peers check before they stop. */
     state: "/state",
     /** Always 200. */
     live: "/livez",
   },
-  /** Where the program is mounted, and its file. */
+  /** The folder where the sidecar program is mounted, followed by its file name. */
   folder: "/opt/sidecar",
   file: "sidecar.mjs",
-  /** Environment variable: seconds after which a stop is let through, safe or not. */
+  /** The environment variable with the number of seconds after which a stop is allowed even if it is unsafe. */
   gateSeconds: "GATE_SECONDS",
-  /** Environment variable: which keys of tokens to keep, as JSON; without it none. */
+  /** The environment variable with the token key sources as JSON. If it is unset, no keys are fetched. */
   tokenKeys: "TOKEN_KEYS",
-  /** Where it finds its own token, to ask the API server for keys. */
+  /** The folder with the ServiceAccount token that the sidecar uses to fetch keys from the API server. */
   access: "/run/secrets/kafka-platform/token-keys",
 } as const;
 
-/** How long a stop may wait for its turn: half of the time that the pod has, as the controlled shutdown needs the rest. */
-export function gateBudget(terminationGrace: number): number {
+/**
+ * Returns how long a stop may wait for its turn. This is half of the grace period, because the controlled shutdown
+ * needs the rest.
+ */
+export function stopGateTimeoutMs(terminationGrace: number): number {
   return terminationGrace / 2;
 }
 
-/** The gate finishes what it has begun when its time is up, and its answer should be the one that counts. */
-const LAST_ANSWER = 5_000;
+/**
+ * Extra time for the hook, so that the gate can finish its current check after its timeout and still make the decision.
+ */
+const GATE_RESPONSE_MARGIN_MS = 5_000;
 
-/** How long the hook waits for a gate that does not answer. */
-export function hookBudget(terminationGrace: number): number {
-  return gateBudget(terminationGrace) + LAST_ANSWER;
+/** Returns how long the preStop hook waits for a gate that does not respond. */
+export function preStopHookTimeoutMs(terminationGrace: number): number {
+  return stopGateTimeoutMs(terminationGrace) + GATE_RESPONSE_MARGIN_MS;
 }

@@ -1,46 +1,47 @@
 /**
- * What stands beside the server in every Kafka pod: it tells the kubelet when the node is ready and when it may stop. Its
- * program lies in a ConfigMap of a fixed name that changes in place: a new sidecar rolls no pod, it comes with the next start.
+ * The sidecar that runs in every Kafka pod and tells the kubelet when the node is ready and when it may stop. Its code
+ * is in a ConfigMap with a fixed name that is updated in place, so a new version restarts no pods and takes effect at
+ * the next start.
  */
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { FILES, NODE_PATHS } from "../../kafka/paths.ts";
-import { seconds } from "../shared/availability.ts";
+import { KAFKA_NODE_PATHS, NODE_CONFIG_FILES } from "../../kafka/paths.ts";
+import { toSecondsRoundedUp } from "../shared/availability.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { type ContainerResources, hardenedContainer } from "../shared/pod.ts";
-import { gateBudget, SIDECAR } from "./sidecarContract.ts";
+import { type ContainerResources, HARDENED_CONTAINER_SPEC } from "../shared/pod.ts";
+import { SIDECAR_CONTRACT, stopGateTimeoutMs } from "./sidecarContract.ts";
 
 export interface KafkaSidecarArgs {
   readonly namespace: pulumi.Input<string>;
   readonly labels: Labels;
   /** Name of the ConfigMap. */
   readonly name: string;
-  /** The bundled program: one JavaScript module, under the 1 MiB that a ConfigMap holds. */
+  /** The bundled program as a single JavaScript module. It must fit into the 1 MiB limit of a ConfigMap. */
   readonly code: string;
 }
 
-/** What a pod needs to run the sidecar. */
+/** The settings that a pod needs to run the sidecar. */
 export interface SidecarRuntime {
   /** ConfigMap that holds the program. */
   readonly configMap: string;
-  /** A Node image, e.g. `docker.io/library/node:24.21.0-bookworm-slim`; a change of it rolls the pods. */
+  /** A Node.js image, e.g. `docker.io/library/node:24.21.0-bookworm-slim`. Changing it restarts the pods. */
   readonly image: string;
   readonly resources: ContainerResources;
 }
 
 export const sidecarObjects = ({ name, labels, code }: Omit<KafkaSidecarArgs, "namespace">): PlatformObject[] => [
-  { kind: "ConfigMap", id: "program", name, labels, body: { data: { [SIDECAR.file]: code } } },
+  { kind: "ConfigMap", id: "program", name, labels, body: { data: { [SIDECAR_CONTRACT.file]: code } } },
 ];
 
 export const sidecarVolume = ({ configMap }: SidecarRuntime) => ({ name: "sidecar", configMap: { name: configMap } });
 
 /**
- * A container beside the server's. Not an init container that keeps running: the kubelet would start the server a look of a
- * second later, and every broker of a roll with it. It stays until the server has gone by itself.
- * @param terminationGrace milliseconds that the pod has to stop
- * @param mounts further ones, from which it reads how its server is logged in at
- * @param env further variables
+ * Returns the sidecar container, which keeps running until the server has exited. It is a regular container rather than
+ * a native sidecar, because the kubelet would otherwise start the server a second later on every restart.
+ * @param terminationGrace the pod's grace period in milliseconds
+ * @param mounts additional mounts, which contain the credentials for connecting to the server
+ * @param env additional environment variables
  */
 export function sidecarContainer(
   runtime: SidecarRuntime,
@@ -48,26 +49,33 @@ export function sidecarContainer(
   mounts: readonly types.input.core.v1.VolumeMount[] = [],
   env: readonly types.input.core.v1.EnvVar[] = [],
 ) {
-  const probe = { httpGet: { path: SIDECAR.paths.live, port: SIDECAR.port }, periodSeconds: 30, timeoutSeconds: 10 };
+  const probe = {
+    httpGet: { path: SIDECAR_CONTRACT.paths.live, port: SIDECAR_CONTRACT.port },
+    periodSeconds: 30,
+    timeoutSeconds: 10,
+  };
   return {
-    ...hardenedContainer,
+    ...HARDENED_CONTAINER_SPEC,
     name: "sidecar",
     image: runtime.image,
-    // A small young generation: what it keeps is little, and the rest would only wait to be collected.
+    // Use a small young generation, because the sidecar retains little and a larger one would only hold garbage.
     command: [
       "node",
       "--max-semi-space-size=1",
-      `${SIDECAR.folder}/${SIDECAR.file}`,
-      `${NODE_PATHS.rendered}/${FILES.properties}`,
+      `${SIDECAR_CONTRACT.folder}/${SIDECAR_CONTRACT.file}`,
+      `${KAFKA_NODE_PATHS.rendered}/${NODE_CONFIG_FILES.properties}`,
     ],
-    env: [{ name: SIDECAR.gateSeconds, value: String(seconds(gateBudget(terminationGrace))) }, ...env],
-    ports: [{ name: "http-sidecar", containerPort: SIDECAR.port }],
-    // One that hangs does not leave by itself, and need not be given the server's time.
+    env: [
+      { name: SIDECAR_CONTRACT.gateSeconds, value: String(toSecondsRoundedUp(stopGateTimeoutMs(terminationGrace))) },
+      ...env,
+    ],
+    ports: [{ name: "http-sidecar", containerPort: SIDECAR_CONTRACT.port }],
+    // A hung sidecar never exits by itself, so it does not need the server's long grace period.
     livenessProbe: { ...probe, failureThreshold: 4, terminationGracePeriodSeconds: 10 },
     resources: runtime.resources,
     volumeMounts: [
-      { name: "sidecar", mountPath: SIDECAR.folder, readOnly: true },
-      { name: "rendered", mountPath: NODE_PATHS.rendered, readOnly: true },
+      { name: "sidecar", mountPath: SIDECAR_CONTRACT.folder, readOnly: true },
+      { name: "rendered", mountPath: KAFKA_NODE_PATHS.rendered, readOnly: true },
       ...mounts,
     ],
   };

@@ -1,20 +1,25 @@
 /**
- * The keys of tokens in a node's pod: the sidecar keeps them in a volume that the server may only read. It alone has a token, by which
- * it asks the API server; a server that somebody broke into has none.
+ * The parts of a Kafka pod that provide the keys for verifying tokens. The sidecar writes the keys to a volume that is
+ * read-only for the server. Only the sidecar has a token for the API server, so a compromised Kafka server has none.
  */
 import { readFileSync } from "node:fs";
 import type { types } from "@pulumi/kubernetes";
-import { NODE_PATHS } from "../../kafka/paths.ts";
-import { type KeySources, keysFile, type TokenListener, VALIDATOR_JARS } from "../../kafka/security/tokens.ts";
-import { scratch } from "../shared/pod.ts";
-import { SIDECAR } from "./sidecarContract.ts";
+import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
+import {
+  TOKEN_VALIDATOR_JARS,
+  type TokenKeySources,
+  type TokenListener,
+  tokenKeysFilePath,
+} from "../../kafka/security/tokens.ts";
+import { emptyDirVolume } from "../shared/pod.ts";
+import { SIDECAR_CONTRACT } from "./sidecarContract.ts";
 
-interface TokenParts {
-  /** Of the server. */
+interface TokenPodParts {
+  /** The mounts of the Kafka container. */
   readonly mounts: readonly types.input.core.v1.VolumeMount[];
-  /** Of the server's JVM. */
+  /** The Java agents for the Kafka JVM. */
   readonly agents: readonly string[];
-  /** Files that it may read keys from. */
+  /** The files from which the server may read keys. */
   readonly files: readonly string[];
   readonly sidecar: {
     readonly mounts: readonly types.input.core.v1.VolumeMount[];
@@ -23,37 +28,39 @@ interface TokenParts {
   readonly volumes: readonly types.input.core.v1.Volume[];
 }
 
-const listenersOf = (sources: KeySources): TokenListener[] => Object.keys(sources) as TokenListener[];
+const tokenListeners = (sources: TokenKeySources): TokenListener[] => Object.keys(sources) as TokenListener[];
 
-const PROGRAMS: Readonly<Record<TokenListener, string>> = { client: "issuers.jar", external: "subjects.jar" };
+const JAR_FILES: Readonly<Record<TokenListener, string>> = { client: "issuers.jar", external: "subjects.jar" };
 
-/** What the server loads beside the image's own classes, as the part of its ConfigMap that is no text. */
-export function nodePrograms({ tokens }: { readonly tokens?: KeySources | undefined }) {
+/** Returns the token validator jars that the server loads, as the `binaryData` of its ConfigMap. */
+export function tokenValidatorJarData({ tokens }: { readonly tokens?: TokenKeySources | undefined }) {
   if (!tokens) return {};
-  const jar = (of: TokenListener) => readFileSync(new URL(`subjects/${PROGRAMS[of]}`, import.meta.url));
-  const files = listenersOf(tokens).map((of) => [VALIDATOR_JARS[of], jar(of).toString("base64")] as const);
+  const jar = (listener: TokenListener) => readFileSync(new URL(`subjects/${JAR_FILES[listener]}`, import.meta.url));
+  const files = tokenListeners(tokens).map(
+    (listener) => [TOKEN_VALIDATOR_JARS[listener], jar(listener).toString("base64")] as const,
+  );
   return { binaryData: Object.fromEntries(files) };
 }
 
-const KEYS = "token-keys";
-const ACCESS = "token-keys-access";
+const KEYS_VOLUME = "token-keys";
+const ACCESS_VOLUME = "token-keys-access";
 
-/** Parts of the pod; none where nobody logs in by a token. */
-export function tokenParts(sources: KeySources | undefined): TokenParts {
+/** Returns the additions to the pod, which are empty if token authentication is disabled. */
+export function tokenAuthPodParts(sources: TokenKeySources | undefined): TokenPodParts {
   if (!sources) return { mounts: [], agents: [], files: [], sidecar: { mounts: [], env: [] }, volumes: [] };
-  const keys = { name: KEYS, mountPath: NODE_PATHS.tokenKeys };
+  const keys = { name: KEYS_VOLUME, mountPath: KAFKA_NODE_PATHS.tokenKeys };
   return {
     mounts: [{ ...keys, readOnly: true }],
-    agents: listenersOf(sources).map((of) => `${NODE_PATHS.config}/${VALIDATOR_JARS[of]}`),
-    files: Object.keys(sources).map((listener) => keysFile(listener)),
+    agents: tokenListeners(sources).map((listener) => `${KAFKA_NODE_PATHS.config}/${TOKEN_VALIDATOR_JARS[listener]}`),
+    files: Object.keys(sources).map((listener) => tokenKeysFilePath(listener)),
     sidecar: {
-      mounts: [keys, { name: ACCESS, mountPath: SIDECAR.access, readOnly: true }],
-      env: [{ name: SIDECAR.tokenKeys, value: JSON.stringify(sources) }],
+      mounts: [keys, { name: ACCESS_VOLUME, mountPath: SIDECAR_CONTRACT.access, readOnly: true }],
+      env: [{ name: SIDECAR_CONTRACT.tokenKeys, value: JSON.stringify(sources) }],
     },
     volumes: [
-      scratch(KEYS, "4Mi"),
+      emptyDirVolume(KEYS_VOLUME, "4Mi"),
       {
-        name: ACCESS,
+        name: ACCESS_VOLUME,
         projected: {
           sources: [
             { serviceAccountToken: { path: "token", expirationSeconds: 3600 } },

@@ -1,10 +1,10 @@
 /**
- * Who has voted: pods that an `up` brought to its end, as a ConfigMap that they mount where it is there. A voter whose volume
- * is lost must not begin again unseen: two of three that do elect a log without anything in it. It comes after the first start
- * of those that it names, so that this one passes.
+ * A ConfigMap that records which pods have been voters in a completed deployment. Pods mount it if it exists. It stops
+ * a voter that lost its volume from silently starting empty, because two empty voters out of three would elect an empty
+ * log. It is created after the listed pods first start, so that their first start passes the check.
  */
 import type * as pulumi from "@pulumi/pulumi";
-import { FILES, MAY_BE_EMPTY } from "../../kafka/paths.ts";
+import { EMPTY_VOLUME_ALLOWED_MARKER, NODE_CONFIG_FILES } from "../../kafka/paths.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 
@@ -15,14 +15,17 @@ export interface KafkaVotersArgs {
   readonly name: string;
   /** Names of the pods. */
   readonly pods: readonly string[];
-  /** Those of them that may begin without what they had. */
+  /** The pods that are allowed to start with an empty volume. */
   readonly mayBeEmpty: readonly string[];
 }
 
-/** On what must not be there before the nodes have started: plain manifests would bring it at once. */
-export const AFTER_FIRST_START = "kafka-platform/after-first-start";
+/**
+ * Marks objects that must not exist before the nodes have started. Applying plain manifests would create them
+ * immediately.
+ */
+export const AFTER_FIRST_START_ANNOTATION = "kafka-platform/after-first-start";
 
-export const votersObjects = ({
+export const voterRecordObjects = ({
   labels,
   name,
   pods,
@@ -33,10 +36,12 @@ export const votersObjects = ({
     id: "voted",
     name,
     labels,
-    annotations: { [AFTER_FIRST_START]: "true" },
+    annotations: { [AFTER_FIRST_START_ANNOTATION]: "true" },
     body: {
       data: {
-        [FILES.voted]: pods.map((pod) => (mayBeEmpty.includes(pod) ? `${pod} ${MAY_BE_EMPTY}\n` : `${pod}\n`)).join(""),
+        [NODE_CONFIG_FILES.voted]: pods
+          .map((pod) => (mayBeEmpty.includes(pod) ? `${pod} ${EMPTY_VOLUME_ALLOWED_MARKER}\n` : `${pod}\n`))
+          .join(""),
       },
     },
   },

@@ -1,16 +1,20 @@
-import { type CoordinationInput, phaseFacts } from "../../kafka/coordination.ts";
-import { firstPods, type QuorumInput, voters } from "../../kafka/quorum.ts";
-import { type EnsembleInput, members } from "../zookeeper/zookeeper.ts";
+import { type CoordinationSettingsView, migrationPhaseLayout } from "../../kafka/coordination.ts";
+import { listQuorumVoters, listVoterCandidates, type QuorumSettingsView } from "../../kafka/quorum.ts";
+import { type ZooKeeperInput, zookeeperMembers } from "../zookeeper/zookeeper.ts";
 
-/** Pods that vote: on metadata, or in a ZooKeeper ensemble. Controllers that wait for a migration keep nothing yet. */
-export function votingPods(
-  input: QuorumInput &
-    EnsembleInput & { readonly names: QuorumInput["names"]; readonly coordination: CoordinationInput },
+/**
+ * Returns the pods that vote in the metadata quorum or the ZooKeeper ensemble. Controllers that are waiting for a
+ * migration are excluded, because they store nothing yet.
+ */
+export function voterPodNames(
+  input: QuorumSettingsView &
+    ZooKeeperInput & { readonly names: QuorumSettingsView["names"]; readonly coordination: CoordinationSettingsView },
 ): string[] {
-  const { ensemble, controllers } = phaseFacts(input.coordination);
+  const { ensemble, controllers } = migrationPhaseLayout(input.coordination);
   const onQuorum = controllers === "kraft" || controllers === "kraft-dual-write";
-  const brokers = input.controllers.joining === true ? firstPods(input, input.kafka.replicas, false) : [];
-  return [...(ensemble ? members(input) : []), ...(onQuorum ? [...brokers, ...voters(input)] : [])].map(
-    ({ pod }) => pod,
-  );
+  const brokers = input.controllers.joining === true ? listVoterCandidates(input, input.kafka.replicas, false) : [];
+  return [
+    ...(ensemble ? zookeeperMembers(input) : []),
+    ...(onQuorum ? [...brokers, ...listQuorumVoters(input)] : []),
+  ].map(({ pod }) => pod);
 }

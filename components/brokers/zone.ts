@@ -1,42 +1,44 @@
-/** What lets a broker know the zone of its node: a container that runs first, its token, and the right to read nodes. */
+/**
+ * Lets a broker find the zone of its Kubernetes node, using an init container, a token and permission to read nodes.
+ */
 
 import type { types } from "@pulumi/kubernetes";
-import { NODE_PATHS } from "../../kafka/paths.ts";
+import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
+import { deferred, NAMESPACE_KEY } from "../shared/deferred.ts";
 import type { Labels } from "../shared/labels.ts";
-import { learned, NAMESPACE } from "../shared/learned.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { type ContainerResources, hardenedContainer } from "../shared/pod.ts";
-import { ZONE_ACCESS, zoneCommand } from "./start/zone.ts";
+import { type ContainerResources, HARDENED_CONTAINER_SPEC } from "../shared/pod.ts";
+import { ZONE_TOKEN_DIR, zoneLookupCommand } from "./start/zone.ts";
 
-/** The program that asks: any Node image will do. */
-export interface ZoneReader {
+/** The image and resources of the container that reads the zone. Any Node.js image works. */
+export interface ZoneReaderOptions {
   readonly image: string;
   readonly resources: ContainerResources;
 }
 
-const TOKEN = "node-access";
-/** The shortest life that Kubernetes gives to a token; the container needs seconds. */
+const TOKEN_VOLUME = "node-access";
+/** The shortest token lifetime that Kubernetes allows. The container needs only seconds. */
 const TOKEN_SECONDS = 600;
 
-export function zoneContainer(reader: ZoneReader): types.input.core.v1.Container {
+export function zoneInitContainer(reader: ZoneReaderOptions): types.input.core.v1.Container {
   return {
-    ...hardenedContainer,
+    ...HARDENED_CONTAINER_SPEC,
     name: "zone",
     image: reader.image,
-    command: zoneCommand(),
+    command: zoneLookupCommand(),
     env: [{ name: "NODE_NAME", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } }],
     resources: reader.resources,
     volumeMounts: [
-      { name: "config", mountPath: NODE_PATHS.config, readOnly: true },
-      { name: "rendered", mountPath: NODE_PATHS.rendered },
-      { name: TOKEN, mountPath: ZONE_ACCESS, readOnly: true },
+      { name: "config", mountPath: KAFKA_NODE_PATHS.config, readOnly: true },
+      { name: "rendered", mountPath: KAFKA_NODE_PATHS.rendered },
+      { name: TOKEN_VOLUME, mountPath: ZONE_TOKEN_DIR, readOnly: true },
     ],
   };
 }
 
-/** Mounted by {@link zoneContainer} alone. */
-export const zoneVolume: types.input.core.v1.Volume = {
-  name: TOKEN,
+/** The token volume, which only {@link zoneInitContainer} mounts. */
+export const zoneTokenVolume: types.input.core.v1.Volume = {
+  name: TOKEN_VOLUME,
   projected: {
     sources: [
       { serviceAccountToken: { path: "token", expirationSeconds: TOKEN_SECONDS } },
@@ -46,10 +48,11 @@ export const zoneVolume: types.input.core.v1.Volume = {
 };
 
 /**
- * Lets one ServiceAccount read nodes, and nothing else: nodes belong to no namespace, so this takes rights of the cluster.
- * @param namespace part of the names of both objects, which every namespace of the cluster shares
+ * Allows a ServiceAccount to read Kubernetes nodes and nothing else. This needs a ClusterRole, because nodes are not
+ * namespaced.
+ * @param namespace included in both object names, because these names are cluster-wide
  */
-export function zoneAccess(namespace: string, serviceAccount: string, labels: Labels): PlatformObject[] {
+export function zoneRbacObjects(namespace: string, serviceAccount: string, labels: Labels): PlatformObject[] {
   const name = `${namespace}-${serviceAccount}-zone`;
   return [
     {
@@ -66,7 +69,7 @@ export function zoneAccess(namespace: string, serviceAccount: string, labels: La
       labels,
       body: {
         roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "ClusterRole", name },
-        subjects: [{ kind: "ServiceAccount", name: serviceAccount, namespace: learned(NAMESPACE) }],
+        subjects: [{ kind: "ServiceAccount", name: serviceAccount, namespace: deferred(NAMESPACE_KEY) }],
       },
       after: ["zone-role"],
     },

@@ -1,21 +1,25 @@
 /**
- * Authorities of the stack's own, a generation each, and how one takes over from the one before: first everybody trusts both,
- * then the new one signs, then the old one is trusted no more. Nobody meets a certificate that it does not trust.
+ * Rotates the cluster CA from one generation to the next. First both CAs are trusted, then the new CA signs, and
+ * finally the old CA is no longer trusted. No client or node ever sees a certificate that it does not trust.
  */
 import * as rotation from "../../kafka/security/rotation.ts";
 
 export { generationSuffix } from "../../kafka/security/rotation.ts";
 
-/** done: there is one; trust: the one before still signs; sign: this one signs, the one before is still trusted. */
-export const ROTATIONS = ["done", "trust", "sign"] as const;
-export type Rotation = (typeof ROTATIONS)[number];
-export type CaRotation = rotation.Rollover<"sign">;
+/**
+ * In `done` there is one CA. In `trust` both are trusted and the old CA signs. In `sign` both are trusted and the new
+ * CA signs.
+ */
+export const CA_ROTATION_PHASES = ["done", "trust", "sign"] as const;
+export type CaRotationPhase = (typeof CA_ROTATION_PHASES)[number];
+export type CaRotation = rotation.RotationState<"sign">;
 
-/** Generations whose certificates are trusted, the newest first. */
-export const trustedCas: (authority: CaRotation) => number[] = rotation.acceptedGenerations;
+/** Returns the trusted CA generations, newest first. */
+export const trustedCaGenerations: (caRotation: CaRotation) => number[] = rotation.acceptedGenerations;
 
-/** The generation that signs certificates of nodes. */
-export const signingCa: (authority: CaRotation) => number = rotation.activeGeneration;
+/** Returns the CA generation that signs the nodes' certificates. */
+export const signingCaGeneration: (caRotation: CaRotation) => number = rotation.activeGeneration;
 
-/** What may follow, the way forward first. */
-export const nextStates = (authority: CaRotation): readonly CaRotation[] => rotation.nextStates(authority, "sign");
+/** Returns the states that may follow, starting with the state that advances the rotation. */
+export const nextCaRotationStates = (caRotation: CaRotation): readonly CaRotation[] =>
+  rotation.nextRotationStates(caRotation, "sign");

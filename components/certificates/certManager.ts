@@ -1,11 +1,11 @@
 /**
- * cert-manager itself, for a cluster that has none: a release of its chart, once a cluster and with rights in all of it. It
- * needs the plugin `kubernetes-cert-manager` and the chart's registry.
+ * Installs cert-manager from its Helm chart, for Kubernetes clusters that lack it. It is installed once per cluster and
+ * has cluster-wide permissions. It needs the `kubernetes-cert-manager` plugin and access to the chart's registry.
  */
 import * as certManager from "@pulumi/kubernetes-cert-manager";
 import * as pulumi from "@pulumi/pulumi";
 
-/** Where it runs; cert-manager's own default. */
+/** cert-manager's default namespace. */
 const NAMESPACE = "cert-manager";
 
 export class KafkaCertManager extends pulumi.ComponentResource {
@@ -14,7 +14,7 @@ export class KafkaCertManager extends pulumi.ComponentResource {
     new certManager.CertManager(
       `${name}-release`,
       { installCRDs: true, helmOptions: { namespace: NAMESPACE, createNamespace: true } },
-      // Without it no certificate is renewed any more, and with its resources go everybody's certificates.
+      // Removing cert-manager stops all renewals, and removing its CRDs deletes every Certificate in the cluster.
       { parent: this, protect: args.deletionProtection },
     );
     this.registerOutputs({ namespace: NAMESPACE });

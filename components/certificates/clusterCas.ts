@@ -1,79 +1,83 @@
-/** Authorities of a stack's own, as cert-manager's objects (cert-manager.io/docs/configuration/ca). */
+/** Builds the stack's cluster CAs as cert-manager objects (cert-manager.io/docs/configuration/ca). */
 
 import type { Labels } from "../shared/labels.ts";
-import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
-import { type CaRotation, generationSuffix, signingCa, trustedCas } from "./caRotation.ts";
+import type { KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
+import { type CaRotation, generationSuffix, signingCaGeneration, trustedCaGenerations } from "./caRotation.ts";
 
 export interface IssuerRef {
   readonly name: string;
-  /** `Issuer` or `ClusterIssuer`; another one where a group has it. */
+  /** `Issuer`, `ClusterIssuer`, or a kind from another API group. */
   readonly kind: string;
   /** Default `cert-manager.io`. */
   readonly group?: string | undefined;
 }
 
-/** Longer than any client keeps a trust store without looking at it. */
+/** Ten years, which is longer than any client keeps a trust store without updating it. */
 const CA_DURATION = "87600h";
 const CA_RENEW_BEFORE = "8760h";
-/** Shorter than the time in which an authority's old and new certificate hold both. */
+/** This is shorter than the overlap in which a CA's old and new certificates are both valid. */
 const ANCHOR_DURATION = "4380h";
 
-/** A certificate is there once cert-manager has issued it. */
-export const READY = { annotations: { "pulumi.com/waitFor": "condition=Ready" } } as const;
+/** Makes Pulumi wait until cert-manager has issued the certificate. */
+export const WAIT_FOR_READY = { annotations: { "pulumi.com/waitFor": "condition=Ready" } } as const;
 
-export const certManagerObject = (kind: string, named: Named, spec: object): ObjectOf<"CustomResource"> => ({
+export const certManagerObject = (
+  kind: string,
+  identity: ObjectIdentity,
+  spec: object,
+): KubernetesObjectSpec<"CustomResource"> => ({
   kind: "CustomResource",
-  ...named,
+  ...identity,
   body: { apiVersion: "cert-manager.io/v1", kind, spec },
 });
-type Named = Omit<ObjectOf<"CustomResource">, "kind" | "body">;
+type ObjectIdentity = Omit<KubernetesObjectSpec<"CustomResource">, "kind" | "body">;
 
-/** Certificate of an authority that signs, by what has one in its Secret. */
-export interface Anchor {
-  /** End of the names of what belongs to its generation. */
+/** A Certificate whose Secret contains the certificate of the CA that signed it. */
+export interface CaCertificateSource {
+  /** The name suffix of the objects of this CA generation. */
   readonly suffix: string;
   readonly secret: string;
-  /** Id of the Certificate. */
+  /** The object id of the Certificate. */
   readonly by: string;
 }
 
-export interface OwnAuthorities {
+export interface ClusterCaObjects {
   readonly objects: readonly PlatformObject[];
   readonly issuer: IssuerRef;
-  /** For each that is trusted, the newest first: the Certificate whose Secret has the authority's certificate. */
-  readonly anchors: readonly Anchor[];
+  /** For each trusted CA, newest first, the Certificate whose Secret contains that CA's certificate. */
+  readonly anchors: readonly CaCertificateSource[];
 }
 
 /**
- * A self-signed certificate of an authority and an issuer that signs with it, for each generation that is trusted.
- * @param prefix names of the objects begin with it
+ * Returns a self-signed CA certificate and an Issuer for each trusted generation.
+ * @param prefix the prefix of the object names
  */
-export function clusterCas(
+export function clusterCaObjects(
   prefix: string,
   labels: Labels,
-  authority: CaRotation,
+  caRotation: CaRotation,
   deletionProtection: boolean,
-): OwnAuthorities {
+): ClusterCaObjects {
   const root = `${prefix}-root`;
-  const named = (generation: number) => `${prefix}-ca${generationSuffix(generation)}`;
-  const generations = trustedCas(authority).map((generation) => {
-    const [ca, suffix] = [named(generation), generationSuffix(generation)];
-    const signs = generation === signingCa(authority);
-    // The program reads the authority's certificate from a Secret, and with it what else is there: not the authority's key, nor
-    // one that opens anything, but that of a certificate which no listener and no client takes.
+  const caName = (generation: number) => `${prefix}-ca${generationSuffix(generation)}`;
+  const generations = trustedCaGenerations(caRotation).map((generation) => {
+    const [ca, suffix] = [caName(generation), generationSuffix(generation)];
+    const signs = generation === signingCaGeneration(caRotation);
+    // Reading the CA certificate from a Secret also reads the private key in that Secret. So the program reads an
+    // anchor certificate, which no listener or client accepts, rather than the Secret with the CA's key.
     const anchor = { suffix, secret: `${ca}-anchor`, by: `anchor${suffix}` };
     const objects = [
       certManagerObject(
         "Certificate",
-        // The one that signs no more, or not yet, can go.
-        { id: `ca${suffix}`, name: ca, labels, ...READY, options: { protect: deletionProtection && signs } },
+        // Only the signing CA is protected from deletion.
+        { id: `ca${suffix}`, name: ca, labels, ...WAIT_FOR_READY, options: { protect: deletionProtection && signs } },
         {
           isCA: true,
           secretName: ca,
           commonName: ca,
           duration: CA_DURATION,
           renewBefore: CA_RENEW_BEFORE,
-          // The same key when it is renewed: what clients trust goes on to hold.
+          // Keep the key on renewal, so that the clients' trust stores stay valid.
           privateKey: { algorithm: "ECDSA", size: 256, rotationPolicy: "Never" },
           issuerRef: { group: "cert-manager.io", kind: "Issuer", name: root },
         },
@@ -81,7 +85,7 @@ export function clusterCas(
       certManagerObject("Issuer", { id: `issuer${suffix}`, name: ca, labels }, { ca: { secretName: ca } }),
       certManagerObject(
         "Certificate",
-        { id: anchor.by, name: anchor.secret, labels, ...READY, after: [`issuer${suffix}`] },
+        { id: anchor.by, name: anchor.secret, labels, ...WAIT_FOR_READY, after: [`issuer${suffix}`] },
         {
           secretName: anchor.secret,
           commonName: anchor.secret,
@@ -99,7 +103,7 @@ export function clusterCas(
       certManagerObject("Issuer", { id: "root", name: root, labels }, { selfSigned: {} }),
       ...generations.flatMap(({ objects }) => objects),
     ],
-    issuer: { kind: "Issuer", name: named(signingCa(authority)) },
+    issuer: { kind: "Issuer", name: caName(signingCaGeneration(caRotation)) },
     anchors: generations.map(({ anchor }) => anchor),
   };
 }

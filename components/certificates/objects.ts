@@ -1,30 +1,30 @@
 /**
- * Certificates of the nodes, by cert-manager (cert-manager.io/docs/reference/api-docs): an authority of the stack's own, or an
- * issuer that is there. cert-manager renews them; who reads their files sees the new ones.
+ * Builds the Kafka nodes' certificates with cert-manager (cert-manager.io/docs/reference/api-docs), signed by the
+ * cluster CA or by an existing issuer. cert-manager renews the certificates and updates their mounted files.
  */
 
 import type * as pulumi from "@pulumi/pulumi";
-import { NODE_COMMON_NAME, TLS_FILES } from "../../kafka/security/tls.ts";
-import { javaTrustStore } from "../../kafka/security/trustStore.ts";
+import { NODE_CERTIFICATE_COMMON_NAME, TLS_FILES } from "../../kafka/security/tls.ts";
+import { buildJavaTrustStore } from "../../kafka/security/trustStore.ts";
 import { ipVersion } from "../../kafka/values/ipVersion.ts";
+import { deferred, deriveString, type StringInput } from "../shared/deferred.ts";
 import type { Labels } from "../shared/labels.ts";
-import { learned, type Text, textOf } from "../shared/learned.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { type CaRotation, generationSuffix, signingCa, trustedCas } from "./caRotation.ts";
-import { certManagerObject, clusterCas, type IssuerRef, READY } from "./clusterCas.ts";
+import { type CaRotation, generationSuffix, signingCaGeneration, trustedCaGenerations } from "./caRotation.ts";
+import { certManagerObject, clusterCaObjects, type IssuerRef, WAIT_FOR_READY } from "./clusterCas.ts";
 
-/** Who issues. */
-export interface IssuerChoice {
-  /** Null for an authority of the stack's own. */
+/** Selects the issuer of the nodes' certificates. */
+export interface IssuerSettings {
+  /** An existing issuer, or null to use the cluster CA. */
   readonly issuer: IssuerRef | null;
-  /** Which one of the stack's own. */
+  /** The generation and rotation phase of the cluster CA. */
   readonly authority: CaRotation;
 }
 
-export interface KafkaCertificatesArgs extends IssuerChoice {
+export interface KafkaCertificatesArgs extends IssuerSettings {
   readonly namespace: pulumi.Input<string>;
   readonly labels: Labels;
-  /** Names of the authority's objects begin with it. */
+  /** The name prefix of the CA's objects. */
   readonly prefix: string;
   /** Whether nodes get a Java key store too. */
   readonly jks: boolean;
@@ -32,92 +32,98 @@ export interface KafkaCertificatesArgs extends IssuerChoice {
   readonly duration: number;
   /** How long before its expiry it is renewed, in milliseconds. */
   readonly renewBefore: number;
-  /** Set of nodes → the names that its certificate is for. */
+  /** The DNS names and addresses to certify, for each set of nodes. */
   readonly sets: Readonly<Record<string, readonly string[]>>;
-  /** Refuse to delete the authority. */
+  /** Protects the CA from being deleted. */
   readonly deletionProtection: boolean;
 }
 
-/** Where the nodes of a set find their certificate and those that they trust. */
-export interface NodeCertificate {
+/** The names of the objects that contain a node set's certificate and its trusted CAs. */
+export interface NodeCertificateRefs {
   readonly secret: string;
-  /** ConfigMap with the authorities; undefined where the Secret has the only one. */
+  /** The ConfigMap with the trusted CAs, or undefined if the Secret contains the only CA. */
   readonly trust?: string | undefined;
-  /** Secret with the certificate of the external listener; undefined where it serves that of `secret`. */
+  /** The Secret with the external listener's certificate, or undefined if that listener uses `secret`. */
   readonly outside?: string | undefined;
 }
 
-/** Names of a set's objects; plain, so that they can be part of a pod template, which changes when another authority comes in. */
-export function nodeCertificate(set: string, prefix: string, choice: IssuerChoice): NodeCertificate {
+/**
+ * Returns the object names as plain strings for use in a pod template. The names change when a new CA is introduced,
+ * and so does the template.
+ */
+export function nodeCertificateRefs(set: string, prefix: string, choice: IssuerSettings): NodeCertificateRefs {
   const certificate = `${set}-certificate`;
   if (choice.issuer !== null) return { secret: certificate };
   const { authority } = choice;
   return {
-    secret: `${certificate}${generationSuffix(signingCa(authority))}`,
-    trust: `${prefix}-trust-${trustedCas(authority).join("-")}`,
+    secret: `${certificate}${generationSuffix(signingCaGeneration(authority))}`,
+    trust: `${prefix}-trust-${trustedCaGenerations(authority).join("-")}`,
   };
 }
 
 const [MINUTE, HOUR] = [60_000, 3_600_000];
 const goDuration = (ms: number): string => (ms % HOUR === 0 ? `${ms / HOUR}h` : `${Math.round(ms / MINUTE)}m`);
 
-/** A new key each time, in one file with its certificate. Kafka reads PKCS #8, and our cipher suites of TLS 1.2 need ECDSA. */
-export const KEY_PAIR = {
+/**
+ * Generates a new key on each renewal and stores it in one file with the certificate. Kafka needs PKCS #8, and our TLS
+ * 1.2 cipher suites need ECDSA.
+ */
+export const CERTIFICATE_KEY_SPEC = {
   privateKey: { algorithm: "ECDSA", size: 256, encoding: "PKCS8", rotationPolicy: "Always" },
   additionalOutputFormats: [{ type: "CombinedPEM" }],
 } as const;
 
-/** What a Java client trusts, where it takes no PEM. */
-export interface TrustStore {
+/** The trust store for Java clients that do not support PEM. */
+export interface JavaTrustStoreData {
   /** The file, in base64. */
-  readonly jks: Text;
-  readonly password: Text;
+  readonly jks: StringInput;
+  readonly password: StringInput;
 }
 
-/** Key of the Secret that holds the password of the nodes' stores. */
-const STORE_PASSWORD = "password";
+/** The Secret key that contains the password of the nodes' key stores. */
+const STORE_PASSWORD_KEY = "password";
 
-/** Clients look for an address among the addresses of a certificate alone. */
+/** Separates IP addresses from DNS names, because clients match an address only against a certificate's IP entries. */
 function alternativeNames(names: readonly string[]) {
   const ipAddresses = names.filter((name) => ipVersion(name) !== 0);
   const dnsNames = names.filter((name) => ipVersion(name) === 0);
   return { dnsNames, ...(ipAddresses.length === 0 ? {} : { ipAddresses }) };
 }
 
-export interface Certificates {
+export interface CertificateResources {
   readonly objects: readonly PlatformObject[];
-  /** Certificates of the authorities that are trusted, in PEM. Empty where an issuer tells none, as public ones do. */
-  readonly ca: Text;
-  /** The same as a Java key store. */
-  readonly truststore: TrustStore;
+  /** The trusted CA certificates in PEM format. Empty if the issuer provides none, as is usual for public issuers. */
+  readonly ca: StringInput;
+  /** The trusted CA certificates as a Java key store. */
+  readonly truststore: JavaTrustStoreData;
 }
 
-/** @param component its name, with which those of its values begin */
-export function certificatesObjects(
+/** @param component the component's name, which is the prefix of its deferred values */
+export function certificateResources(
   args: Omit<KafkaCertificatesArgs, "namespace">,
   component = "certificates",
-): Certificates {
+): CertificateResources {
   const { prefix, labels, authority, issuer, jks, sets, deletionProtection } = args;
-  const own = issuer === null ? clusterCas(prefix, labels, authority, deletionProtection) : undefined;
-  const issuerRef = { group: "cert-manager.io", ...(own?.issuer ?? issuer) };
-  const suffix = own ? generationSuffix(signingCa(authority)) : "";
+  const clusterCa = issuer === null ? clusterCaObjects(prefix, labels, authority, deletionProtection) : undefined;
+  const issuerRef = { group: "cert-manager.io", ...(clusterCa?.issuer ?? issuer) };
+  const suffix = clusterCa ? generationSuffix(signingCaGeneration(authority)) : "";
   const stores = `${prefix}-stores`;
   const leaves = Object.entries(sets).map(([set, names]) => {
-    const { secret } = nodeCertificate(set, prefix, args);
+    const { secret } = nodeCertificateRefs(set, prefix, args);
     const id = `${set}${suffix}`;
     const certificate = certManagerObject(
       "Certificate",
-      { id, name: secret, labels, ...READY },
+      { id, name: secret, labels, ...WAIT_FOR_READY },
       {
         secretName: secret,
-        commonName: NODE_COMMON_NAME,
+        commonName: NODE_CERTIFICATE_COMMON_NAME,
         ...alternativeNames(names),
         duration: goDuration(args.duration),
         renewBefore: goDuration(args.renewBefore),
-        ...KEY_PAIR,
+        ...CERTIFICATE_KEY_SPEC,
         usages: ["digital signature", "server auth", "client auth"],
         ...(jks
-          ? { keystores: { jks: { create: true, passwordSecretRef: { name: stores, key: STORE_PASSWORD } } } }
+          ? { keystores: { jks: { create: true, passwordSecretRef: { name: stores, key: STORE_PASSWORD_KEY } } } }
           : {}),
         issuerRef,
       },
@@ -126,18 +132,18 @@ export function certificatesObjects(
   });
   const [first] = leaves;
   if (!first) throw new Error("expected a set of nodes to issue a certificate for");
-  const anchors = own?.anchors ?? [first.anchor];
+  const anchors = clusterCa?.anchors ?? [first.anchor];
   const issued = anchors.map(({ suffix: of, ...anchor }) => ({ id: `issued${of}`, key: TLS_FILES.ca, ...anchor }));
-  const ca = textOf(
-    issued.map(({ id }) => learned(`${component}-${id}`)),
+  const ca = deriveString(
+    issued.map(({ id }) => deferred(`${component}-${id}`)),
     (...certificates) => certificates.join(""),
   );
-  // Not that of the nodes' stores, which hold keys: every user gets this one.
-  const opens = learned(`${component}-truststore-password`);
+  // This differs from the password of the nodes' key stores, because every user receives it.
+  const truststorePassword = deferred(`${component}-truststore-password`);
   return {
     objects: [
-      ...(own?.objects ?? []),
-      // Secret with the password of the nodes' stores, which keeps a key that is beside it anyway: Java wants one.
+      ...(clusterCa?.objects ?? []),
+      // Java requires a key store password, although the unencrypted key is stored next to the key store anyway.
       ...(jks
         ? [
             { kind: "Password", id: "stores-password" } as const,
@@ -146,20 +152,20 @@ export function certificatesObjects(
               id: "stores" as const,
               name: stores,
               labels,
-              body: { stringData: { [STORE_PASSWORD]: learned("stores-password") } },
+              body: { stringData: { [STORE_PASSWORD_KEY]: deferred("stores-password") } },
             },
           ]
         : []),
       ...leaves.map(({ certificate }) => certificate),
-      ...issued.map((one) => ({ kind: "Issued", ...one }) as const),
-      // What nodes trust: the Secret of a node's certificate has the authority that signed it, and no other.
-      ...(own
+      ...issued.map((entry) => ({ kind: "Issued", ...entry }) as const),
+      // The nodes need a separate trust bundle, because a certificate's Secret contains only the CA that signed it.
+      ...(clusterCa
         ? [
             {
               kind: "ConfigMap" as const,
-              id: `trust-${trustedCas(authority).join("-")}`,
+              id: `trust-${trustedCaGenerations(authority).join("-")}`,
               labels,
-              name: nodeCertificate("", prefix, args).trust ?? "",
+              name: nodeCertificateRefs("", prefix, args).trust ?? "",
               body: { data: { [TLS_FILES.ca]: ca } },
             },
           ]
@@ -168,8 +174,10 @@ export function certificatesObjects(
     ],
     ca,
     truststore: {
-      jks: textOf([ca, opens], (pem = "", key = "") => javaTrustStore(pem, key).toString("base64")),
-      password: opens,
+      jks: deriveString([ca, truststorePassword], (pem = "", key = "") =>
+        buildJavaTrustStore(pem, key).toString("base64"),
+      ),
+      password: truststorePassword,
     },
   };
 }

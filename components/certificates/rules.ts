@@ -1,23 +1,33 @@
-/** Certificates: times that leave one to renew them in, and an authority that can be told from the one before. */
-import { ERROR, type Rule } from "../rule.ts";
-import type { Finding } from "../shared/settings/problem.ts";
+/**
+ * Rules for certificates. They check that lifetimes leave time for renewal, and that the issuer and CA rotation are
+ * valid.
+ */
+import { ALWAYS_ERROR, type SettingsRule } from "../rule.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
 import type { IssuerRef } from "./clusterCas.ts";
 
 const [MINUTE, HOUR] = [60_000, 3_600_000];
-const OWN_GROUP = "cert-manager.io";
-const OWN_KINDS: readonly string[] = ["Issuer", "ClusterIssuer"];
+const CERT_MANAGER_GROUP = "cert-manager.io";
+const CERT_MANAGER_KINDS: readonly string[] = ["Issuer", "ClusterIssuer"];
 const minutes = (ms: number): string => `${Math.floor(ms / MINUTE)}m`;
 
-function unknownKind(path: string, issuer: IssuerRef | null): Finding[] {
-  if (issuer === null || (issuer.group ?? OWN_GROUP) !== OWN_GROUP || OWN_KINDS.includes(issuer.kind)) return [];
+function unknownKind(path: string, issuer: IssuerRef | null): RuleFinding[] {
+  if (
+    issuer === null ||
+    (issuer.group ?? CERT_MANAGER_GROUP) !== CERT_MANAGER_GROUP ||
+    CERT_MANAGER_KINDS.includes(issuer.kind)
+  )
+    return [];
   const remedy = `correct it, or set ${path}.group to the API group that has the kind`;
-  return [{ path: `${path}.kind`, found: JSON.stringify(issuer.kind), expected: OWN_KINDS.join(" or "), remedy }];
+  return [
+    { path: `${path}.kind`, found: JSON.stringify(issuer.kind), expected: CERT_MANAGER_KINDS.join(" or "), remedy },
+  ];
 }
 
-export const CERTIFICATE_RULES: readonly Rule[] = [
+export const CERTIFICATE_RULES: readonly SettingsRule[] = [
   {
     id: "certificate-times",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Certificates are valid for at least an hour, and are renewed before they expire, but not immediately.",
     check: ({ certificates: { duration: valid, renewBefore } }) => {
@@ -38,7 +48,7 @@ export const CERTIFICATE_RULES: readonly Rule[] = [
   },
   {
     id: "issuer-kind-unknown",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "An issuer is of a kind that cert-manager has, or of an API group that is named.",
     check: ({ certificates, externalAccess }) => [
@@ -48,7 +58,7 @@ export const CERTIFICATE_RULES: readonly Rule[] = [
   },
   {
     id: "authority-needless",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Only the cluster CA can be replaced in steps, and the first generation has no predecessor.",
     check: ({ certificates: { issuer, authority } }) => {

@@ -1,10 +1,10 @@
-/** The part of the schema that describes the certificates of scram-tls, and who issues them. */
+/** The settings for the certificates that `scram-tls` uses, and for their issuer. */
 
 import * as z from "zod";
-import { section } from "../shared/settings/section.ts";
-import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
-import { duration } from "../shared/settings/values.ts";
-import { ROTATIONS } from "./caRotation.ts";
+import { defineSettingsSection } from "../shared/settings/section.ts";
+import { markSharedByNodes } from "../shared/settings/sharedByNodes.ts";
+import { durationSchema } from "../shared/settings/values.ts";
+import { CA_ROTATION_PHASES } from "./caRotation.ts";
 
 const issuer = z.strictObject({
   name: z.string().meta({ description: "Name of an issuer that exists" }),
@@ -14,19 +14,19 @@ const issuer = z.strictObject({
   group: z.string().optional().meta({ description: "API group of an external issuer; default cert-manager.io" }),
 });
 
-export const certificatesSettings = section({
+export const certificatesSettings = defineSettingsSection({
   key: "certificates",
   description: "Certificates of scram-tls",
   schema: z.strictObject({
     certManager: z.enum(["present", "install"]).meta({
       description: "present: the cluster has cert-manager; install: this stack installs it for the whole cluster",
     }),
-    issuer: sharedByNodes(
+    issuer: markSharedByNodes(
       issuer.nullable().meta({
         description: "cert-manager issuer of the nodes' certificates; null creates a cluster CA",
       }),
     ),
-    authority: sharedByNodes(
+    authority: markSharedByNodes(
       z
         .strictObject({
           generation: z
@@ -34,7 +34,7 @@ export const certificatesSettings = section({
             .int()
             .min(1)
             .meta({ description: "Number of the cluster CA; a new number creates a new one" }),
-          rotation: z.enum(ROTATIONS).meta({
+          rotation: z.enum(CA_ROTATION_PHASES).meta({
             description:
               "trust: the former CA is trusted too, and still signs; sign: this one signs; done: the former one is no longer trusted",
           }),
@@ -44,15 +44,15 @@ export const certificatesSettings = section({
     jks: z.boolean().meta({
       description: "Adds a Java key store to the Secrets of the nodes",
     }),
-    duration: duration.meta({ description: "How long a node's certificate is valid" }),
-    renewBefore: duration.meta({ description: "How long before its expiry it is renewed" }),
+    duration: durationSchema.meta({ description: "How long a node's certificate is valid" }),
+    renewBefore: durationSchema.meta({ description: "How long before its expiry it is renewed" }),
   }),
   defaults: {
     certManager: "present",
     issuer: null,
     authority: { generation: 1, rotation: "done" },
     jks: false,
-    // cert-manager's own: 90 days, a third before
+    // These match cert-manager's defaults, which are 90 days with renewal when a third is left.
     duration: "90d",
     renewBefore: "30d",
   },

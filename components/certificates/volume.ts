@@ -1,10 +1,10 @@
-/** The files of a certificate as a volume: key and certificate with those to trust, in one folder that changes as a whole. */
+/** Projects a key, its certificate and the trusted CAs into one volume, which is updated atomically. */
 import { TLS_FILES } from "../../kafka/security/tls.ts";
-import type { NodeCertificate } from "./objects.ts";
+import type { NodeCertificateRefs } from "./objects.ts";
 
-const NAME = "certificates";
+const VOLUME_NAME = "certificates";
 
-export function certificateVolume({ secret, trust, outside }: NodeCertificate) {
+export function certificateVolume({ secret, trust, outside }: NodeCertificateRefs) {
   const item = (file: string) => ({ key: file, path: file });
   const [keystore, ca] = [item(TLS_FILES.keystore), item(TLS_FILES.ca)];
   const sources = [
@@ -14,8 +14,8 @@ export function certificateVolume({ secret, trust, outside }: NodeCertificate) {
       ? []
       : [{ secret: { name: outside, items: [{ ...keystore, path: TLS_FILES.outside }] } }]),
   ];
-  return { name: NAME, projected: { sources } } as const;
+  return { name: VOLUME_NAME, projected: { sources } } as const;
 }
 
-/** The whole folder: a file that is mounted by itself would never be brought up to date. */
-export const certificateMount = (mountPath: string) => ({ name: NAME, mountPath, readOnly: true }) as const;
+/** Mounts the whole folder, because the kubelet never updates a file that is mounted with `subPath`. */
+export const certificateMount = (mountPath: string) => ({ name: VOLUME_NAME, mountPath, readOnly: true }) as const;

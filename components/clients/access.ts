@@ -1,32 +1,33 @@
 /**
- * What an application may ask of Kubernetes: a ServiceAccount in its own namespace that may look up the platform's Services
- * and their addresses, and nothing else. Whoever runs under it gets its token, as that is what it is for.
+ * Gives applications a ServiceAccount in their namespace that may only read the platform's Services and endpoints. Its
+ * token is mounted into the pods that use it, because that is its purpose.
  */
+
+import type { StringInput } from "../shared/deferred.ts";
 import type { Labels } from "../shared/labels.ts";
-import type { Text } from "../shared/learned.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 
-export interface ClientAccess {
+export interface ClientRbacArgs {
   readonly labels: Labels;
   /** Name of the Role in the platform's namespace. */
   readonly role: string;
   readonly platformNamespace: string;
   readonly accounts: readonly {
     readonly name: string;
-    /** Client namespace, as part of the names of Pulumi's resources. */
+    /** The name of the client namespace, used in Pulumi resource names. */
     readonly of: string;
-    readonly namespace: Text;
+    readonly namespace: StringInput;
   }[];
 }
 
-/** Kubernetes makes it itself. */
-const OF_EVERY_NAMESPACE = "default";
+/** Kubernetes creates this ServiceAccount in every namespace. */
+const DEFAULT_ACCOUNT = "default";
 
-/** One account a client namespace, one Role, and a binding for each name that accounts have. */
-export function clientAccess({ labels, role, platformNamespace, accounts }: ClientAccess): PlatformObject[] {
+/** Returns a ServiceAccount for each client namespace, one Role, and a RoleBinding for each distinct account name. */
+export function clientRbacObjects({ labels, role, platformNamespace, accounts }: ClientRbacArgs): PlatformObject[] {
   if (accounts.length === 0) return [];
-  const own = accounts
-    .filter(({ name }) => name !== OF_EVERY_NAMESPACE)
+  const serviceAccounts = accounts
+    .filter(({ name }) => name !== DEFAULT_ACCOUNT)
     .map(({ name, of, namespace }) => ({
       kind: "ServiceAccount" as const,
       id: `${of}-account`,
@@ -36,7 +37,7 @@ export function clientAccess({ labels, role, platformNamespace, accounts }: Clie
       body: {},
     }));
   return [
-    ...own,
+    ...serviceAccounts,
     {
       kind: "Role",
       id: "role",
@@ -57,7 +58,7 @@ export function clientAccess({ labels, role, platformNamespace, accounts }: Clie
           .filter(({ name }) => name === account)
           .map(({ namespace }) => ({ kind: "ServiceAccount", name: account, namespace })),
       },
-      after: ["role", ...own.map(({ id }) => id)],
+      after: ["role", ...serviceAccounts.map(({ id }) => id)],
     })),
   ];
 }

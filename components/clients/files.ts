@@ -1,17 +1,20 @@
-/** What an application needs to know to connect, as environment variables and as properties files. */
+/** Builds the connection settings for applications, as environment variables and properties files. */
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
-import { propertyLine } from "../../kafka/properties.ts";
-import { shardTopics } from "../shared/shards.ts";
+import { formatPropertyLine } from "../../kafka/properties.ts";
+import { shardConfigMapFiles } from "../shared/shards.ts";
 
 export interface ClientConnection {
-  /** Every broker, `host:port` separated by commas: the address to prefer, as it outlives any one broker. */
+  /**
+   * The comma-separated `host:port` addresses of all brokers. Prefer this list, because it survives the loss of any
+   * broker.
+   */
   readonly brokers: string;
-  /** The one client Service, `host:port`. */
+  /** The `host:port` address of the bootstrap Service. */
   readonly bootstrap: string;
   readonly securityProtocol: SecurityProtocol;
 }
 
-export interface ClientAdvice {
+export interface ClientRecommendations {
   readonly topics: readonly string[];
   /** Recommended producer properties. */
   readonly producer: Readonly<Record<string, string>>;
@@ -19,55 +22,63 @@ export interface ClientAdvice {
   readonly consumer: Readonly<Record<string, string>>;
 }
 
-/** Linux starts no program with a variable of more than 131,071 bytes: every container that has it would fail at its next start. */
-const LONGEST_VARIABLE = 100_000;
+/**
+ * Linux cannot start a program with a variable of more than 131,071 bytes, so every container with such a variable
+ * would fail to start.
+ */
+const MAX_VARIABLE_LENGTH = 100_000;
 
 /**
- * Keys of the ConfigMap: environment variables for `envFrom`, and two properties files. `env` comes last and wins.
- * A topic is found as `KAFKA_TOPIC_ORDER_CREATED`; two topics that would share a variable (`a.b`, `a-b`) get none, and are
- * found in `KAFKA_TOPICS` like all others.
+ * Returns the data of the ConfigMap, which is environment variables for `envFrom` and two properties files. `env`
+ * overrides the other keys. Each topic gets a variable such as `KAFKA_TOPIC_ORDER_CREATED`. Topics whose variables
+ * would collide (`a.b` and `a-b`) get none, but are still listed in `KAFKA_TOPICS`.
  */
-export function clientConfigMap(
+export function clientConfigMapData(
   connection: ClientConnection,
-  advice: ClientAdvice,
+  recommendations: ClientRecommendations,
   env: Readonly<Record<string, string>> = {},
 ): Record<string, string> {
-  const compression = advice.producer["compression.type"];
-  const names = [...advice.topics].sort().join(",");
-  const topics = topicConfigMaps(advice.topics);
+  const compression = recommendations.producer["compression.type"];
+  const names = [...recommendations.topics].sort().join(",");
+  const topics = topicConfigMapShards(recommendations.topics);
   return {
     KAFKA_BROKERS: connection.brokers,
     KAFKA_BOOTSTRAP_SERVERS: connection.bootstrap,
     KAFKA_SECURITY_PROTOCOL: connection.securityProtocol,
     ...(compression === undefined ? {} : { KAFKA_COMPRESSION_TYPE: compression }),
-    ...(names.length > LONGEST_VARIABLE ? {} : { KAFKA_TOPICS: names }),
+    ...(names.length > MAX_VARIABLE_LENGTH ? {} : { KAFKA_TOPICS: names }),
     ...(topics.length === 1 ? topics[0] : {}),
-    "producer.properties": propertiesText({ ...connectionProperties(connection), ...advice.producer }),
-    "consumer.properties": propertiesText({ ...connectionProperties(connection), ...advice.consumer }),
+    "producer.properties": propertiesText({ ...connectionProperties(connection), ...recommendations.producer }),
+    "consumer.properties": propertiesText({ ...connectionProperties(connection), ...recommendations.consumer }),
     ...env,
   };
 }
 
-/** The variables of all topics: of one ConfigMap, or of as many as thousands of them ask for, which then are ConfigMaps of their own. */
-export const topicConfigMaps = (topics: readonly string[]): Record<string, string>[] =>
-  shardTopics(Object.entries(topicVariables(topics)));
+/**
+ * Splits the topic variables into shards. Thousands of topics need several shards, which then become separate
+ * ConfigMaps.
+ */
+export const topicConfigMapShards = (topics: readonly string[]): Record<string, string>[] =>
+  shardConfigMapFiles(Object.entries(topicEnvVariables(topics)));
 
-/** Keys of the Secret: the properties that a command line tool or a library takes as they are. */
-export function clientSecret(connection: ClientConnection): Record<string, string> {
+/**
+ * Returns the data of the Secret, which is a properties file that command-line tools and libraries can use directly.
+ */
+export function clientSecretData(connection: ClientConnection): Record<string, string> {
   return { "client.properties": propertiesText(connectionProperties(connection)) };
 }
 
-/** Of a key in a ConfigMap; a topic's name alone may have 249 characters. */
-const LONGEST_KEY = 253;
+/** The maximum length of a ConfigMap key. A topic name alone may have 249 characters. */
+const MAX_KEY_LENGTH = 253;
 
-/** `KAFKA_TOPIC_ORDER_CREATED=order.created` and so on. */
-export function topicVariables(topics: readonly string[]): Record<string, string> {
+/** Returns a variable for each topic, such as `KAFKA_TOPIC_ORDER_CREATED=order.created`. */
+export function topicEnvVariables(topics: readonly string[]): Record<string, string> {
   const variable = (topic: string) => `KAFKA_TOPIC_${topic.toUpperCase().replaceAll(/[^A-Z0-9]/g, "_")}`;
   const owners = new Map<string, string[]>();
   for (const topic of [...topics].sort()) owners.set(variable(topic), [...(owners.get(variable(topic)) ?? []), topic]);
   return Object.fromEntries(
     [...owners].flatMap(([key, [topic, ...others]]) =>
-      topic && !others.length && key.length <= LONGEST_KEY ? [[key, topic]] : [],
+      topic && !others.length && key.length <= MAX_KEY_LENGTH ? [[key, topic]] : [],
     ),
   );
 }
@@ -78,6 +89,6 @@ function connectionProperties(connection: ClientConnection): Record<string, stri
 
 function propertiesText(properties: Readonly<Record<string, string>>): string {
   return Object.entries(properties)
-    .map((property) => `${propertyLine(property)}\n`)
+    .map((property) => `${formatPropertyLine(property)}\n`)
     .join("");
 }

@@ -1,123 +1,154 @@
 /**
- * What applications need to connect: in each client namespace a ConfigMap and a Secret under one name, so that a library
- * can be configured without hand work. A client namespace is created only where the stack says so.
+ * Gives each client namespace a ConfigMap and a Secret with the same name, so that applications can connect without
+ * manual configuration. A client namespace is created only if the stack asks for it.
  */
 
-import { loginProperties, passwordLogin } from "../../kafka/access/loginProperties.ts";
-import { propertyLine } from "../../kafka/properties.ts";
-import type { TrustStore } from "../certificates/objects.ts";
-import type { ExternalClients } from "../externalAccess/clientSettings.ts";
+import { renderClientProperties, scramClientProperties } from "../../kafka/access/loginProperties.ts";
+import { formatPropertyLine } from "../../kafka/properties.ts";
+import type { JavaTrustStoreData } from "../certificates/objects.ts";
+import type { ExternalClientConfig } from "../externalAccess/clientSettings.ts";
 import { namespaceObjects } from "../namespace/objects.ts";
-import { inNamespace, type Text, textOf } from "../shared/learned.ts";
-import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
-import { endpointFiles, loginFiles, tokenProperties, trustStoreFiles } from "../users/loginFiles.ts";
-import type { UserLogin } from "../users/objects.ts";
-import { clientAccess } from "./access.ts";
-import { type ClientAdvice, type ClientConnection, clientConfigMap, clientSecret, topicConfigMaps } from "./files.ts";
-import { teamLogins, withAddress } from "./teamLogins.ts";
+import { deferredNamespace, deriveString, type StringInput } from "../shared/deferred.ts";
+import type { KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
+import {
+  connectionSecretFiles,
+  credentialSecretFiles,
+  tokenClientProperties,
+  trustStoreSecretFiles,
+} from "../users/credentialFiles.ts";
+import type { UserLoginSpec } from "../users/objects.ts";
+import { clientRbacObjects } from "./access.ts";
+import {
+  type ClientConnection,
+  type ClientRecommendations,
+  clientConfigMapData,
+  clientSecretData,
+  topicConfigMapShards,
+} from "./files.ts";
+import { prependBootstrapServers, teamCredentialsObjects } from "./teamLogins.ts";
 
 interface Trust {
-  /** Certificate of the brokers' authority, in PEM; default: connections are not encrypted. */
-  readonly ca?: Text | undefined;
+  /** The brokers' CA certificate in PEM format. If unset, connections are not encrypted. */
+  readonly ca?: StringInput | undefined;
 }
 
-export interface KafkaClientsArgs extends ClientAdvice, Trust {
+export interface KafkaClientsArgs extends ClientRecommendations, Trust {
   readonly labels: Readonly<Record<string, string>>;
   /** Name of the ConfigMap and of the Secret in every client namespace, and of the Role of client accounts. */
   readonly name: string;
   readonly connection: ClientConnection;
-  /** Name of the Secret with all logins of a team, where a program writes them. Default none does. */
+  /** The name of the Secret with all credentials of a team, if the teams Job writes them. */
   readonly teamLogins?: string;
-  readonly namespaces: Readonly<Record<string, ClientNamespace>>;
-  /** Users whose Secrets the namespaces get; default: nobody logs in. */
-  readonly logins?: readonly UserLogin[];
-  /** Where they log in; default as `connection` says. */
+  readonly namespaces: Readonly<Record<string, ClientNamespaceSettings>>;
+  /** The users whose Secrets are created in the client namespaces. If unset, authentication is disabled. */
+  readonly logins?: readonly UserLoginSpec[];
+  /** The endpoint at which users authenticate. Defaults to `connection`. */
   readonly door?: Pick<ClientConnection, "brokers" | "securityProtocol"> | undefined;
-  /** How users connect from outside the cluster; default they can't. */
-  readonly external?: ExternalClients | undefined;
-  /** The authority as a Java key store; default none. */
-  readonly truststore?: TrustStore | undefined;
-  /** The platform's own namespace: where it is a client namespace too, it is used as it is. */
+  /** The configuration for external clients, if external access is enabled. */
+  readonly external?: ExternalClientConfig | undefined;
+  /** The CA certificates as a Java key store, if there is one. */
+  readonly truststore?: JavaTrustStoreData | undefined;
+  /** The platform's namespace. If it is also a client namespace, it is used unchanged. */
   readonly platformNamespace: string;
-  /** Refuse to delete the namespaces that this creates. */
+  /** Protects the namespaces that this component creates from deletion. */
   readonly deletionProtection: boolean;
 }
 
-export interface ClientNamespace {
+export interface ClientNamespaceSettings {
   /** Create the namespace; otherwise it must exist. Default false. */
   readonly create?: boolean | undefined;
   /** Labels of a created namespace. */
   readonly labels?: Readonly<Record<string, string>> | undefined;
   /** Additional keys of the ConfigMap. */
   readonly env?: Readonly<Record<string, string>> | undefined;
-  /** Topics that its ConfigMap names. Default all. */
+  /** The topics to list in the namespace's ConfigMap. Defaults to all topics. */
   readonly topics?: readonly string[] | undefined;
-  /** Whether the program that answers teams writes their logins there. Default false. */
+  /** Whether the teams Job writes credentials to this namespace. Defaults to false. */
   readonly requests?: boolean | undefined;
-  /** ServiceAccount to make there, which may look up the platform's Services. Default none. */
+  /** The name of an optional ServiceAccount to create, which may read the platform's Services. */
   readonly serviceAccount?: string | undefined;
 }
 
-/** How a user connects: by its password, and by the token of a pod where it has accounts. */
+/**
+ * Returns a user's connection files for password authentication and, if the user has ServiceAccounts, for token
+ * authentication.
+ */
 function userFiles(
-  { password, byToken = false }: UserLogin,
+  { password, byToken = false }: UserLoginSpec,
   { brokers, securityProtocol: protocol, ca }: Pick<ClientConnection, "brokers" | "securityProtocol"> & Trust,
-): Record<string, Text> {
+): Record<string, StringInput> {
   const endpoint = { brokers, protocol, ca };
-  const whole = withAddress(brokers);
-  const token = byToken ? whole(tokenProperties(endpoint)) : undefined;
-  const files = password && loginFiles({ username: password.login, password: password.password, ...endpoint });
+  const addBootstrap = prependBootstrapServers(brokers);
+  const token = byToken ? addBootstrap(tokenClientProperties(endpoint)) : undefined;
+  const files =
+    password && credentialSecretFiles({ username: password.login, password: password.password, ...endpoint });
   return {
-    ...(files ?? endpointFiles(endpoint)),
-    "client.properties": files ? whole(files["client.properties"]) : (token ?? ""),
+    ...(files ?? connectionSecretFiles(endpoint)),
+    "client.properties": files ? addBootstrap(files["client.properties"]) : (token ?? ""),
     ...(token ? { "token.properties": token } : {}),
   };
 }
 
-/** The same from outside the cluster, where the listener has the protocol of the security mode in use. */
-function externalFiles({ password }: UserLogin, { external, connection, ca }: KafkaClientsArgs): Record<string, Text> {
+/** Returns a user's files for external clients. The external listener uses the protocol of the active security mode. */
+function externalFiles(
+  { password }: UserLoginSpec,
+  { external, connection, ca }: KafkaClientsArgs,
+): Record<string, StringInput> {
   const protocol = connection.securityProtocol;
   if (external === undefined || password === undefined || !protocol.startsWith("SASL")) return {};
   const trusted = external.trustsClusterCa && protocol === "SASL_SSL" ? ca : undefined;
-  const settings = external.properties.map((property) => `${propertyLine(property)}\n`).join("");
-  const properties = textOf(
+  const settings = external.properties.map((property) => `${formatPropertyLine(property)}\n`).join("");
+  const properties = deriveString(
     [password.password, trusted ?? ""],
-    (text = "", pem) => settings + loginProperties({ protocol, ca: pem }, passwordLogin(password.login, text)),
+    (text = "", pem) =>
+      settings + renderClientProperties({ protocol, ca: pem }, scramClientProperties(password.login, text)),
   );
   return {
     "external.bootstrap.servers": external.bootstrap,
-    "external.properties": withAddress(external.bootstrap)(properties),
+    "external.properties": prependBootstrapServers(external.bootstrap)(properties),
   };
 }
 
-const loginsOf = ({ logins = [] }: KafkaClientsArgs, namespace: string): UserLogin[] =>
+const namespaceLogins = ({ logins = [] }: KafkaClientsArgs, namespace: string): UserLoginSpec[] =>
   logins.filter(({ namespaces }) => namespaces.includes(namespace));
 
-/** What one namespace gets. */
-function inClientNamespace(name: string, client: ClientNamespace, args: KafkaClientsArgs): PlatformObject[] {
+/** Returns the objects for one client namespace. */
+function clientNamespaceObjects(
+  name: string,
+  client: ClientNamespaceSettings,
+  args: KafkaClientsArgs,
+): PlatformObject[] {
   const { labels, door: endpoint = args.connection, ca } = args;
-  const isOwn = name === args.platformNamespace;
-  const place = { namespace: isOwn ? name : inNamespace(name), labels };
-  const trust = trustStoreFiles(args.truststore);
+  const isPlatformNamespace = name === args.platformNamespace;
+  const metadata = { namespace: isPlatformNamespace ? name : deferredNamespace(name), labels };
+  const trust = trustStoreSecretFiles(args.truststore);
   const topics = client.topics ?? args.topics;
-  const topicMaps = topicConfigMaps(topics);
-  const logins = loginsOf(args, name);
-  const configMap = (id: string, of: string, data: Record<string, string>): ObjectOf<"ConfigMap"> => ({
+  const topicMaps = topicConfigMapShards(topics);
+  const logins = namespaceLogins(args, name);
+  const configMap = (
+    id: string,
+    objectName: string,
+    data: Record<string, string>,
+  ): KubernetesObjectSpec<"ConfigMap"> => ({
     kind: "ConfigMap",
     id: `${name}-${id}`,
-    name: of,
-    ...place,
+    name: objectName,
+    ...metadata,
     body: { data },
   });
-  const secret = (id: string, of: string, body: ObjectOf<"Secret">["body"]): ObjectOf<"Secret"> => ({
+  const secret = (
+    id: string,
+    objectName: string,
+    body: KubernetesObjectSpec<"Secret">["body"],
+  ): KubernetesObjectSpec<"Secret"> => ({
     kind: "Secret",
     id: `${name}-${id}`,
-    name: of,
-    ...place,
+    name: objectName,
+    ...metadata,
     body,
   });
   return [
-    ...(isOwn
+    ...(isPlatformNamespace
       ? []
       : [
           {
@@ -132,16 +163,16 @@ function inClientNamespace(name: string, client: ClientNamespace, args: KafkaCli
             }),
           },
         ]),
-    configMap("config", args.name, clientConfigMap(args.connection, { ...args, topics }, client.env)),
+    configMap("config", args.name, clientConfigMapData(args.connection, { ...args, topics }, client.env)),
     ...(topicMaps.length === 1
       ? []
       : topicMaps.map((data, index) => configMap(`topics-${index + 1}`, `${args.name}-topics-${index + 1}`, data))),
-    secret("secret", args.name, { stringData: clientSecret(args.connection) }),
-    // Before anybody has a login: the program that answers teams may fill it, and make none.
+    secret("secret", args.name, { stringData: clientSecretData(args.connection) }),
+    // Create the Secret empty, because the teams Job may update Secrets but not create them.
     ...(client.requests
       ? [{ ...secret("logins", args.teamLogins ?? "", {}), options: { ignoreChanges: ["data", "stringData"] } }]
       : []),
-    ...teamLogins(logins, { ...endpoint, ca, trust }, { id: `${name}-logins`, ...place }),
+    ...teamCredentialsObjects(logins, { ...endpoint, ca, trust }, { id: `${name}-logins`, ...metadata }),
     ...logins
       .filter(({ ofTeam }) => ofTeam === undefined)
       .map((login) =>
@@ -153,14 +184,14 @@ function inClientNamespace(name: string, client: ClientNamespace, args: KafkaCli
   ];
 }
 
-export function clientsObjects(args: KafkaClientsArgs): PlatformObject[] {
+export function clientConfigObjects(args: KafkaClientsArgs): PlatformObject[] {
   const { labels, name: role, platformNamespace } = args;
   const namespaces = Object.entries(args.namespaces);
   const accounts = namespaces.flatMap(([of, { serviceAccount: name }]) =>
-    name === undefined ? [] : [{ name, of, namespace: of === platformNamespace ? of : inNamespace(of) }],
+    name === undefined ? [] : [{ name, of, namespace: of === platformNamespace ? of : deferredNamespace(of) }],
   );
   return [
-    ...namespaces.flatMap(([name, client]) => inClientNamespace(name, client, args)),
-    ...clientAccess({ labels, role, platformNamespace, accounts }),
+    ...namespaces.flatMap(([name, client]) => clientNamespaceObjects(name, client, args)),
+    ...clientRbacObjects({ labels, role, platformNamespace, accounts }),
   ];
 }

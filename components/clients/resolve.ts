@@ -1,23 +1,26 @@
-/** What clients are recommended beside the properties that a stack states. */
+/** Adds recommended client properties to those that the stack specifies. */
 import type { ParsedSettings } from "../schema.ts";
 
 /**
- * Milliseconds that Kafka's own clients wait for an answer: that long a host that falls silent holds them up, and 30 s are Kafka's
- * default. Above the 9 s after which a silent broker is fenced, so that a write which waits for that one is not sent again.
+ * The recommended request timeout. An unresponsive host blocks a client for this long, and Kafka's default is 30 s. It
+ * exceeds the 9 s after which a silent broker is fenced, so that a write that waits for such a broker is not resent.
  */
-const REQUEST_TIMEOUT = 10_000;
+const REQUEST_TIMEOUT_MS = 10_000;
 
-/** Stated values win, and where what else is stated asks for a longer time, Kafka's default stays. */
-export function resolveClients({
+/**
+ * Adds the request timeout unless the stack sets it. Kafka's default remains if another property requires a longer
+ * timeout.
+ */
+export function resolveClientSettings({
   producer,
   consumer,
   ...others
 }: ParsedSettings["clients"]): ParsedSettings["clients"] {
-  const timeout = { "request.timeout.ms": String(REQUEST_TIMEOUT) };
-  // Without idempotence a write whose answer is late comes twice.
+  const timeout = { "request.timeout.ms": String(REQUEST_TIMEOUT_MS) };
+  // Without idempotence, a late response causes a duplicate write.
   const isIdempotent = producer["enable.idempotence"] !== "false";
-  // A broker that has no new records answers that late.
-  const answersInTime = Number(consumer["fetch.max.wait.ms"] ?? 0) < REQUEST_TIMEOUT;
+  // A broker without new records delays its response by `fetch.max.wait.ms`.
+  const answersInTime = Number(consumer["fetch.max.wait.ms"] ?? 0) < REQUEST_TIMEOUT_MS;
   return {
     ...others,
     producer: { ...(isIdempotent ? timeout : {}), ...producer },

@@ -1,92 +1,102 @@
-/** What is recommended to applications: their clients take it, and nobody reads a password in it. */
+/** Rules for the recommended client properties, which must be valid for clients and must not expose passwords. */
 
-import { type Client, clientKeys, clientsOf, linesOf } from "../../kafka/catalogue/catalogue.ts";
-import { wrongClientValue } from "../../kafka/catalogue/wrongValue.ts";
-import { editDistance } from "../../kafka/values/nearest.ts";
-import { isReference, NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
-import { type Rule, WARNING } from "../rule.ts";
+import {
+  clientsSupportingKey,
+  type JavaClientKind,
+  knownClientConfigKeys,
+  versionsSupportingKey,
+} from "../../kafka/catalogue/catalogue.ts";
+import { validateClientConfigValue } from "../../kafka/catalogue/validateValue.ts";
+import { exposesSecret, isConfigProviderReference, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
+import { editDistance } from "../../kafka/values/suggestions.ts";
+import { ALWAYS_WARNING, type SettingsRule } from "../rule.ts";
 import type { Settings } from "../settings.ts";
-import { formatPath } from "../shared/settings/path.ts";
-import { type Finding, show } from "../shared/settings/problem.ts";
+import { formatSettingPath } from "../shared/settings/path.ts";
+import { formatRedacted, type RuleFinding } from "../shared/settings/problem.ts";
 
-interface Advised {
-  readonly client: Client;
+interface RecommendedProperty {
+  readonly client: JavaClientKind;
   readonly path: string;
   readonly key: string;
   readonly value: string;
 }
 
-const advised = ({ clients }: Settings): Advised[] =>
+const recommendedProperties = ({ clients }: Settings): RecommendedProperty[] =>
   (["producer", "consumer"] as const).flatMap((client) =>
     Object.entries(clients[client]).map(([key, value]) => ({
       client,
-      path: formatPath(["clients", client, key]),
+      path: formatSettingPath(["clients", client, key]),
       key,
       value,
     })),
   );
 
-/** Values that Java's clients end over. */
-export const wrongClientValues = (
+/** Checks each recommended value. `expected` is set for values that Java clients would fail on. */
+export const checkClientPropertyValues = (
   settings: Settings,
 ): { path: string; key: string; value: string; expected: string | undefined }[] =>
-  advised(settings).map(({ client, path, key, value }) => ({
+  recommendedProperties(settings).map(({ client, path, key, value }) => ({
     path,
     key,
     value,
-    expected: isReference(value) ? undefined : wrongClientValue(client, key, value),
+    expected: isConfigProviderReference(value) ? undefined : validateClientConfigValue(client, key, value),
   }));
 
-/** `KAFKA_SECRET` may well name a Secret. */
-const NAMES_SECRET = /(?<!client)(?:^|[._-])secret$/i;
+/** A key such as `KAFKA_SECRET` may contain the name of a Secret rather than a secret value. */
+const SECRET_NAME_KEY = /(?<!client)(?:^|[._-])secret$/i;
 
-/** Secrets that would stand in the ConfigMap of a client namespace. */
-export function plainClientSecrets(settings: Settings): Finding[] {
+/** Finds secrets that would be exposed in the ConfigMap of a client namespace. */
+export function findPlaintextClientSecrets(settings: Settings): RuleFinding[] {
   const variables = Object.entries(settings.clients.namespaces).flatMap(([namespace, { env = {} }]) =>
     Object.entries(env)
-      .filter(([key]) => !NAMES_SECRET.test(key))
-      .map(([key, value]) => ({ path: formatPath(["clients", "namespaces", namespace, "env", key]), key, value })),
+      .filter(([key]) => !SECRET_NAME_KEY.test(key))
+      .map(([key, value]) => ({
+        path: formatSettingPath(["clients", "namespaces", namespace, "env", key]),
+        key,
+        value,
+      })),
   );
-  return [...advised(settings), ...variables]
-    .filter(({ key, value }) => tellsSecret(key, value))
+  return [...recommendedProperties(settings), ...variables]
+    .filter(({ key, value }) => exposesSecret(key, value))
     .map(({ path }) => ({
       path,
-      found: NOT_SHOWN,
+      found: REDACTED_PLACEHOLDER,
       expected: "none: it would stand in a ConfigMap of the client namespaces",
       remedy: "take it out; applications add it from a Secret, or refer to it, as in ${file:/etc/kafka/login:password}",
     }));
 }
 
-/** Edits that are a slip. */
-const SLIP = 2;
-/** Of librdkafka, one letter from keys of Java's clients. */
-const OTHER_CLIENTS = ["sasl.mechanisms", "ssl.providers"];
+/** The maximum edit distance that counts as a typo. */
+const MAX_TYPO_DISTANCE = 2;
+/** Valid librdkafka keys that differ from Java client keys by one letter. */
+const LIBRDKAFKA_KEYS = ["sasl.mechanisms", "ssl.providers"];
 
-/** Where a key belongs that this client does not know, as far as it can be told. */
-function elsewhere(client: Client, key: string): string | undefined {
-  const [other] = clientsOf(key);
+/** Suggests the right section or spelling for a key that this client does not know, if possible. */
+function suggestFix(client: JavaClientKind, key: string): string | undefined {
+  const [other] = clientsSupportingKey(key);
   if (other !== undefined) return `it is a ${other}'s: move it to clients.${other}`;
-  if (linesOf("broker", key).length > 0) return "it is a broker's: move it to kafka.config";
-  if (linesOf("topic", key).length > 0) return "it is a topic's: move it to the config of topics in topics.items";
-  const meant = clientKeys(client).find((one) => editDistance(key, one) <= SLIP);
+  if (versionsSupportingKey("broker", key).length > 0) return "it is a broker's: move it to kafka.config";
+  if (versionsSupportingKey("topic", key).length > 0)
+    return "it is a topic's: move it to the config of topics in topics.items";
+  const meant = knownClientConfigKeys(client).find((known) => editDistance(key, known) <= MAX_TYPO_DISTANCE);
   return meant === undefined ? undefined : `did you mean ${meant}?`;
 }
 
-export const CLIENT_RULES: readonly Rule[] = [
+export const CLIENT_RULES: readonly SettingsRule[] = [
   {
     id: "client-property-misspelt",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Recommended client properties are ones that Java clients know: they ignore others. Properties of other clients and of interceptors are allowed.",
     check: (settings) => {
-      return advised(settings)
-        .filter(({ client, key }) => !clientsOf(key).includes(client) && !OTHER_CLIENTS.includes(key))
+      return recommendedProperties(settings)
+        .filter(({ client, key }) => !clientsSupportingKey(key).includes(client) && !LIBRDKAFKA_KEYS.includes(key))
         .flatMap(({ client, path, key }) => {
-          const remedy = elsewhere(client, key);
+          const remedy = suggestFix(client, key);
           return remedy === undefined
             ? []
-            : [{ path, found: show(key), expected: `a key that a ${client} knows`, remedy }];
+            : [{ path, found: formatRedacted(key), expected: `a key that a ${client} knows`, remedy }];
         });
     },
   },

@@ -1,9 +1,9 @@
-/** Settings of the applications that connect. */
+/** The settings for client applications. */
 import * as z from "zod";
-import { section } from "../shared/settings/section.ts";
-import { labels, propertyMap } from "../shared/settings/values.ts";
+import { defineSettingsSection } from "../shared/settings/section.ts";
+import { labelsSchema, propertyMapSchema } from "../shared/settings/values.ts";
 
-export const clientsSettings = section({
+export const clientsSettings = defineSettingsSection({
   key: "clients",
   description: "Namespaces of applications, and their client properties",
   schema: z.strictObject({
@@ -15,7 +15,7 @@ export const clientsSettings = section({
             .boolean()
             .optional()
             .meta({ description: "Creates the namespace, which is then deleted with the stack; default false" }),
-          labels: labels.optional().meta({ description: "Labels of the namespace, where it is created" }),
+          labels: labelsSchema.optional().meta({ description: "Labels of the namespace, where it is created" }),
           env: z.record(z.string(), z.string()).optional().meta({ description: "Additional keys of the ConfigMap" }),
           serviceAccount: z.string().optional().meta({
             description: "ServiceAccount to create there, which may read the platform's Services; default none",
@@ -26,12 +26,12 @@ export const clientsSettings = section({
         description:
           "Namespaces whose applications connect; each gets a ConfigMap and a Secret; null removes a preset's",
       }),
-    producer: propertyMap.meta({ description: "Recommended producer properties" }),
-    consumer: propertyMap.meta({ description: "Recommended consumer properties" }),
+    producer: propertyMapSchema.meta({ description: "Recommended producer properties" }),
+    consumer: propertyMapSchema.meta({ description: "Recommended consumer properties" }),
   }),
   defaults: {
     namespaces: {},
-    producer: { acks: "all", "enable.idempotence": "true" }, // what Kafka's own producer does since 3.0
+    producer: { acks: "all", "enable.idempotence": "true" }, // the defaults of Kafka's producer since 3.0
     consumer: {},
   },
 });

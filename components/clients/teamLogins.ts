@@ -1,49 +1,69 @@
-/** The one Secret by which all applications of a team's namespace log in: a pod that names a key waits until it is there. */
-import { propertyLine } from "../../kafka/properties.ts";
-import { type Text, textOf } from "../shared/learned.ts";
-import type { ObjectOf, PlatformObject } from "../shared/objects.ts";
-import { loginFiles, tokenProperties, type trustStoreFiles } from "../users/loginFiles.ts";
-import type { UserLogin } from "../users/objects.ts";
+/**
+ * Builds the Secret that contains the credentials for all applications in a team's namespace. A pod that refers to a
+ * missing key waits until the key exists.
+ */
+import { formatPropertyLine } from "../../kafka/properties.ts";
+import { deriveString, type StringInput } from "../shared/deferred.ts";
+import type { KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
+import { credentialSecretFiles, tokenClientProperties, type trustStoreSecretFiles } from "../users/credentialFiles.ts";
+import type { UserLoginSpec } from "../users/objects.ts";
 import type { ClientConnection } from "./files.ts";
 
-/** For what the program that answers teams may have written before a team got a file again. */
-export const TAKEN_BACK = { annotations: { "pulumi.com/patchForce": "true" } } as const;
+/** Takes over fields that the teams Job may have written before the team went back to being declared in a file. */
+export const FORCE_FIELD_OWNERSHIP = { annotations: { "pulumi.com/patchForce": "true" } } as const;
 
 interface Endpoint extends Pick<ClientConnection, "brokers" | "securityProtocol"> {
-  readonly ca: Text | undefined;
-  readonly trust: ReturnType<typeof trustStoreFiles>;
+  readonly ca: StringInput | undefined;
+  readonly trust: ReturnType<typeof trustStoreSecretFiles>;
 }
 
-/** There where a team has logins here: for each `<user>.properties`, `<user>.username`, `<user>.password`, and with an account
- * `<user>.token.properties`. */
-export function teamLogins(
-  logins: readonly UserLogin[],
+/**
+ * Returns the Secret if a team has users in this namespace. Each user gets `<user>.properties`, `<user>.username` and
+ * `<user>.password`, and also `<user>.token.properties` if it has a ServiceAccount.
+ */
+export function teamCredentialsObjects(
+  logins: readonly UserLoginSpec[],
   { brokers, securityProtocol: protocol, ca, trust }: Endpoint,
-  place: Pick<ObjectOf<"Secret">, "id" | "namespace" | "labels">,
+  metadata: Pick<KubernetesObjectSpec<"Secret">, "id" | "namespace" | "labels">,
 ): PlatformObject[] {
-  const own = logins.flatMap(({ ofTeam, password, secret, byToken = false }) =>
+  const teamUsers = logins.flatMap(({ ofTeam, password, secret, byToken = false }) =>
     ofTeam === undefined || password === undefined ? [] : [{ ofTeam, secret, byToken, ...password }],
   );
-  const [first] = own;
+  const [first] = teamUsers;
   if (first === undefined) return [];
-  const whole = withAddress(brokers);
-  const keys = own.map(({ ofTeam, byToken, login: username, password }) => ({
+  const addBootstrap = prependBootstrapServers(brokers);
+  const keys = teamUsers.map(({ ofTeam, byToken, login: username, password }) => ({
     [`${ofTeam}.username`]: username,
     [`${ofTeam}.password`]: password,
-    [`${ofTeam}.properties`]: whole(loginFiles({ username, password, brokers, protocol, ca })["client.properties"]),
-    ...(byToken ? { [`${ofTeam}.token.properties`]: whole(tokenProperties({ brokers, protocol, ca })) } : {}),
+    [`${ofTeam}.properties`]: addBootstrap(
+      credentialSecretFiles({ username, password, brokers, protocol, ca })["client.properties"],
+    ),
+    ...(byToken
+      ? { [`${ofTeam}.token.properties`]: addBootstrap(tokenClientProperties({ brokers, protocol, ca })) }
+      : {}),
   }));
-  const common: Record<string, Text> = {
+  const common: Record<string, StringInput> = {
     "bootstrap.servers": brokers,
     ...(ca === undefined ? {} : { "ca.crt": ca }),
     ...trust.text,
   };
   const stringData = Object.fromEntries([common, ...keys].flatMap((files) => Object.entries(files)));
-  return [{ kind: "Secret", ...place, ...TAKEN_BACK, name: first.secret, body: { stringData, ...trust.binary } }];
+  return [
+    {
+      kind: "Secret",
+      ...metadata,
+      ...FORCE_FIELD_OWNERSHIP,
+      name: first.secret,
+      body: { stringData, ...trust.binary },
+    },
+  ];
 }
 
-/** The platform's own Secrets go without: the agent is told its brokers, and takes no other key. */
-export const withAddress =
+/**
+ * Adds `bootstrap.servers` to a properties file. The platform's Secrets omit it, because the agent gets its brokers
+ * separately and accepts no extra keys.
+ */
+export const prependBootstrapServers =
   (brokers: string) =>
-  (properties: Text = ""): Text =>
-    textOf([properties], (text = "") => `${propertyLine(["bootstrap.servers", brokers])}\n${text}`);
+  (properties: StringInput = ""): StringInput =>
+    deriveString([properties], (text = "") => `${formatPropertyLine(["bootstrap.servers", brokers])}\n${text}`);

@@ -1,13 +1,18 @@
-/** Alerts on Kafka Connect workers and their connectors, those of MirrorMaker 2 included. */
+/** Alerts for Kafka Connect workers and their connectors, including those of MirrorMaker 2. */
 
-import { HOUR } from "../../kafka/values/units.ts";
-import { type Alert, ANSWERED, type Query, running } from "../shared/alert.ts";
-import type { PartStack } from "../shared/part.ts";
-import { SERVICES } from "../shared/services.ts";
+import { HOUR_MS } from "../../kafka/values/units.ts";
+import {
+  type AlertDefinition,
+  type AlertQueryContext,
+  JOB_EVER_SCRAPED_METRIC,
+  runningPodsQuery,
+} from "../shared/alert.ts";
+import type { BaseSettings } from "../shared/part.ts";
+import { SHARED_SERVICES } from "../shared/services.ts";
 import type { ConnectSettings } from "./settings.ts";
-import { hasTimedSinks, longestRotation, timedSinks } from "./sinks.ts";
+import { hasTimeBoundSinks, longestSinkRotationMs, timeBoundSinksMatcher } from "./sinks.ts";
 
-export interface WorkersStack extends PartStack {
+export interface ConnectWorkersSettingsView extends BaseSettings {
   readonly connect: Pick<ConnectSettings, "enabled" | "replicas" | "connectors">;
   readonly mirrorMaker: {
     readonly enabled: boolean;
@@ -16,32 +21,42 @@ export interface WorkersStack extends PartStack {
   };
 }
 
-const MIRROR_MAKER = SERVICES.mirrorMaker.app;
+const MIRROR_MAKER = SHARED_SERVICES.mirrorMaker.app;
 
-/** Workers of both, whose connectors have different names. */
-export const WORKERS = `job=~"${SERVICES.connect.app}|${MIRROR_MAKER}"`;
-export const mirrors = ({ mirrorMaker }: WorkersStack): boolean => mirrorMaker.enabled;
-export const runsConnectors = (stack: WorkersStack): boolean => stack.connect.enabled || mirrors(stack);
+/** Matches the workers of both Kafka Connect and MirrorMaker 2. Their connectors have different names. */
+export const CONNECT_WORKERS_MATCHER = `job=~"${SHARED_SERVICES.connect.app}|${MIRROR_MAKER}"`;
+export const isMirrorMakerEnabled = ({ mirrorMaker }: ConnectWorkersSettingsView): boolean => mirrorMaker.enabled;
+export const runsConnectors = (stack: ConnectWorkersSettingsView): boolean =>
+  stack.connect.enabled || isMirrorMakerEnabled(stack);
 
-/** Both kinds of workers that a stack has, with their number. */
-const workersOf = ({ connect, mirrorMaker }: WorkersStack): (readonly [job: string, replicas: number])[] => [
-  ...(connect.enabled ? [[SERVICES.connect.app, connect.replicas] as const] : []),
-  // Without another cluster there are none.
+/** Returns the Prometheus job and the replica count of each kind of worker that the stack has. */
+const workerGroups = ({
+  connect,
+  mirrorMaker,
+}: ConnectWorkersSettingsView): (readonly [job: string, replicas: number])[] => [
+  ...(connect.enabled ? [[SHARED_SERVICES.connect.app, connect.replicas] as const] : []),
+  // MirrorMaker 2 has no workers until another cluster is configured.
   ...(mirrorMaker.enabled && Object.keys(mirrorMaker.clusters).length > 0
     ? [[MIRROR_MAKER, mirrorMaker.replicas] as const]
     : []),
 ];
-const hasWorkers = (stack: WorkersStack): boolean => workersOf(stack).length > 0;
-/** A query for each of them, labelled with its name. */
-const eachKind = (query: Query<WorkersStack>, make: (up: string, replicas: number) => string): string =>
-  workersOf(query.stack)
-    .map(([job, replicas]) => `label_replace(${make(running(query, job), replicas)}, "job", "${job}", "", "")`)
+const hasWorkers = (stack: ConnectWorkersSettingsView): boolean => workerGroups(stack).length > 0;
+/** Builds a query for each kind of worker, labels it with the job name, and combines the queries. */
+const queryPerWorkerGroup = (
+  query: AlertQueryContext<ConnectWorkersSettingsView>,
+  buildQuery: (up: string, replicas: number) => string,
+): string =>
+  workerGroups(query.stack)
+    .map(
+      ([job, replicas]) =>
+        `label_replace(${buildQuery(runningPodsQuery(query, job), replicas)}, "job", "${job}", "", "")`,
+    )
     .join(" or ");
 
-const WORKER = "kafka_connect_connect_worker_metrics";
-const ASSIGNED = "kafka_connect_connect_coordinator_metrics_assigned";
+const WORKER_METRIC_PREFIX = "kafka_connect_connect_worker_metrics";
+const ASSIGNED_METRIC_PREFIX = "kafka_connect_connect_coordinator_metrics_assigned";
 
-export const ALERTS = {
+export const CONNECT_ALERTS = {
   KafkaConnectorFailed: {
     summary: "{{ $value }} tasks of the connector {{ $labels.connector }} have failed and are not restarted",
     runbook: "alerts.md#connectors",
@@ -50,11 +65,15 @@ export const ALERTS = {
     for: "5m",
     severity: "critical",
     when: runsConnectors,
-    // A connector that fails before it has tasks counts as one.
+    // A connector that fails before it has any tasks counts as one failed task.
     expr: ({ of }, threshold) => {
-      const tasks = of(`${WORKER}_connector_failed_task_count`, WORKERS);
-      const itself = of("kafka_connect_connector_metrics_status_info", 'status="failed"', WORKERS);
-      return `(sum by (connector) (${tasks}) > ${threshold}) or (sum by (connector) (${itself}) > ${threshold})`;
+      const tasks = of(`${WORKER_METRIC_PREFIX}_connector_failed_task_count`, CONNECT_WORKERS_MATCHER);
+      const failedConnectors = of(
+        "kafka_connect_connector_metrics_status_info",
+        'status="failed"',
+        CONNECT_WORKERS_MATCHER,
+      );
+      return `(sum by (connector) (${tasks}) > ${threshold}) or (sum by (connector) (${failedConnectors}) > ${threshold})`;
     },
   },
   KafkaConnectorNotStarted: {
@@ -65,11 +84,15 @@ export const ALERTS = {
     for: "5m",
     severity: "critical",
     when: runsConnectors,
-    // What fails while it is made is nowhere counted as failed: it was assigned to the worker, and is not there.
+    // No metric counts a connector or task that fails while it is being created. It only shows as assigned to the
+    // worker but not present.
     expr: ({ of }, threshold) => {
-      const missing = ["connector", "task"].map((what) => {
-        const [assigned, there] = [of(`${ASSIGNED}_${what}s`, WORKERS), of(`${WORKER}_${what}_count`, WORKERS)];
-        return `clamp_min(max by (pod) (${assigned}) - max by (pod) (${there}), 0)`;
+      const missing = ["connector", "task"].map((kind) => {
+        const [assigned, present] = [
+          of(`${ASSIGNED_METRIC_PREFIX}_${kind}s`, CONNECT_WORKERS_MATCHER),
+          of(`${WORKER_METRIC_PREFIX}_${kind}_count`, CONNECT_WORKERS_MATCHER),
+        ];
+        return `clamp_min(max by (pod) (${assigned}) - max by (pod) (${present}), 0)`;
       });
       return `${missing.join(" + ")} > ${threshold}`;
     },
@@ -83,7 +106,8 @@ export const ALERTS = {
     for: "5m",
     severity: "critical",
     when: hasWorkers,
-    expr: (query, threshold) => `(${eachKind(query, (up) => up)}) < ${threshold} and on (job) ${query.of(ANSWERED)}`,
+    expr: (query, threshold) =>
+      `(${queryPerWorkerGroup(query, (up) => up)}) < ${threshold} and on (job) ${query.of(JOB_EVER_SCRAPED_METRIC)}`,
   },
   KafkaConnectWorkerDown: {
     summary: "{{ $labels.job }} lacks {{ $value }} of its workers; the others do their work",
@@ -93,19 +117,20 @@ export const ALERTS = {
     for: "15m",
     severity: "warning",
     when: hasWorkers,
-    expr: (query, threshold) => `(${eachKind(query, (up, replicas) => `${replicas} - ${up}`)}) > ${threshold}`,
+    expr: (query, threshold) =>
+      `(${queryPerWorkerGroup(query, (up, replicas) => `${replicas} - ${up}`)}) > ${threshold}`,
   },
   KafkaSinkLate: {
     summary:
       "{{ $labels.consumergroup }} has records of {{ $labels.topic }} still to store that are {{ $value | humanizeDuration }} old",
     runbook: "alerts.md#connectors",
-    // An hour more than its files stay open.
-    threshold: (stack) => 1 + Math.ceil(longestRotation(stack) / HOUR),
+    // Allow one hour more than the sinks keep their files open.
+    threshold: (stack) => 1 + Math.ceil(longestSinkRotationMs(stack) / HOUR_MS),
     unit: "hours",
     for: "10m",
     severity: "warning",
-    when: hasTimedSinks,
+    when: hasTimeBoundSinks,
     expr: ({ of, stack }, threshold) =>
-      `max by (consumergroup, topic) (${of("kafka_consumergroup_lag_seconds", timedSinks(stack))}) > ${threshold * 3600}`,
+      `max by (consumergroup, topic) (${of("kafka_consumergroup_lag_seconds", timeBoundSinksMatcher(stack))}) > ${threshold * 3600}`,
   },
-} as const satisfies Readonly<Record<string, Alert<WorkersStack>>>;
+} as const satisfies Readonly<Record<string, AlertDefinition<ConnectWorkersSettingsView>>>;

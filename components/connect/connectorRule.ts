@@ -1,31 +1,37 @@
-/** What rules about connectors are made of. */
+/** Building blocks for the rules that check connectors. */
 
-import { nearest } from "../../kafka/values/nearest.ts";
-import type { PartRule } from "../shared/part.ts";
-import type { Finding } from "../shared/settings/problem.ts";
+import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
 import type { DeclaredConnector } from "./settings.ts";
-import type { ConnectStack } from "./stack.ts";
+import type { ConnectSettingsView } from "./settingsView.ts";
 
-export const at = (connector: string, key: string): string =>
+export const connectorSettingPath = (connector: string, key: string): string =>
   `connect.connectors.${/^[\w-]+$/.test(connector) ? connector : `["${connector}"]`}.${key}`.replace(".[", "[");
 
-/** A word that is none of those there are: which of them it may have been. */
-export function unknown(path: string, found: string, known: readonly string[], of: string, remedy: string): Finding {
-  const [similar] = nearest(found, known);
+/** Returns a finding for a name that is not among the known names, and suggests the closest match. */
+export function unknownNameFinding(
+  path: string,
+  found: string,
+  known: readonly string[],
+  description: string,
+  remedy: string,
+): RuleFinding {
+  const [similar] = suggestSimilarWords(found, known);
   return {
     path,
     found: JSON.stringify(found),
-    expected: similar === undefined ? of : `${of}, such as ${similar}`,
+    expected: similar === undefined ? description : `${description}, such as ${similar}`,
     remedy: similar === undefined ? remedy : `did you mean ${similar}? Else ${remedy}`,
   };
 }
 
-/** A rule about connectors that are to exist; a warning can be overridden. */
-export const ofConnectors = (
+/** Builds a rule that checks every connector whose state is not `absent`. Only warnings can be overridden. */
+export const defineConnectorRule = (
   severity: "error" | "warning",
-  rule: Omit<PartRule<ConnectStack>, "severity" | "overridable" | "check">,
-  check: (name: string, connector: DeclaredConnector, stack: ConnectStack) => readonly Finding[],
-): PartRule<ConnectStack> => ({
+  rule: Omit<ComponentRule<ConnectSettingsView>, "severity" | "overridable" | "check">,
+  check: (name: string, connector: DeclaredConnector, stack: ConnectSettingsView) => readonly RuleFinding[],
+): ComponentRule<ConnectSettingsView> => ({
   ...rule,
   severity: { development: severity, production: severity },
   overridable: severity === "warning",

@@ -1,69 +1,80 @@
-/** Rules of what connectors write and read: topics that keep it, and converters that both ends understand. */
+/**
+ * Rules for the records that connectors write and read: topics must retain them, and both ends must use compatible
+ * converters.
+ */
 
-import type { PartRule } from "../shared/part.ts";
-import type { Finding } from "../shared/settings/problem.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
 import {
-  type Converter,
-  converterOf,
-  formatOf,
-  hasSchemas,
+  autoRegistersSchemas,
+  type ConverterConfig,
+  converterHasSchemas,
+  converterWireFormat,
   JSON_CONVERTER,
-  registers,
-  TEXT_CONVERTER,
+  resolveConverter,
+  STRING_CONVERTER,
 } from "./config/converters.ts";
-import { historyTopic, isDebezium } from "./config/debezium.ts";
-import { at, ofConnectors } from "./connectorRule.ts";
+import { isDebeziumSource, schemaHistoryTopic } from "./config/debezium.ts";
+import { connectorSettingPath, defineConnectorRule } from "./connectorRule.ts";
 import type { DeclaredConnector } from "./settings.ts";
-import type { ConnectStack } from "./stack.ts";
+import type { ConnectSettingsView } from "./settingsView.ts";
 
-/** Debezium's own limit, below which it warns. */
+/** Debezium itself warns if the retention is shorter than this. */
 const FIVE_YEARS_MS = 5 * 365 * 86_400_000;
-/** Tables have columns with types, which only a schema tells. */
-const NEEDS_SCHEMAS = /\.JdbcSinkConnector$/;
-/** Transforms after which a key is no longer the row's. */
-const OTHER_KEYS = /\$Key$|EventRouter$/;
+/** Table columns have types, and only a schema provides them. */
+const SINK_NEEDING_SCHEMAS = /\.JdbcSinkConnector$/;
+/** Matches the transforms after which a record's key is no longer the row's key. */
+const KEY_CHANGING_TRANSFORM = /\$Key$|EventRouter$/;
 
-const converter = (side: "key" | "value", connector: DeclaredConnector, stack: ConnectStack): Converter =>
-  converterOf(side, connector, { ...stack.connect, registry: stack.schemaRegistry.enabled });
+const effectiveConverter = (
+  side: "key" | "value",
+  connector: DeclaredConnector,
+  stack: ConnectSettingsView,
+): ConverterConfig => resolveConverter(side, connector, { ...stack.connect, registry: stack.schemaRegistry.enabled });
 
-const item = (topic: string, key: string): string =>
+const topicKeyPath = (topic: string, key: string): string =>
   /^[\w-]+$/.test(topic) ? `topics.items.${topic}.${key}` : `topics.items["${topic}"].${key}`;
 
-/** Sources that write a topic, by name. */
-const writersOf = ({ connect }: ConnectStack, topic: string) =>
+/** Returns the source connectors that write to a topic, with their names. */
+const findTopicWriters = ({ connect }: ConnectSettingsView, topic: string) =>
   Object.entries(connect.connectors).filter(
     ([, { writes = [], state }]) => state !== "absent" && writes.includes(topic),
   );
 
-/** Sinks that take columns of a table from the key. */
-const takesKeys = ({ config = {} }: DeclaredConnector): boolean =>
+/** Returns whether a sink takes table columns from the record key. */
+const usesRecordKeyColumns = ({ config = {} }: DeclaredConnector): boolean =>
   [config["pk.mode"], config["primary.key.mode"]].includes("record_key");
 
-type Named = readonly [name: string, connector: DeclaredConnector];
+type NamedConnector = readonly [name: string, connector: DeclaredConnector];
 
-/** How a sink comes to read what a source writes. */
-function readingAs(side: "key" | "value", [sink, reader]: Named, [source, writer]: Named, stack: ConnectStack): string {
+/** Returns the remedy that lets a sink read what a source writes. */
+function converterMismatchRemedy(
+  side: "key" | "value",
+  [sink, reader]: NamedConnector,
+  [source, writer]: NamedConnector,
+  stack: ConnectSettingsView,
+): string {
   const key = `${side}.converter`;
-  const written = converter(side, writer, stack);
-  const own = reader.config?.[key];
-  if (own === written.class && own === JSON_CONVERTER)
-    return `set ${at(sink, `config["${key}.schemas.enable"]`)}=${String(hasSchemas(written))}`;
-  if (writer.config?.[key] === undefined) return `take ${at(sink, `config["${key}"]`)} out`;
-  return written.class === JSON_CONVERTER && hasSchemas(written)
-    ? `set ${at(sink, `config["${key}"]`)}=${JSON_CONVERTER}`
-    : `write ${key} and its settings as in ${at(source, "config")}`;
+  const written = effectiveConverter(side, writer, stack);
+  const sinkConverter = reader.config?.[key];
+  if (sinkConverter === written.class && sinkConverter === JSON_CONVERTER)
+    return `set ${connectorSettingPath(sink, `config["${key}.schemas.enable"]`)}=${String(converterHasSchemas(written))}`;
+  if (writer.config?.[key] === undefined) return `take ${connectorSettingPath(sink, `config["${key}"]`)} out`;
+  return written.class === JSON_CONVERTER && converterHasSchemas(written)
+    ? `set ${connectorSettingPath(sink, `config["${key}"]`)}=${JSON_CONVERTER}`
+    : `write ${key} and its settings as in ${connectorSettingPath(source, "config")}`;
 }
 
-function historyProblems(topic: string, { topics, kafka }: ConnectStack): Finding[] {
+function schemaHistoryFindings(topic: string, { topics, kafka }: ConnectSettingsView): RuleFinding[] {
   const declared = topics.items.find(({ name, state }) => name === topic && state === "present");
   if (declared === undefined) return [];
   const { config } = declared;
   const ms = Number(config["retention.ms"] ?? 0);
-  const problem = (key: string, found: string, value: string): Finding => ({
-    path: item(topic, key),
+  const problem = (key: string, found: string, value: string): RuleFinding => ({
+    path: topicKeyPath(topic, key),
     found,
     expected: "all of the schema history: without its beginning the connector does not start again",
-    remedy: `set ${item(topic, key)}=${value}`,
+    remedy: `set ${topicKeyPath(topic, key)}=${value}`,
   });
   const policy = config["cleanup.policy"] ?? "delete";
   if (policy !== "delete") return [problem("cleanupPolicy", policy, "delete")];
@@ -72,8 +83,8 @@ function historyProblems(topic: string, { topics, kafka }: ConnectStack): Findin
   return bytes === "-1" || bytes === "unlimited" ? [] : [problem("retentionBytes", bytes, "unlimited")];
 }
 
-export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
-  ofConnectors(
+export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
+  defineConnectorRule(
     "warning",
     {
       id: "connector-without-topics",
@@ -84,27 +95,27 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
         ? []
         : [
             {
-              path: at(name, "writes"),
+              path: connectorSettingPath(name, "writes"),
               found: "nothing, and no topics either",
-              expected: isDebezium(className)
+              expected: isDebeziumSource(className)
                 ? "a topic for each table"
                 : "what a source writes, or in topics what a sink reads",
-              remedy: `declare the topics in topics.items, and set ${at(name, "writes")}=<topics>`,
+              remedy: `declare the topics in topics.items, and set ${connectorSettingPath(name, "writes")}=<topics>`,
             },
           ],
   ),
-  ofConnectors(
+  defineConnectorRule(
     "warning",
     {
       id: "schema-history-limited",
       summary: "The topic of a database's schema history keeps all of it.",
     },
     (name, connector, stack) => {
-      const topic = historyTopic(name, connector, stack);
-      return topic === undefined ? [] : historyProblems(topic, stack);
+      const topic = schemaHistoryTopic(name, connector, stack);
+      return topic === undefined ? [] : schemaHistoryFindings(topic, stack);
     },
   ),
-  ofConnectors(
+  defineConnectorRule(
     "warning",
     {
       id: "connector-keys-as-text",
@@ -113,22 +124,24 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
     },
     (name, connector, stack) => {
       const { config = {} } = connector;
-      const changes = Object.entries(config).some(
-        ([key, value]) => /^transforms\..+\.type$/.test(key) && OTHER_KEYS.test(value),
+      const changesKeys = Object.entries(config).some(
+        ([key, value]) => /^transforms\..+\.type$/.test(key) && KEY_CHANGING_TRANSFORM.test(value),
       );
-      return !isDebezium(connector.class) || changes || converter("key", connector, stack).class !== TEXT_CONVERTER
+      return !isDebeziumSource(connector.class) ||
+        changesKeys ||
+        effectiveConverter("key", connector, stack).class !== STRING_CONVERTER
         ? []
         : [
             {
-              path: at(name, 'config["key.converter"]'),
-              found: TEXT_CONVERTER,
+              path: connectorSettingPath(name, 'config["key.converter"]'),
+              found: STRING_CONVERTER,
               expected: "a converter that keeps fields; records that are there stay as they are",
-              remedy: `set ${at(name, 'config["key.converter"]')}=${JSON_CONVERTER}`,
+              remedy: `set ${connectorSettingPath(name, 'config["key.converter"]')}=${JSON_CONVERTER}`,
             },
           ];
     },
   ),
-  ofConnectors(
+  defineConnectorRule(
     "warning",
     {
       id: "sink-without-schemas",
@@ -136,24 +149,28 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
         "A sink that writes tables needs records with schemas: its converter and the sources of its topics provide them.",
     },
     (name, connector, stack) => {
-      if (!NEEDS_SCHEMAS.test(connector.class)) return [];
-      const finding = (one: string, { config = {} }: DeclaredConnector, expected: string): Finding => {
+      if (!SINK_NEEDING_SCHEMAS.test(connector.class)) return [];
+      const finding = (connectorName: string, { config = {} }: DeclaredConnector, expected: string): RuleFinding => {
         const off =
           config["value.converter.schemas.enable"] === "false" && config["value.converter"] === JSON_CONVERTER;
-        const path = at(one, `config["value.converter${off ? ".schemas.enable" : ""}"]`);
-        const found = off ? "false" : `${converter("value", { class: "", config }, stack).class} without schemas`;
+        const path = connectorSettingPath(connectorName, `config["value.converter${off ? ".schemas.enable" : ""}"]`);
+        const found = off
+          ? "false"
+          : `${effectiveConverter("value", { class: "", config }, stack).class} without schemas`;
         return { path, found, expected, remedy: `set ${path}=${off ? "true" : JSON_CONVERTER}` };
       };
-      const lacks = (one: DeclaredConnector) => hasSchemas(converter("value", one, stack)) === false;
-      if (lacks(connector)) return [finding(name, connector, "a converter with schemas, at both ends of its topics")];
+      const omitsSchemas = (candidate: DeclaredConnector) =>
+        converterHasSchemas(effectiveConverter("value", candidate, stack)) === false;
+      if (omitsSchemas(connector))
+        return [finding(name, connector, "a converter with schemas, at both ends of its topics")];
       return (connector.topics ?? []).flatMap((topic) =>
-        writersOf(stack, topic).flatMap(([source, writer]) =>
-          lacks(writer) ? [finding(source, writer, `schemas, which ${name} needs`)] : [],
+        findTopicWriters(stack, topic).flatMap(([source, writer]) =>
+          omitsSchemas(writer) ? [finding(source, writer, `schemas, which ${name} needs`)] : [],
         ),
       );
     },
   ),
-  ofConnectors(
+  defineConnectorRule(
     "warning",
     {
       id: "sink-reads-otherwise",
@@ -161,34 +178,34 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
     },
     (name, connector, stack) =>
       (["key", "value"] as const).flatMap((side) => {
-        const read = converter(side, connector, stack);
-        const format = formatOf(read);
-        // A sink may take text of any kind as it is, but not for a column of a table.
-        const takesText = side === "value" || read.class !== TEXT_CONVERTER || !takesKeys(connector);
+        const read = effectiveConverter(side, connector, stack);
+        const format = converterWireFormat(read);
+        // A sink can store any text as it is, but it cannot use text for a table column.
+        const takesText = side === "value" || read.class !== STRING_CONVERTER || !usesRecordKeyColumns(connector);
         if (format === undefined && takesText) return [];
-        const writers = (connector.topics ?? []).flatMap((topic) => writersOf(stack, topic));
+        const writers = (connector.topics ?? []).flatMap((topic) => findTopicWriters(stack, topic));
         const other = writers.find(([, writer]) => {
-          const written = formatOf(converter(side, writer, stack));
+          const written = converterWireFormat(effectiveConverter(side, writer, stack));
           return written !== undefined && written !== format;
         });
         if (other === undefined) return [];
-        // That is what the rule before is about.
+        // The previous rule already reports missing schemas.
         const lacksSchemas = [connector, ...writers.map(([, writer]) => writer)].some(
-          (one) => hasSchemas(converter("value", one, stack)) === false,
+          (candidate) => converterHasSchemas(effectiveConverter("value", candidate, stack)) === false,
         );
-        if (side === "value" && lacksSchemas && NEEDS_SCHEMAS.test(connector.class)) return [];
+        if (side === "value" && lacksSchemas && SINK_NEEDING_SCHEMAS.test(connector.class)) return [];
         const [source, writer] = other;
         return [
           {
-            path: at(name, `config["${side}.converter"]`),
+            path: connectorSettingPath(name, `config["${side}.converter"]`),
             found: read.class,
-            expected: `${side}s as ${source} writes them: ${formatOf(converter(side, writer, stack)) ?? ""}`,
-            remedy: readingAs(side, [name, connector], [source, writer], stack),
+            expected: `${side}s as ${source} writes them: ${converterWireFormat(effectiveConverter(side, writer, stack)) ?? ""}`,
+            remedy: converterMismatchRemedy(side, [name, connector], [source, writer], stack),
           },
         ];
       }),
   ),
-  ofConnectors(
+  defineConnectorRule(
     "warning",
     {
       id: "source-cannot-register",
@@ -198,9 +215,9 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
       const { enabled, applicationsRegister, schemas } = stack.schemaRegistry;
       if (!enabled || applicationsRegister) return [];
       const missing = (["key", "value"] as const).flatMap((side) => {
-        const found = converter(side, connector, stack);
-        const elsewhere = connector.config?.[`${side}.converter.schema.registry.url`] !== undefined;
-        return registers(found) && !elsewhere
+        const found = effectiveConverter(side, connector, stack);
+        const usesOtherRegistry = connector.config?.[`${side}.converter.schema.registry.url`] !== undefined;
+        return autoRegistersSchemas(found) && !usesOtherRegistry
           ? (connector.writes ?? [])
               .map((topic) => `${topic}-${side}`)
               .filter((subject) => !Object.hasOwn(schemas, subject))
@@ -210,7 +227,7 @@ export const RECORD_RULES: readonly PartRule<ConnectStack>[] = [
         ? []
         : [
             {
-              path: at(name, "writes"),
+              path: connectorSettingPath(name, "writes"),
               found: `no schema for ${missing.join(", ")}, and schemaRegistry.applicationsRegister false`,
               expected: "a registry that the converter may register schemas in",
               remedy: "set schemaRegistry.applicationsRegister=true, or declare them in schemaRegistry.schemas",

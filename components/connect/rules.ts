@@ -1,32 +1,37 @@
-/** Rules of what connectors refer to. */
+/** Rules for the plugins, topics and Secrets that connectors refer to. */
 
-import { mayBeSecret, NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
-import type { PartRule } from "../shared/part.ts";
-import { WARNING } from "../shared/rule.ts";
-import { foreignReferences, OWNED_CONNECTOR_KEYS, secretsIn, topicsOf } from "./config/declared.ts";
-import { hasSource } from "./config/plugins.ts";
-import { ownedWorkerKey } from "./config/workerSettings.ts";
-import { at, ofConnectors, unknown } from "./connectorRule.ts";
-import type { ConnectStack } from "./stack.ts";
+import { exposesSecret, mayBeSecret, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_WARNING } from "../shared/rule.ts";
+import {
+  connectorTopicReferences,
+  findForeignProviderReferences,
+  RESERVED_CONNECTOR_KEYS,
+  referencedSecretNames,
+} from "./config/declared.ts";
+import { hasPluginSource } from "./config/plugins.ts";
+import { reservedWorkerKeyReason } from "./config/workerSettings.ts";
+import { connectorSettingPath, defineConnectorRule, unknownNameFinding } from "./connectorRule.ts";
+import type { ConnectSettingsView } from "./settingsView.ts";
 
-export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
+export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
   {
     id: "connect-plugin-waits",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Each plugin has an image or archives: its connectors aren't created before.",
     check: ({ connect, environment }, { own }) =>
       Object.entries(connect.plugins).flatMap(([name, plugin]) => {
-        if (!connect.enabled || hasSource(plugin)) return [];
-        const waiting = Object.entries(connect.connectors).flatMap(([one, { plugin: wanted }]) =>
-          wanted === name ? [one] : [],
+        if (!connect.enabled || hasPluginSource(plugin)) return [];
+        const waiting = Object.entries(connect.connectors).flatMap(([connector, { plugin: wanted }]) =>
+          wanted === name ? [connector] : [],
         );
-        const isStated = own(["connect", "plugins", name]) !== undefined;
-        // The preset's own connector: on a stack to try things nobody has asked for it yet.
+        const isUserDefined = own(["connect", "plugins", name]) !== undefined;
+        // Do not warn about the preset's own connector on a dev stack, because nobody has asked for it yet.
         if (
           environment === "dev" &&
-          !isStated &&
-          waiting.every((one) => own(["connect", "connectors", one]) === undefined)
+          !isUserDefined &&
+          waiting.every((connector) => own(["connect", "connectors", connector]) === undefined)
         )
           return [];
         return [
@@ -39,7 +44,7 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
         ];
       }),
   },
-  ofConnectors(
+  defineConnectorRule(
     "error",
     {
       id: "connector-topic-unknown",
@@ -47,11 +52,11 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
     },
     (name, connector, { topics }) => {
       const known = topics.items.filter(({ state }) => state === "present").map((topic) => topic.name);
-      return topicsOf(connector)
+      return connectorTopicReferences(connector)
         .filter(({ topic }) => !known.includes(topic))
         .map(({ topic, key }) =>
-          unknown(
-            at(name, key),
+          unknownNameFinding(
+            connectorSettingPath(name, key),
             topic,
             known,
             "a topic of topics.items",
@@ -60,15 +65,15 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
         );
     },
   ),
-  ofConnectors(
+  defineConnectorRule(
     "error",
     { id: "connector-plugin-unknown", summary: "A connector's plugin is one of connect.plugins." },
     (name, { plugin }, { connect }) =>
       plugin === undefined || Object.hasOwn(connect.plugins, plugin)
         ? []
         : [
-            unknown(
-              at(name, "plugin"),
+            unknownNameFinding(
+              connectorSettingPath(name, "plugin"),
               plugin,
               Object.keys(connect.plugins),
               "a plugin of connect.plugins",
@@ -76,7 +81,7 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
             ),
           ],
   ),
-  ofConnectors(
+  defineConnectorRule(
     "error",
     {
       id: "connector-secret-unknown",
@@ -84,20 +89,20 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
     },
     (name, { config = {}, secrets = {} }) =>
       Object.entries(config).flatMap(([key, value]) =>
-        secretsIn(value)
+        referencedSecretNames(value)
           .filter((secret) => !Object.hasOwn(secrets, secret))
           .map((secret) =>
-            unknown(
-              at(name, `config["${key}"]`),
+            unknownNameFinding(
+              connectorSettingPath(name, `config["${key}"]`),
               secret,
               Object.keys(secrets),
               "one of the connector's secrets",
-              `set ${at(name, `secrets.${secret}`)}=<Secret>`,
+              `set ${connectorSettingPath(name, `secrets.${secret}`)}=<Secret>`,
             ),
           ),
       ),
   ),
-  ofConnectors(
+  defineConnectorRule(
     "error",
     {
       id: "connector-provider-unknown",
@@ -106,20 +111,21 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
     },
     (name, { config = {}, secrets = {} }) =>
       Object.entries(config).flatMap(([key, value]) =>
-        foreignReferences(value).map(({ reference, path, key: part }) => {
+        findForeignProviderReferences(value).map(({ reference, path, key: secretKey }) => {
           const secret = path.split("/").at(-1) ?? "";
           const [known] = Object.entries(secrets).find(([, object]) => object === secret) ?? [];
-          const write = `write \${${known ?? "login"}:${part || "<key>"}} here`;
+          const write = `write \${${known ?? "login"}:${secretKey || "<key>"}} here`;
           return {
-            path: at(name, `config["${key}"]`),
+            path: connectorSettingPath(name, `config["${key}"]`),
             found: reference,
             expected: "a reference to a key of one of the connector's secrets",
-            remedy: known === undefined ? `set ${at(name, "secrets.login")}=<Secret>, and ${write}` : write,
+            remedy:
+              known === undefined ? `set ${connectorSettingPath(name, "secrets.login")}=<Secret>, and ${write}` : write,
           };
         }),
       ),
   ),
-  ofConnectors(
+  defineConnectorRule(
     "error",
     {
       id: "connector-secret-plain",
@@ -128,15 +134,15 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
     },
     (name, { config = {} }) =>
       Object.entries(config)
-        .filter(([key, value]) => secretsIn(value).length === 0 && tellsSecret(key, value))
+        .filter(([key, value]) => referencedSecretNames(value).length === 0 && exposesSecret(key, value))
         .map(([key]) => ({
-          path: at(name, `config["${key}"]`),
-          found: NOT_SHOWN,
+          path: connectorSettingPath(name, `config["${key}"]`),
+          found: REDACTED_PLACEHOLDER,
           expected: "a reference to a key of a Secret",
-          remedy: `set ${at(name, "secrets.login")}=<Secret>, and write \${login:<key>} here`,
+          remedy: `set ${connectorSettingPath(name, "secrets.login")}=<Secret>, and write \${login:<key>} here`,
         })),
   ),
-  ofConnectors(
+  defineConnectorRule(
     "error",
     {
       id: "connector-key-owned",
@@ -144,19 +150,19 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
     },
     (name, { config = {} }) =>
       Object.keys(config).flatMap((key) =>
-        Object.hasOwn(OWNED_CONNECTOR_KEYS, key)
+        Object.hasOwn(RESERVED_CONNECTOR_KEYS, key)
           ? [
               {
-                path: at(name, `config["${key}"]`),
+                path: connectorSettingPath(name, `config["${key}"]`),
                 found: key,
                 expected: "a setting that does not follow from the rest of the connector",
-                remedy: `take it out, and use ${OWNED_CONNECTOR_KEYS[key]}`,
+                remedy: `take it out, and use ${RESERVED_CONNECTOR_KEYS[key]}`,
               },
             ]
           : [],
       ),
   ),
-  ofConnectors(
+  defineConnectorRule(
     "error",
     {
       id: "connector-client-override",
@@ -168,10 +174,10 @@ export const CONNECT_RULES: readonly PartRule<ConnectStack>[] = [
         : Object.entries(config).flatMap(([key, value]) => {
             const [, client, property] = /^(producer|consumer|admin)\.override\.(.+)$/.exec(key) ?? [];
             if (client === undefined || property === undefined) return [];
-            const why = ownedWorkerKey(`${client}.${property}`);
+            const why = reservedWorkerKeyReason(`${client}.${property}`);
             return [
               {
-                path: at(name, `config["${key}"]`),
+                path: connectorSettingPath(name, `config["${key}"]`),
                 found: key,
                 expected: "settings of the connector itself",
                 remedy:

@@ -1,17 +1,25 @@
-/** The part of the schema that describes Kafka Connect: its workers, their plugins, and the connectors that they run. */
+/** The `connect` settings: the workers, their plugins and the connectors that they run. */
 
 import * as z from "zod";
-import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
-import { count, existingSecret, heap, image, propertyMap, resources, SUBDOMAIN } from "../shared/settings/values.ts";
+import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
+import {
+  countSchema,
+  DNS_SUBDOMAIN_PATTERN,
+  existingSecretNameSchema,
+  heapSizeSchema,
+  imageSchema,
+  propertyMapSchema,
+  resourcesSchema,
+} from "../shared/settings/values.ts";
 import { CONNECTOR_STATES } from "./config/connector.ts";
 
-const NAME = /^[a-zA-Z0-9](?:[-._a-zA-Z0-9]*[a-zA-Z0-9])?$/;
-const name = (example: string) =>
+const NAME_PATTERN = /^[a-zA-Z0-9](?:[-._a-zA-Z0-9]*[a-zA-Z0-9])?$/;
+const connectorName = (example: string) =>
   z
     .string()
     .max(200)
-    .regex(NAME, { error: `expected a name such as "${example}": a-z, A-Z, 0-9, - . and _` });
-const short = (example: string) =>
+    .regex(NAME_PATTERN, { error: `expected a name such as "${example}": a-z, A-Z, 0-9, - . and _` });
+const shortName = (example: string) =>
   z
     .string()
     .max(40)
@@ -21,7 +29,9 @@ const short = (example: string) =>
 const className = z.string().regex(/^[A-Za-z_$][\w$]*(?:\.[A-Za-z_$][\w$]*)*$/, { error: "expected a Java class" });
 
 const plugin = z.strictObject({
-  image: image.optional().meta({ description: "Image that holds it, maybe beside others; workers copy all of them" }),
+  image: imageSchema
+    .optional()
+    .meta({ description: "Image that holds it, maybe beside others; workers copy all of them" }),
   folder: z
     .string()
     .regex(/^\/[^\s:]*$/, { error: 'expected a folder such as "/plugins"' })
@@ -58,11 +68,11 @@ const connector = z.strictObject({
     .meta({ description: "Plugin of connect.plugins that has the class: the connector waits for it; default any" }),
   topics: z.array(z.string()).optional().meta({ description: "Topics that a sink reads" }),
   writes: z.array(z.string()).optional().meta({ description: "Topics that a source writes to" }),
-  config: propertyMap
+  config: propertyMapSchema
     .optional()
     .meta({ description: "Its settings as Connect has them; ${database:password} is a key of one of its secrets" }),
   secrets: z
-    .record(short("database"), existingSecret)
+    .record(shortName("database"), existingSecretNameSchema)
     .optional()
     .meta({ description: "Secrets in the namespace, by the names that config refers to them by" }),
   state: z
@@ -71,33 +81,33 @@ const connector = z.strictObject({
     .meta({ description: "absent deletes it; under the same name it would go on where it was" }),
 });
 
-export const connectSettings = section({
+export const connectSettings = defineSettingsSection({
   key: "connect",
   description: "Kafka Connect",
-  schema: switchable({
-    replicas: count.meta({ description: "Workers" }),
-    heap: heap.meta({ description: "JVM heap of each worker" }),
-    resources,
+  schema: schemaWithEnabledFlag({
+    replicas: countSchema.meta({ description: "Workers" }),
+    heap: heapSizeSchema.meta({ description: "JVM heap of each worker" }),
+    resources: resourcesSchema,
     aliases: z
-      .array(z.string().max(63).regex(SUBDOMAIN, { error: "expected the name of a Service" }))
+      .array(z.string().max(63).regex(DNS_SUBDOMAIN_PATTERN, { error: "expected the name of a Service" }))
       .meta({ description: "Further names of the Service kafka-connect" }),
     accountAnnotations: z.record(z.string(), z.string()).meta({
       description:
         "Annotations of the workers' ServiceAccount, for a cloud role, e.g. eks.amazonaws.com/role-arn for S3",
     }),
-    config: propertyMap.meta({ description: "Further properties of the workers" }),
+    config: propertyMapSchema.meta({ description: "Further properties of the workers" }),
     plugins: z
-      .record(short("debezium"), plugin)
+      .record(shortName("debezium"), plugin)
       .meta({ description: "Plugins of the workers, in addition to Kafka's own" }),
     connectors: z
-      .record(name("orders-to-s3"), connector)
+      .record(connectorName("orders-to-s3"), connector)
       .meta({ description: "Connectors that the workers run, by name" }),
   }),
-  // Sizes of the preset voicecore, the only one that states any.
+  // The sizes come from the voicecore preset, which is the only preset that specifies any.
   defaults: {
     enabled: false,
     replicas: 2,
-    heap: "2g", // ours: half, as sinks that write files keep what they gather beside it
+    heap: "2g", // our choice: half the memory, as file sinks buffer their data outside the heap
     resources: { requests: { cpu: "2", memory: "4Gi" }, limits: { memory: "4Gi" } },
     aliases: [],
     accountAnnotations: {},
@@ -107,5 +117,5 @@ export const connectSettings = section({
   },
 });
 
-export type ConnectSettings = SettingsOf<typeof connectSettings>;
+export type ConnectSettings = SectionSettings<typeof connectSettings>;
 export type DeclaredConnector = ConnectSettings["connectors"][string];

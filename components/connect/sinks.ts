@@ -1,20 +1,24 @@
 /**
- * Sinks of Kafka Connect, which commit what they have read once it is stored: those that write files, once a file is closed. A lag in
- * records is theirs by design, so that only time tells whether one stands still.
+ * Identifies the sink connectors for lag alerts. A sink commits its offsets only after it has stored the records, which
+ * for a file sink is when it closes a file. Some lag in records is therefore normal, and only lag in time shows that a
+ * sink is stuck.
  */
 import type { ConnectSettings, DeclaredConnector } from "./settings.ts";
 
-export interface SinkStack {
+export interface SinkSettingsView {
   readonly connect: Pick<ConnectSettings, "enabled" | "connectors">;
 }
 
-/** After so long a file is closed, whatever is in it; in milliseconds. `rotate.interval.ms` counts in times of records, and waits for the next. */
-const ROTATION = ["rotate.schedule.interval.ms", "iceberg.control.commit.interval-ms"];
-/** So many records close a file. */
-const FULL = "flush.size";
+/**
+ * The settings that close a file after a number of milliseconds, whatever it contains. `rotate.interval.ms` is not
+ * included, because it uses record timestamps and waits for the next record.
+ */
+const ROTATION_INTERVAL_KEYS = ["rotate.schedule.interval.ms", "iceberg.control.commit.interval-ms"];
+/** The setting that closes a file after a number of records. */
+const FLUSH_SIZE_KEY = "flush.size";
 
-const rotationOf = ({ config = {} }: DeclaredConnector): number | undefined => {
-  const times = ROTATION.map((key) => Number(config[key])).filter((time) => time > 0);
+const rotationIntervalMs = ({ config = {} }: DeclaredConnector): number | undefined => {
+  const times = ROTATION_INTERVAL_KEYS.map((key) => Number(config[key])).filter((time) => time > 0);
   return times.length > 0 ? Math.min(...times) : undefined;
 };
 
@@ -23,31 +27,35 @@ interface Sink {
   readonly connector: DeclaredConnector;
 }
 
-const sinksOf = ({ connect }: SinkStack): Sink[] =>
+const declaredSinks = ({ connect }: SinkSettingsView): Sink[] =>
   Object.entries(connect.enabled ? connect.connectors : {}).flatMap(([name, connector]) =>
     (connector.topics ?? []).length > 0 ? [{ group: `connect-${name}`, connector }] : [],
   );
 
-const pattern = (sinks: readonly Sink[]): string =>
-  sinks.map(({ group }) => group.replaceAll(/[^\w-]/g, (sign) => `\\\\${sign}`)).join("|");
+const groupPattern = (sinks: readonly Sink[]): string =>
+  sinks.map(({ group }) => group.replaceAll(/[^\w-]/g, (character) => `\\\\${character}`)).join("|");
 
-/** Matchers for all groups but those of declared sinks. */
-export function otherThanSinks(stack: SinkStack): string[] {
-  const sinks = sinksOf(stack);
-  return sinks.length > 0 ? [`consumergroup!~"${pattern(sinks)}"`] : [];
+/** Returns the PromQL matchers for all consumer groups except those of the declared sinks. */
+export function nonSinkGroupMatchers(stack: SinkSettingsView): string[] {
+  const sinks = declaredSinks(stack);
+  return sinks.length > 0 ? [`consumergroup!~"${groupPattern(sinks)}"`] : [];
 }
 
-/** Running sinks that store what they have read within some time; a file that only records close may stay open for ever. */
-const timed = (stack: SinkStack): Sink[] =>
-  sinksOf(stack).filter(
+/**
+ * Returns the running sinks that store their records within a bounded time. A file that is only closed by record count
+ * may stay open forever.
+ */
+const timeBoundSinks = (stack: SinkSettingsView): Sink[] =>
+  declaredSinks(stack).filter(
     ({ connector }) =>
       (connector.state ?? "running") === "running" &&
-      (rotationOf(connector) !== undefined || connector.config?.[FULL] === undefined),
+      (rotationIntervalMs(connector) !== undefined || connector.config?.[FLUSH_SIZE_KEY] === undefined),
   );
 
-export const hasTimedSinks = (stack: SinkStack): boolean => timed(stack).length > 0;
-export const timedSinks = (stack: SinkStack): string => `consumergroup=~"${pattern(timed(stack))}"`;
+export const hasTimeBoundSinks = (stack: SinkSettingsView): boolean => timeBoundSinks(stack).length > 0;
+export const timeBoundSinksMatcher = (stack: SinkSettingsView): string =>
+  `consumergroup=~"${groupPattern(timeBoundSinks(stack))}"`;
 
-/** Milliseconds after which the slowest of them has closed its file. */
-export const longestRotation = (stack: SinkStack): number =>
-  Math.max(0, ...timed(stack).map(({ connector }) => rotationOf(connector) ?? 0));
+/** Returns the time in milliseconds after which the slowest time-bound sink has closed its file. */
+export const longestSinkRotationMs = (stack: SinkSettingsView): number =>
+  Math.max(0, ...timeBoundSinks(stack).map(({ connector }) => rotationIntervalMs(connector) ?? 0));

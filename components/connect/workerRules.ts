@@ -1,35 +1,37 @@
-/** Rules of the workers' own properties, which the stack file has in `connect.config`. */
+/** Rules for the worker properties that the stack file sets in `connect.config`. */
 
-import { clientKeys, clientsOf } from "../../kafka/catalogue/catalogue.ts";
-import { editDistance } from "../../kafka/values/nearest.ts";
-import { NOT_SHOWN, tellsSecret } from "../../kafka/values/plainSecrets.ts";
-import type { PartRule } from "../shared/part.ts";
-import { ERROR, WARNING } from "../shared/rule.ts";
-import type { Finding } from "../shared/settings/problem.ts";
-import { ownedWorkerKey, unresolvedReferences } from "./config/workerSettings.ts";
-import type { ConnectStack } from "./stack.ts";
+import { clientsSupportingKey, knownClientConfigKeys } from "../../kafka/catalogue/catalogue.ts";
+import { exposesSecret, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
+import { editDistance } from "../../kafka/values/suggestions.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
+import { findUnresolvedWorkerReferences, reservedWorkerKeyReason } from "./config/workerSettings.ts";
+import type { ConnectSettingsView } from "./settingsView.ts";
 
-/** Edits that are a slip. */
-const SLIP = 2;
-/** Of consumers, and of the workers as members of their own group. */
-const OF_WORKERS = ["group.id", "heartbeat.interval.ms", "session.timeout.ms"];
+/** The largest edit distance that still counts as a typo. */
+const MAX_TYPO_DISTANCE = 2;
+/** Consumer properties that also apply to the workers as members of their own group. */
+const WORKER_GROUP_KEYS = ["group.id", "heartbeat.interval.ms", "session.timeout.ms"];
 
-/** The key by which the clients of connectors take what a key is about; undefined where nothing is wrong with it. */
-function meant(key: string): string | undefined {
+/** Returns the key that the connectors' clients expect in place of the given key, or undefined if the key is fine. */
+function suggestClientKey(key: string): string | undefined {
   const [, client, property = ""] = /^(producer|consumer)\.(.+)$/.exec(key) ?? [];
-  const [only, ...others] = clientsOf(client === undefined ? key : property);
+  const [only, ...others] = clientsSupportingKey(client === undefined ? key : property);
   if (client === undefined)
-    return only === undefined || others.length > 0 || OF_WORKERS.includes(key) ? undefined : `${only}.${key}`;
+    return only === undefined || others.length > 0 || WORKER_GROUP_KEYS.includes(key) ? undefined : `${only}.${key}`;
   if (only !== undefined) return only === client || others.length > 0 ? undefined : `${only}.${property}`;
-  const near = clientKeys(client as "producer" | "consumer").find((one) => editDistance(property, one) <= SLIP);
+  const near = knownClientConfigKeys(client as "producer" | "consumer").find(
+    (candidate) => editDistance(property, candidate) <= MAX_TYPO_DISTANCE,
+  );
   return near === undefined ? undefined : `${client}.${near}`;
 }
 
-/** A rule of each property that the program does not set itself. */
-const ofProperties = (
-  rule: Omit<PartRule<ConnectStack>, "check">,
-  check: (key: string, value: string) => Omit<Finding, "path"> | undefined,
-): PartRule<ConnectStack> => ({
+/** Builds a rule that checks each property in `connect.config`. */
+const workerPropertyRule = (
+  rule: Omit<ComponentRule<ConnectSettingsView>, "check">,
+  check: (key: string, value: string) => Omit<RuleFinding, "path"> | undefined,
+): ComponentRule<ConnectSettingsView> => ({
   ...rule,
   check: ({ connect: { enabled, config } }) =>
     Object.entries(enabled ? config : {}).flatMap(([key, value]) => {
@@ -38,52 +40,53 @@ const ofProperties = (
     }),
 });
 
-export const WORKER_RULES: readonly PartRule<ConnectStack>[] = [
-  ofProperties(
+export const CONNECT_WORKER_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
+  workerPropertyRule(
     {
       id: "connect-key-owned",
-      severity: ERROR,
+      severity: ALWAYS_ERROR,
       overridable: false,
       summary: "Worker properties that are derived from other settings aren't set in connect.config.",
     },
     (key) => {
-      const why = ownedWorkerKey(key);
+      const why = reservedWorkerKeyReason(key);
       return why === undefined
         ? undefined
         : { found: key, expected: "a property that the program does not set itself", remedy: `take it out: ${why}` };
     },
   ),
-  ofProperties(
+  workerPropertyRule(
     {
       id: "connect-secret-in-config",
-      severity: ERROR,
+      severity: ALWAYS_ERROR,
       overridable: true,
       summary:
         "Worker properties hold no secret: they are stored in a ConfigMap, and only connectors can reference Secrets.",
     },
     (key, value) => {
-      const [reference] = unresolvedReferences(value);
-      if (ownedWorkerKey(key) !== undefined || (reference === undefined && !tellsSecret(key, value))) return undefined;
+      const [reference] = findUnresolvedWorkerReferences(value);
+      if (reservedWorkerKeyReason(key) !== undefined || (reference === undefined && !exposesSecret(key, value)))
+        return undefined;
       return {
-        found: reference ?? NOT_SHOWN,
+        found: reference ?? REDACTED_PLACEHOLDER,
         expected: reference === undefined ? "no secret" : "text, as no provider of the workers resolves it",
         remedy:
           "take it out, and write it in the config of each connector that needs it, as ${login:<key>} of its secrets",
       };
     },
   ),
-  ofProperties(
+  workerPropertyRule(
     {
       id: "connect-key-misplaced",
-      severity: WARNING,
+      severity: ALWAYS_WARNING,
       overridable: true,
       summary: "Clients of connectors take their properties from keys that begin with producer. or consumer.",
     },
     (key) => {
-      const instead = meant(key);
-      return instead === undefined
+      const suggestion = suggestClientKey(key);
+      return suggestion === undefined
         ? undefined
-        : { found: key, expected: "a key that the workers or their clients know", remedy: `write ${instead}` };
+        : { found: key, expected: "a key that the workers or their clients know", remedy: `write ${suggestion}` };
     },
   ),
 ];

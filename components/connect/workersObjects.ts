@@ -1,99 +1,112 @@
 /**
- * Kafka Connect workers: a Deployment of their own for each part that runs connectors. Whoever reaches their REST API can point a
- * connector elsewhere, so a network policy stands in front of it whatever the rest of the stack does.
+ * The objects of a group of Kafka Connect workers. Each component that runs connectors has its own Deployment. Anyone
+ * who can reach the REST API can redirect a connector, so a network policy always protects it, whatever the rest of the
+ * stack does.
  */
 
-import { NODE_PATHS } from "../../kafka/paths.ts";
-import { type Properties, renderProperties } from "../../kafka/properties.ts";
-import { type Distribution, imagePaths } from "../../kafka/versions.ts";
+import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
+import { type GroupedProperties, renderProperties } from "../../kafka/properties.ts";
+import { type KafkaDistribution, kafkaImagePaths } from "../../kafka/versions.ts";
+import { serviceAccountObject } from "../shared/commonObjects.ts";
 import { shortDigest } from "../shared/digest.ts";
-import { heapOptions, KEEP_ADDRESSES } from "../shared/jvm.ts";
-import { ownPods, selector } from "../shared/labels.ts";
-import { loggingConfig } from "../shared/logging.ts";
+import { DNS_CACHE_TTL_FLAG, jvmHeapFlags } from "../shared/jvm.ts";
+import { appSelector, platformPodSelector } from "../shared/labels.ts";
+import { nodeLoggingConfig } from "../shared/logging.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import type { PartContext, PartInput, PartStack } from "../shared/part.ts";
-import { accountObject } from "../shared/partObjects.ts";
+import type { BaseSettings, ComponentClassArgs, ComponentContext } from "../shared/part.ts";
 import {
-  besideNodes,
   type ContainerResources,
-  hardenedContainer,
-  hardenedPod,
-  placement,
-  scratch,
+  emptyDirVolume,
+  HARDENED_CONTAINER_SPEC,
+  HARDENED_POD_SPEC,
+  podPlacement,
+  withPreferredSpreading,
 } from "../shared/pod.ts";
-import type { Plugin } from "./config/plugins.ts";
-import { type ClusterAccess, REST_PORT, WORKER_PATHS, workerProperties } from "./config/workers.ts";
-import { pluginPods } from "./pluginPods.ts";
-import { workerMetrics } from "./workerMetrics.ts";
+import type { ConnectPlugin } from "./config/plugins.ts";
+import {
+  type ClusterConnection,
+  CONNECT_REST_PORT,
+  CONNECT_WORKER_PATHS,
+  commonWorkerProperties,
+} from "./config/workers.ts";
+import { buildPluginPodParts } from "./pluginPods.ts";
+import { workerMetricsPodParts } from "./workerMetrics.ts";
 
-/** REST API, for pods in the cluster. */
-export const workersUrl = (name: string, { name: namespace, clusterDomain }: PartStack["namespace"]): string =>
-  `http://${name}.${namespace}.svc.${clusterDomain}:${REST_PORT}`;
+/** Returns the URL of the workers' REST API, for pods in the cluster. */
+export const connectWorkersUrl = (
+  name: string,
+  { name: namespace, clusterDomain }: BaseSettings["namespace"],
+): string => `http://${name}.${namespace}.svc.${clusterDomain}:${CONNECT_REST_PORT}`;
 
-export interface ConnectWorkersArgs<Context extends PartInput = PartContext> {
+export interface ConnectWorkersArgs<Context extends ComponentContext = ComponentClassArgs> {
   readonly context: Context;
-  /** Name of the Deployment, of its Service and of the workers' group; value of the pods' label `app`. */
+  /** The name of the Deployment, its Service and the worker group. It is also the value of the pods' `app` label. */
   readonly name: string;
   readonly replicas: number;
   readonly heap: string;
   readonly resources: ContainerResources;
-  readonly distribution: Distribution;
-  /** How the workers reach the stack's brokers. */
-  readonly own: ClusterAccess;
-  /** Folder below {@link WORKER_PATHS}.logins → Secret. */
+  readonly distribution: KafkaDistribution;
+  /** How the workers connect to the stack's brokers. */
+  readonly own: ClusterConnection;
+  /** Maps each folder under {@link CONNECT_WORKER_PATHS}.logins to the Secret that is mounted there. */
   readonly logins: Readonly<Record<string, string>>;
-  /** Changes with whatever the workers read at their start alone, such as a password. */
+  /** A value that changes whenever something changes that the workers only read at startup, such as a password. */
   readonly revision: unknown;
-  /** Values of the label `app` whose pods may use the REST API, beside the workers themselves. */
+  /** The `app` labels of the pods that may use the REST API, in addition to the workers themselves. */
   readonly restFrom: readonly string[];
-  /** Further names of the Service. Default none. */
+  /** Additional names for the Service. The default is none. */
   readonly aliases?: readonly string[];
-  /** By which a cloud lends the workers a role. Default none. */
+  /** The ServiceAccount annotations that give the workers a cloud role. The default is none. */
   readonly accountAnnotations?: Readonly<Record<string, string>>;
-  /** Beside Kafka's own. Default none. */
-  readonly plugins?: Readonly<Record<string, Plugin>>;
-  /** Changes the properties that all workers have. Default as they are. */
-  readonly settings?: (common: Properties) => Properties;
+  /** The plugins to install in addition to Kafka's own. The default is none. */
+  readonly plugins?: Readonly<Record<string, ConnectPlugin>>;
+  /** Modifies the properties that all workers share. By default they are left unchanged. */
+  readonly settings?: (common: GroupedProperties) => GroupedProperties;
 }
 
-/** Pods of applications would wait for a worker that is gone for this long. */
+/** How long a stopping worker gets to shut down. Application pods would wait this long for a worker that is gone. */
 const GRACE_SECONDS = 60;
 
-const asTheyAre = (common: Properties): Properties => common;
+const unchanged = (common: GroupedProperties): GroupedProperties => common;
 
-export function workersObjects(args: ConnectWorkersArgs<PartInput>): PlatformObject[] {
-  const { context, name, replicas, aliases = [], accountAnnotations = {}, settings = asTheyAre } = args;
+export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>): PlatformObject[] {
+  const { context, name, replicas, aliases = [], accountAnnotations = {}, settings = unchanged } = args;
   const { stack, imagePullSecrets } = context;
   const labels = context.labels(name);
-  const selected = selector(name);
-  const own = ownPods(selected);
-  const logging = loggingConfig({
+  const selected = appSelector(name);
+  const podSelector = platformPodSelector(selected);
+  const logging = nodeLoggingConfig({
     version: stack.kafka.version,
     logVolume: false,
-    paths: { ...NODE_PATHS, rendered: WORKER_PATHS.config },
+    paths: { ...KAFKA_NODE_PATHS, rendered: CONNECT_WORKER_PATHS.config },
   });
-  const plugins = pluginPods(args.plugins ?? {}, context);
-  const metrics = workerMetrics(stack);
-  const common = [...workerProperties(name, args.own, stack.kafka), ...metrics.properties];
+  const plugins = buildPluginPodParts(args.plugins ?? {}, context);
+  const metrics = workerMetricsPodParts(stack);
+  const common = [...commonWorkerProperties(name, args.own, stack.kafka), ...metrics.properties];
   const files = {
-    [WORKER_PATHS.properties]: renderProperties(settings(common)),
+    [CONNECT_WORKER_PATHS.properties]: renderProperties(settings(common)),
     [logging.file]: logging.text,
     ...plugins.files,
   };
   const annotations = Object.keys(accountAnnotations).length > 0 ? accountAnnotations : undefined;
-  const service = (id: string, of: string): PlatformObject => ({
+  const service = (id: string, serviceName: string): PlatformObject => ({
     kind: "Service",
     id,
-    name: of,
+    name: serviceName,
     labels,
     annotations: { "pulumi.com/skipAwait": "true" },
-    body: { spec: { selector: own, ports: [{ name: "rest", port: REST_PORT, targetPort: REST_PORT }] } },
+    body: {
+      spec: {
+        selector: podSelector,
+        ports: [{ name: "rest", port: CONNECT_REST_PORT, targetPort: CONNECT_REST_PORT }],
+      },
+    },
   });
   const logins = Object.entries(args.logins);
-  const probe = (path: string) => ({ httpGet: { path, port: REST_PORT }, timeoutSeconds: 10 });
+  const probe = (path: string) => ({ httpGet: { path, port: CONNECT_REST_PORT }, timeoutSeconds: 10 });
   return [
     { kind: "ConfigMap", id: "config", name, labels, body: { data: files } },
-    accountObject(name, labels, { imagePullSecrets, annotations }),
+    serviceAccountObject(name, labels, { imagePullSecrets, annotations }),
     {
       kind: "NetworkPolicy",
       id: "rest",
@@ -101,12 +114,14 @@ export function workersObjects(args: ConnectWorkersArgs<PartInput>): PlatformObj
       labels,
       body: {
         spec: {
-          podSelector: { matchLabels: own },
+          podSelector: { matchLabels: podSelector },
           policyTypes: ["Ingress"],
           ingress: [
             {
-              from: [name, ...args.restFrom].map((app) => ({ podSelector: { matchLabels: ownPods(selector(app)) } })),
-              ports: [{ protocol: "TCP", port: REST_PORT }],
+              from: [name, ...args.restFrom].map((app) => ({
+                podSelector: { matchLabels: platformPodSelector(appSelector(app)) },
+              })),
+              ports: [{ protocol: "TCP", port: CONNECT_REST_PORT }],
             },
             ...metrics.ingress,
           ],
@@ -122,7 +137,7 @@ export function workersObjects(args: ConnectWorkersArgs<PartInput>): PlatformObj
             id: "budget" as const,
             name,
             labels,
-            body: { spec: { maxUnavailable: 1, selector: { matchLabels: own } } },
+            body: { spec: { maxUnavailable: 1, selector: { matchLabels: podSelector } } },
           },
         ]
       : []),
@@ -140,42 +155,43 @@ export function workersObjects(args: ConnectWorkersArgs<PartInput>): PlatformObj
           template: {
             metadata: { labels, annotations: { "kafka-platform/config": shortDigest([files, args.revision]) } },
             spec: {
-              ...hardenedPod,
-              ...placement(besideNodes(stack.scheduling), selected),
+              ...HARDENED_POD_SPEC,
+              ...podPlacement(withPreferredSpreading(stack.scheduling), selected),
               serviceAccountName: name,
               terminationGracePeriodSeconds: GRACE_SECONDS,
               ...(plugins.containers.length > 0 ? { initContainers: [...plugins.containers] } : {}),
               containers: [
                 {
-                  ...hardenedContainer,
+                  ...HARDENED_CONTAINER_SPEC,
                   name: "connect",
                   image: stack.kafka.image,
                   resources: args.resources,
-                  command: [imagePaths(args.distribution).connectDistributed],
-                  args: [`${WORKER_PATHS.config}/${WORKER_PATHS.properties}`],
+                  command: [kafkaImagePaths(args.distribution).connectDistributed],
+                  args: [`${CONNECT_WORKER_PATHS.config}/${CONNECT_WORKER_PATHS.properties}`],
                   env: [
                     { name: "POD_IP", valueFrom: { fieldRef: { fieldPath: "status.podIP" } } },
-                    { name: "KAFKA_HEAP_OPTS", value: heapOptions(args.heap) },
+                    { name: "KAFKA_HEAP_OPTS", value: jvmHeapFlags(args.heap) },
                     {
                       name: "KAFKA_OPTS",
-                      value: [KEEP_ADDRESSES, "-XX:+ExitOnOutOfMemoryError", ...metrics.options].join(" "),
+                      value: [DNS_CACHE_TTL_FLAG, "-XX:+ExitOnOutOfMemoryError", ...metrics.options].join(" "),
                     },
                     { name: "KAFKA_LOG4J_OPTS", value: logging.option },
                     { name: "LOG_DIR", value: "/tmp" },
                     { name: "EXTRA_ARGS", value: "-name connectDistributed" },
                   ],
-                  ports: [{ name: "rest", containerPort: REST_PORT }, ...metrics.ports],
+                  ports: [{ name: "rest", containerPort: CONNECT_REST_PORT }, ...metrics.ports],
                   startupProbe: { ...probe("/"), periodSeconds: 2, failureThreshold: 150 },
                   livenessProbe: { ...probe("/"), periodSeconds: 15, failureThreshold: 6 },
-                  // Well once a worker has read the connectors and is one of the group; before, it answers that there are none.
+                  // This succeeds once the worker has read the connectors and joined the group. Until then it reports
+                  // that there are no connectors.
                   readinessProbe: { ...probe("/health"), periodSeconds: 5, failureThreshold: 3 },
                   volumeMounts: [
-                    { name: "config", mountPath: WORKER_PATHS.config, readOnly: true },
+                    { name: "config", mountPath: CONNECT_WORKER_PATHS.config, readOnly: true },
                     { name: "tmp", mountPath: "/tmp" },
-                    { name: "logins", mountPath: WORKER_PATHS.logins },
+                    { name: "logins", mountPath: CONNECT_WORKER_PATHS.logins },
                     ...logins.map(([folder], index) => ({
                       name: `login-${index}`,
-                      mountPath: `${WORKER_PATHS.logins}/${folder}`,
+                      mountPath: `${CONNECT_WORKER_PATHS.logins}/${folder}`,
                       readOnly: true,
                     })),
                     ...metrics.mounts,
@@ -184,10 +200,10 @@ export function workersObjects(args: ConnectWorkersArgs<PartInput>): PlatformObj
                 },
               ],
               volumes: [
-                { name: "config", configMap: { name: name } },
-                scratch("tmp"),
-                // There without a login too: Connect does not start over a folder that is missing.
-                scratch("logins", "1Mi"),
+                { name: "config", configMap: { name } },
+                emptyDirVolume("tmp"),
+                // The folder must exist even without credentials, because Connect does not start if it is missing.
+                emptyDirVolume("logins", "1Mi"),
                 ...logins.map(([, secretName], index) => ({ name: `login-${index}`, secret: { secretName } })),
                 ...metrics.volumes,
                 ...plugins.volumes,

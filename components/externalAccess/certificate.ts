@@ -1,45 +1,51 @@
-/** A certificate for the external listener alone, from an issuer that clients outside trust already, such as a public one. */
-import { certManagerObject, READY } from "../certificates/clusterCas.ts";
-import { KEY_PAIR } from "../certificates/objects.ts";
+/**
+ * A dedicated certificate for the external listener, from an issuer that external clients already trust, such as a
+ * public CA.
+ */
+import { certManagerObject, WAIT_FOR_READY } from "../certificates/clusterCas.ts";
+import { CERTIFICATE_KEY_SPEC } from "../certificates/objects.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { externalHosts } from "./listener.ts";
-import type { ExternalServices } from "./objects.ts";
+import { allExternalHosts } from "./listener.ts";
+import type { ExternalAccessConfig } from "./objects.ts";
 
-/** What it follows from; {@link Settings} fits. */
+/** The subset of {@link Settings} that determines the certificate. */
 interface Input {
-  readonly externalAccess: ExternalServices;
+  readonly externalAccess: ExternalAccessConfig;
   readonly names: { readonly brokers: string };
 }
 
-/** Name of the Certificate and of its Secret; undefined where the listener serves the nodes' certificate. */
-export const outsideCertificate = ({ externalAccess: { enabled, certificate }, names }: Input): string | undefined =>
-  enabled && certificate ? `${names.brokers}-outside-certificate` : undefined;
+/** Returns the name of the Certificate and its Secret, or undefined if the listener uses the nodes' certificate. */
+export const externalCertificateName = ({
+  externalAccess: { enabled, certificate },
+  names,
+}: Input): string | undefined => (enabled && certificate ? `${names.brokers}-outside-certificate` : undefined);
 
-/** `b0.example.com` → `*.example.com`: a wildcard stands for exactly one label. */
-export const wildcardOf = (host: string): string => host.replace(/^[^.]*/, "*");
+/** Turns `b0.example.com` into `*.example.com`. A wildcard matches exactly one label. */
+export const toWildcardHost = (host: string): string => host.replace(/^[^.]*/, "*");
 
-/** Hosts that the brokers' wildcard covers are left out: Let's Encrypt refuses an order that has both. */
-function dnsNames(access: ExternalServices, replicas: number): string[] {
-  const hosts = externalHosts(access, replicas).map((host) => host.toLowerCase());
-  const wildcard = access.certificate?.wildcard === true ? wildcardOf(hosts[0] ?? "") : undefined;
-  return [...new Set(hosts.map((host) => (wildcardOf(host) === wildcard ? wildcard : host)))];
+/** Omits hosts that the brokers' wildcard covers, because Let's Encrypt rejects an order that contains both. */
+function dnsNames(access: ExternalAccessConfig, replicas: number): string[] {
+  const hosts = allExternalHosts(access, replicas).map((host) => host.toLowerCase());
+  const wildcard = access.certificate?.wildcard === true ? toWildcardHost(hosts[0] ?? "") : undefined;
+  return [...new Set(hosts.map((host) => (toWildcardHost(host) === wildcard ? wildcard : host)))];
 }
 
 /**
- * Brokers wait until it is Ready, so a new one starts with a certificate that has its host. It asks for no common name, lifetime or
- * client usage, as public issuers decide these. cert-manager then renews it when a third of the lifetime that it got is left.
- * @param replicas brokers that serve clients during this `up`
+ * Returns the external Certificate. Brokers wait until it is Ready, so a new broker starts with a certificate that
+ * covers its host. It requests no common name, lifetime or client usage, because public issuers decide these.
+ * cert-manager renews it when a third of its lifetime is left.
+ * @param replicas the number of brokers that serve clients during this deployment
  */
-export function outsideCertificateObjects(input: Input, replicas: number, labels: Labels): PlatformObject[] {
-  const name = outsideCertificate(input);
+export function externalCertificateObjects(input: Input, replicas: number, labels: Labels): PlatformObject[] {
+  const name = externalCertificateName(input);
   if (name === undefined) return [];
   const spec = {
     secretName: name,
     dnsNames: dnsNames(input.externalAccess, replicas),
-    ...KEY_PAIR,
+    ...CERTIFICATE_KEY_SPEC,
     usages: ["digital signature", "server auth"],
     issuerRef: { group: "cert-manager.io", ...input.externalAccess.certificate?.issuer },
   };
-  return [certManagerObject("Certificate", { id: "outside", name, labels, ...READY }, spec)];
+  return [certManagerObject("Certificate", { id: "outside", name, labels, ...WAIT_FOR_READY }, spec)];
 }

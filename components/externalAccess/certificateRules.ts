@@ -1,21 +1,24 @@
-/** The certificate of the external listener: a listener that can serve it, and hosts that it can name. */
+/** Rules for the external certificate. It needs a TLS listener, and hosts that a certificate can cover. */
 import { ipVersion } from "../../kafka/values/ipVersion.ts";
-import { ERROR, type Rule } from "../rule.ts";
-import { outsideCertificate } from "./certificate.ts";
-import { externalHosts } from "./listener.ts";
+import { ALWAYS_ERROR, type SettingsRule } from "../rule.ts";
+import { externalCertificateName } from "./certificate.ts";
+import { allExternalHosts } from "./listener.ts";
 
 const PATH = "externalAccess.certificate";
-/** The id is in the first label alone, and two more labels follow: clients accept no wildcard before a top-level domain. */
+/**
+ * The id must appear only in the first label, and at least two labels must follow, because clients reject a wildcard
+ * directly under a top-level domain.
+ */
 const FITS_WILDCARD = /^[^.]+(?:\.[^.{]+){2,}$/;
 
-export const OUTSIDE_CERTIFICATE_RULES: readonly Rule[] = [
+export const EXTERNAL_CERTIFICATE_RULES: readonly SettingsRule[] = [
   {
     id: "outside-certificate-without-tls",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A certificate for clients outside needs a listener with TLS.",
     check: (settings) =>
-      outsideCertificate(settings) === undefined || settings.security.mode === "scram-tls"
+      externalCertificateName(settings) === undefined || settings.security.mode === "scram-tls"
         ? []
         : [
             {
@@ -28,13 +31,13 @@ export const OUTSIDE_CERTIFICATE_RULES: readonly Rule[] = [
   },
   {
     id: "outside-certificate-hosts",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A certificate for clients outside is for DNS names, and its wildcard covers every broker.",
     check: (settings) => {
-      if (outsideCertificate(settings) === undefined) return [];
+      if (externalCertificateName(settings) === undefined) return [];
       const { externalAccess: access, kafka } = settings;
-      const address = externalHosts(access, kafka.replicas).find((host) => ipVersion(host) !== 0);
+      const address = allExternalHosts(access, kafka.replicas).find((host) => ipVersion(host) !== 0);
       if (address !== undefined) {
         const remedy = `give every external host a DNS name, or leave ${PATH} out: the nodes' certificate can have addresses`;
         return [{ path: PATH, found: `set, with the address ${address} as a host`, expected: "DNS names", remedy }];

@@ -1,23 +1,26 @@
-/** What a client outside the cluster is configured with, beside its login. */
-import type { Property } from "../../kafka/properties.ts";
-import { nodeIdBase } from "../../kafka/quorum.ts";
-import { externalBrokers, externalPort } from "./listener.ts";
-import type { ExternalServices } from "./objects.ts";
+/** The configuration that an external client needs in addition to its credentials. */
+import type { KafkaProperty } from "../../kafka/properties.ts";
+import { firstNodeId } from "../../kafka/quorum.ts";
+import { externalBrokerAddresses, externalBrokerPort } from "./listener.ts";
+import type { ExternalAccessConfig } from "./objects.ts";
 
-export interface ExternalClients {
-  /** `host:port`, separated by commas. */
+export interface ExternalClientConfig {
+  /** The comma-separated `host:port` bootstrap addresses. */
   readonly bootstrap: string;
-  /** In the words of the Java client. */
-  readonly properties: readonly Property[];
-  /** False where the listener has a certificate of its own, which clients check against the roots of their system. */
+  /** The client properties, named as in the Java client. */
+  readonly properties: readonly KafkaProperty[];
+  /** False if the listener has a dedicated certificate, which clients verify against their system's root CAs. */
   readonly trustsClusterCa: boolean;
 }
 
-/** Load balancers drop idle connections without telling either side, those of AWS after 350 s: the client closes them first. */
-const IDLE: Property = ["connections.max.idle.ms", "240000"];
+/** Makes the client close idle connections first, because load balancers drop them silently (after 350 s on AWS). */
+const IDLE_TIMEOUT: KafkaProperty = ["connections.max.idle.ms", "240000"];
 
-/** With the defaults a client waits five minutes for a silent cluster before it resolves the bootstrap host again, and records fail after two. */
-const FAILOVER: readonly Property[] = [
+/**
+ * Speeds up failover. By default, a client waits five minutes before it resolves the bootstrap host again, but records
+ * expire after two minutes.
+ */
+const FAILOVER_PROPERTIES: readonly KafkaProperty[] = [
   ["metadata.recovery.strategy", "rebootstrap"],
   ["metadata.recovery.rebootstrap.trigger.ms", "15000"],
   ["socket.connection.setup.timeout.ms", "3000"],
@@ -28,17 +31,17 @@ const FAILOVER: readonly Property[] = [
   ["max.block.ms", "600000"],
 ];
 
-/** Undefined where there is no access from outside. */
-export function externalClients(access: ExternalServices, replicas: number): ExternalClients | undefined {
+/** Returns the configuration for external clients, or undefined if external access is disabled. */
+export function externalClientConfig(access: ExternalAccessConfig, replicas: number): ExternalClientConfig | undefined {
   if (!access.enabled) return undefined;
   const { sharedHost = null, certificate = null } = access;
   const host = sharedHost ?? access.bootstrapHost;
-  // Null where Kubernetes chooses it.
-  const port = access.type === "nodePort" ? access.nodePorts.bootstrap : externalPort(access, 0);
-  const brokers = externalBrokers(access, replicas, nodeIdBase("brokers"));
+  // The port is null if Kubernetes chooses it.
+  const port = access.type === "nodePort" ? access.nodePorts.bootstrap : externalBrokerPort(access, 0);
+  const brokers = externalBrokerAddresses(access, replicas, firstNodeId("brokers"));
   return {
     bootstrap: host === null || port === null ? brokers : `${host}:${port}`,
-    properties: [IDLE, ...(sharedHost === null ? [] : FAILOVER)],
+    properties: [IDLE_TIMEOUT, ...(sharedHost === null ? [] : FAILOVER_PROPERTIES)],
     trustsClusterCa: certificate === null,
   };
 }

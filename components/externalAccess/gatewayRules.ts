@@ -1,33 +1,40 @@
-/** A gateway tells brokers apart by the host name in the TLS handshake, and connects to them from addresses of its own. */
+/**
+ * Rules for access through a gateway, which routes by the host name in the TLS handshake and connects to brokers from
+ * its own addresses.
+ */
 import { isIP } from "node:net";
-import { ERROR, type Rule } from "../rule.ts";
+import { ALWAYS_ERROR, type SettingsRule } from "../rule.ts";
 import type { Settings } from "../settings.ts";
-import type { Finding } from "../shared/settings/problem.ts";
-import { externalHosts, usesGateway } from "./listener.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
+import { allExternalHosts, usesGateway } from "./listener.ts";
 
 const path = (key: string): string => `externalAccess.${key}`;
 
-const withGateway = (check: (settings: Settings) => Finding[]) => (settings: Settings) =>
+const withGateway = (check: (settings: Settings) => RuleFinding[]) => (settings: Settings) =>
   usesGateway(settings.externalAccess) ? check(settings) : [];
 
-function hostProblems({ externalAccess, kafka }: Settings): Finding[] {
-  const all = externalHosts(externalAccess, kafka.replicas).map((host) => host.toLowerCase());
+function hostProblems({ externalAccess, kafka }: Settings): RuleFinding[] {
+  const all = allExternalHosts(externalAccess, kafka.replicas).map((host) => host.toLowerCase());
   const examples = { hostTemplate: "b{id}.kafka", bootstrapHost: "bootstrap.kafka", sharedHost: "kafka" };
   return (["hostTemplate", "bootstrapHost", "sharedHost"] as const).flatMap((key) => {
     const host = externalAccess[key];
     if (host === null && key === "sharedHost") return [];
-    const said = { path: path(key), found: JSON.stringify(host), remedy: `set ${path(key)}=${examples[key]}.<domain>` };
+    const finding = {
+      path: path(key),
+      found: JSON.stringify(host),
+      remedy: `set ${path(key)}=${examples[key]}.<domain>`,
+    };
     if (host === null || !host.includes(".") || isIP(host.replaceAll("{id}", "0")) !== 0)
-      return [{ ...said, expected: "a DNS name with a dot: clients send no other in the TLS handshake" }];
-    const isTaken = key !== "hostTemplate" && all.filter((one) => one === host.toLowerCase()).length > 1;
-    return isTaken ? [{ ...said, expected: "a name of its own: a gateway has one route for each name" }] : [];
+      return [{ ...finding, expected: "a DNS name with a dot: clients send no other in the TLS handshake" }];
+    const isTaken = key !== "hostTemplate" && all.filter((other) => other === host.toLowerCase()).length > 1;
+    return isTaken ? [{ ...finding, expected: "a name of its own: a gateway has one route for each name" }] : [];
   });
 }
 
-export const GATEWAY_RULES: readonly Rule[] = [
+export const GATEWAY_RULES: readonly SettingsRule[] = [
   {
     id: "gateway-missing",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Type gateway names the Gateway that its routes attach to.",
     check: withGateway(({ externalAccess: { gateway } }) =>
@@ -45,7 +52,7 @@ export const GATEWAY_RULES: readonly Rule[] = [
   },
   {
     id: "gateway-without-tls",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A gateway needs scram-tls: it tells brokers apart by the name in the TLS handshake.",
     check: withGateway(({ security: { mode } }) =>
@@ -63,14 +70,14 @@ export const GATEWAY_RULES: readonly Rule[] = [
   },
   {
     id: "gateway-host-invalid",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Behind a gateway the brokers and the bootstrap address each have a DNS name of their own.",
     check: withGateway(hostProblems),
   },
   {
     id: "gateway-with-node-ports",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A gateway has one port for all brokers, while with node ports each broker advertises another.",
     check: withGateway(({ externalAccess: { type } }) =>
@@ -88,7 +95,7 @@ export const GATEWAY_RULES: readonly Rule[] = [
   },
   {
     id: "gateway-hides-clients",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary: "Source ranges don't limit clients that come through a gateway: brokers see the gateway's address.",
     check: withGateway(({ externalAccess: { sourceRanges, type } }) =>
@@ -106,7 +113,7 @@ export const GATEWAY_RULES: readonly Rule[] = [
   },
   {
     id: "gateway-kept-out",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Network policies that admit source ranges alone have to admit the gateway's pods too.",
     check: withGateway(({ externalAccess: { type, gateway, sourceRanges, trafficPolicy }, security }) => {

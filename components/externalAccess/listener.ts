@@ -1,60 +1,73 @@
 /**
- * Access from outside the cluster: a listener of its own, and for each broker a Service of its own, as a client must reach
- * the very broker that leads a partition. Addresses of load balancers are unknown before they exist, so brokers advertise
- * names by a template, and DNS leads those to the Services; or addresses that were reserved beforehand.
+ * Computes the addresses for external access. Each broker needs a separate Service, because a client must reach the
+ * broker that leads a partition. Load balancer addresses are unknown in advance, so brokers advertise either DNS names
+ * from a template or reserved addresses.
  */
 
-import { PLACEHOLDERS } from "../../kafka/listeners.ts";
-import { nodeIdBase } from "../../kafka/quorum.ts";
-import type { ExternalAccess } from "../shared/ports.ts";
+import { POD_CONFIG_PLACEHOLDERS } from "../../kafka/listeners.ts";
+import { firstNodeId } from "../../kafka/quorum.ts";
+import type { ExternalAccessSettings } from "../shared/ports.ts";
 
-export type { ExternalAccess };
+export type { ExternalAccessSettings };
 
-const ID = "{id}";
+const ID_PLACEHOLDER = "{id}";
 
-/** Whether the template gives each broker a host of its own. */
-export const hostsDiffer = (template: string): boolean => template.includes(ID);
+/** Returns whether the template gives each broker a different host. */
+export const hasBrokerIdPlaceholder = (template: string): boolean => template.includes(ID_PLACEHOLDER);
 
-/** Host that a broker advertises. @param nodeIdBase id of ordinal 0 */
-export const externalHost = (access: ExternalAccess, ordinal: number, nodeIdBase: number): string =>
-  access.hostTemplate?.replaceAll(ID, String(nodeIdBase + ordinal)) ?? access.addresses.brokers[ordinal] ?? "";
+/**
+ * Returns the host that a broker advertises.
+ * @param nodeIdBase the node id of the pod with ordinal 0
+ */
+export const externalBrokerHost = (access: ExternalAccessSettings, ordinal: number, nodeIdBase: number): string =>
+  access.hostTemplate?.replaceAll(ID_PLACEHOLDER, String(nodeIdBase + ordinal)) ??
+  access.addresses.brokers[ordinal] ??
+  "";
 
-/** Every host by which clients outside reach the brokers, as certificates need them: each broker's, then those to bootstrap from. */
-export function externalHosts(
-  access: ExternalAccess & { readonly bootstrapHost: string | null; readonly sharedHost?: string | null },
+/** Returns every host that an external certificate must cover: the broker hosts, followed by the bootstrap hosts. */
+export function allExternalHosts(
+  access: ExternalAccessSettings & { readonly bootstrapHost: string | null; readonly sharedHost?: string | null },
   replicas: number,
 ): string[] {
   if (!access.enabled) return [];
   const brokers = Array.from({ length: replicas }, (_, ordinal) =>
-    externalHost(access, ordinal, nodeIdBase("brokers")),
+    externalBrokerHost(access, ordinal, firstNodeId("brokers")),
   );
   return [...brokers, access.bootstrapHost ?? "", access.sharedHost ?? ""].filter((host) => host !== "");
 }
 
-/** A broker's host for the properties that all brokers share: the init script puts in what differs. */
-export const sharedExternalHost = ({ hostTemplate }: ExternalAccess): string =>
-  hostTemplate?.replaceAll(ID, PLACEHOLDERS.nodeId) ?? PLACEHOLDERS.externalHost;
+/**
+ * Returns the host for the shared server.properties, with a placeholder that the init script fills in for each broker.
+ */
+export const externalHostPlaceholder = ({ hostTemplate }: ExternalAccessSettings): string =>
+  hostTemplate?.replaceAll(ID_PLACEHOLDER, POD_CONFIG_PLACEHOLDERS.nodeId) ?? POD_CONFIG_PLACEHOLDERS.externalHost;
 
-/** Port that a broker advertises, which clients dial. @param ordinal of its pod */
-export function externalPort(access: ExternalAccess, ordinal: number): number {
+/**
+ * Returns the port that a broker advertises to external clients.
+ * @param ordinal the ordinal of the broker's pod
+ */
+export function externalBrokerPort(access: ExternalAccessSettings, ordinal: number): number {
   return access.type === "nodePort" ? (access.nodePorts.first ?? 0) + ordinal : (access.advertisedPort ?? access.port);
 }
 
-/** All brokers as clients outside dial them, `host:port` separated by commas. @param nodeIdBase id of ordinal 0 */
-export function externalBrokers(access: ExternalAccess, replicas: number, nodeIdBase: number): string {
+/**
+ * Returns the comma-separated external `host:port` addresses of all brokers.
+ * @param nodeIdBase the node id of the pod with ordinal 0
+ */
+export function externalBrokerAddresses(access: ExternalAccessSettings, replicas: number, nodeIdBase: number): string {
   return Array.from(
     { length: replicas },
-    (_, ordinal) => `${externalHost(access, ordinal, nodeIdBase)}:${externalPort(access, ordinal)}`,
+    (_, ordinal) => `${externalBrokerHost(access, ordinal, nodeIdBase)}:${externalBrokerPort(access, ordinal)}`,
   ).join(",");
 }
 
-/** Whether clients come through a gateway, or will: routes may stand beside load balancers. */
+/** Returns whether a gateway is configured. Its routes may exist alongside load balancers, to prepare a switch. */
 export const usesGateway = ({
   enabled,
   type,
   gateway,
-}: ExternalAccess & { readonly gateway: object | null }): boolean =>
+}: ExternalAccessSettings & { readonly gateway: object | null }): boolean =>
   enabled && (type === "gateway" || gateway !== null);
 
-/** Names of the Services: the bootstrap one, or that of a broker's pod. */
-export const externalService = (of: string): string => `${of}-external`;
+/** Returns the name of the external Service for the bootstrap Service or for a broker pod. */
+export const externalServiceName = (baseName: string): string => `${baseName}-external`;

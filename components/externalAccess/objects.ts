@@ -1,37 +1,51 @@
-/** How clients outside the cluster reach the brokers: a Service to bootstrap from and one for each broker, and a gateway's routes to them. */
+/**
+ * Builds the objects for external access: a bootstrap Service, a Service for each broker, and optional gateway routes
+ * to them.
+ */
 
 import type { types } from "@pulumi/kubernetes";
+import { SKIP_AWAIT_ANNOTATION } from "../shared/commonObjects.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { withoutAwait } from "../shared/partObjects.ts";
-import { type ExternalAccess, externalHost, externalPort, externalService } from "./listener.ts";
-import { type GatewayChoice, type Route, routeObject, WITHOUT_DNS_RECORD } from "./routes.ts";
+import {
+  type ExternalAccessSettings,
+  externalBrokerHost,
+  externalBrokerPort,
+  externalServiceName,
+} from "./listener.ts";
+import { type GatewayRef, SKIP_EXTERNAL_DNS_ANNOTATIONS, type TlsRouteArgs, tlsRouteObject } from "./routes.ts";
 
-export interface ExternalServices extends ExternalAccess {
-  /** Host of the bootstrap Service; null for none that the program knows of. */
+export interface ExternalAccessConfig extends ExternalAccessSettings {
+  /** The host of the bootstrap Service, or null if none is configured. */
   readonly bootstrapHost: string | null;
-  /** Second bootstrap host, which a standby cluster has too. Default none. */
+  /** An optional second bootstrap host that is shared with a standby cluster. */
   readonly sharedHost?: string | null;
-  /** Gateway that gets a route for each host. Default none. */
-  readonly gateway?: GatewayChoice | null;
-  /** Certificate of the external listener. Default the nodes' own. */
+  /** An optional Gateway that gets a route for each host. */
+  readonly gateway?: GatewayRef | null;
+  /** The external listener's certificate. Defaults to the nodes' certificate. */
   readonly certificate?: {
     readonly issuer: { readonly name: string; readonly kind: string; readonly group?: string | undefined };
     readonly wildcard?: boolean | undefined;
   } | null;
-  /** Annotations of every Service, or of every route with type gateway; `{host}` stands for the host that leads to it. */
+  /**
+   * The annotations for every Service, or for every route if the type is `gateway`. `{host}` is replaced with the
+   * object's host.
+   */
   readonly annotations: Readonly<Record<string, string>>;
-  /** Networks that load balancers let in, as CIDR; empty for all. */
+  /** The CIDR ranges that load balancers admit. An empty list admits all addresses. */
   readonly sourceRanges: readonly string[];
-  /** Addresses to ask of the load balancers' provider; by ordinal. */
+  /** The addresses to request from the load balancer provider. Broker addresses are listed by ordinal. */
   readonly addresses: { readonly bootstrap: string | null; readonly brokers: readonly string[] };
-  /** `Local` keeps the address of the client and saves a hop, where the balancer asks nodes whether they have the pod. */
+  /**
+   * `Local` preserves the client's address and saves a hop, but the load balancer must check which Kubernetes nodes run
+   * the pod.
+   */
   readonly trafficPolicy: "Cluster" | "Local";
 }
 
 export interface ExternalServiceArgs {
   readonly labels: Labels;
-  /** Name of the client Service, and of the broker pods by ordinal. */
+  /** The name of the bootstrap Service. `pods` lists the broker pods by ordinal. */
   readonly bootstrap: string;
   readonly pods: readonly string[];
   readonly nodeIdBase: number;
@@ -39,36 +53,39 @@ export interface ExternalServiceArgs {
   readonly selector: Readonly<Record<string, string>>;
 }
 
-interface Target {
+interface ServiceTarget {
   readonly suffix: string;
   readonly service: string;
   readonly host: string | null;
   readonly address: string | null;
   readonly nodePort: number | null;
   readonly selector: Readonly<Record<string, string>>;
-  /** A client that was sent to a broker must reach it, ready or not; one that looks for any wants a ready one. */
+  /**
+   * True for the bootstrap Service only, because a client that is directed to a specific broker must reach it even if
+   * it is not ready.
+   */
   readonly whenReadyOnly: boolean;
 }
 
-export function externalObjects(access: ExternalServices, place: ExternalServiceArgs): PlatformObject[] {
+export function externalAccessObjects(access: ExternalAccessConfig, args: ExternalServiceArgs): PlatformObject[] {
   const { gateway } = access;
-  const bootstrap: Target = {
+  const bootstrap: ServiceTarget = {
     suffix: "external-bootstrap",
-    service: externalService(place.bootstrap),
+    service: externalServiceName(args.bootstrap),
     host: access.bootstrapHost,
     address: access.addresses.bootstrap,
     nodePort: access.nodePorts.bootstrap,
-    selector: place.selector,
+    selector: args.selector,
     whenReadyOnly: true,
   };
-  const targets: Target[] = [
+  const targets: ServiceTarget[] = [
     bootstrap,
-    ...place.pods.map((pod, ordinal) => ({
+    ...args.pods.map((pod, ordinal) => ({
       suffix: `external-broker-${ordinal}`,
-      service: externalService(pod),
-      host: externalHost(access, ordinal, place.nodeIdBase),
+      service: externalServiceName(pod),
+      host: externalBrokerHost(access, ordinal, args.nodeIdBase),
       address: access.addresses.brokers[ordinal] ?? null,
-      nodePort: access.type === "nodePort" ? externalPort(access, ordinal) : null,
+      nodePort: access.type === "nodePort" ? externalBrokerPort(access, ordinal) : null,
       selector: { "statefulset.kubernetes.io/pod-name": pod },
       whenReadyOnly: false,
     })),
@@ -78,32 +95,35 @@ export function externalObjects(access: ExternalServices, place: ExternalService
       kind: "Service",
       id: target.suffix,
       name: target.service,
-      labels: place.labels,
-      annotations: { ...(access.type === "gateway" ? {} : annotations(access, target.host)), ...withoutAwait },
-      body: { spec: spec(access, target) },
+      labels: args.labels,
+      annotations: {
+        ...(access.type === "gateway" ? {} : hostAnnotations(access, target.host)),
+        ...SKIP_AWAIT_ANNOTATION,
+      },
+      body: { spec: serviceSpec(access, target) },
     }),
   );
   if (!gateway) return services;
-  const routes = [...targets.flatMap((target) => routesTo(access, target)), ...sharedRoute(access, bootstrap)];
-  return [...services, ...routes.map((route) => routeObject(gateway, route, place.labels))];
+  const routes = [...targets.flatMap((target) => targetRoutes(access, target)), ...sharedRoute(access, bootstrap)];
+  return [...services, ...routes.map((route) => tlsRouteObject(gateway, route, args.labels))];
 }
 
-function clientRoute(access: ExternalServices, { suffix, service }: Target, host: string): Route {
+function clientRoute(access: ExternalAccessConfig, { suffix, service }: ServiceTarget, host: string): TlsRouteArgs {
   const sectionName = access.gateway?.listener;
-  const port = externalPort(access, 0);
-  // Only where it must: the port of a Gateway's listener may differ from the one that its load balancer has.
+  const port = externalBrokerPort(access, 0);
+  // Select by port only if necessary, because a Gateway listener's port may differ from its load balancer's port.
   const apartFromMirror = access.mirrorPort ? { port } : {};
   return {
     id: `${suffix}-route`,
     name: service,
     host,
-    annotations: access.type === "gateway" ? annotations(access, host) : {},
+    annotations: access.type === "gateway" ? hostAnnotations(access, host) : {},
     listener: sectionName === undefined ? apartFromMirror : { sectionName },
     service: { id: suffix, name: service, port },
   };
 }
 
-function routesTo(access: ExternalServices, target: Target): Route[] {
+function targetRoutes(access: ExternalAccessConfig, target: ServiceTarget): TlsRouteArgs[] {
   if (target.host === null) return [];
   const route = clientRoute(access, target, target.host);
   const port = access.mirrorPort;
@@ -112,16 +132,20 @@ function routesTo(access: ExternalServices, target: Target): Route[] {
   return [route, { ...route, id: `${route.id}-mirror`, name: `${route.name}-mirror`, listener: { port }, service }];
 }
 
-/** Two clusters have this host, and a failover decides which of them its DNS record leads to. */
-function sharedRoute(access: ExternalServices, bootstrap: Target): Route[] {
+/**
+ * Returns the route for the host that two clusters share. A failover decides which cluster its DNS record points to.
+ */
+function sharedRoute(access: ExternalAccessConfig, bootstrap: ServiceTarget): TlsRouteArgs[] {
   if (!access.sharedHost) return [];
   const route = clientRoute(access, bootstrap, access.sharedHost);
-  return [{ ...route, id: `${route.id}-shared`, name: `${route.name}-shared`, annotations: WITHOUT_DNS_RECORD }];
+  return [
+    { ...route, id: `${route.id}-shared`, name: `${route.name}-shared`, annotations: SKIP_EXTERNAL_DNS_ANNOTATIONS },
+  ];
 }
 
 const SERVICE_TYPES = { loadBalancer: "LoadBalancer", nodePort: "NodePort", gateway: "ClusterIP" } as const;
 
-function spec(access: ExternalServices, target: Target): types.input.core.v1.ServiceSpec {
+function serviceSpec(access: ExternalAccessConfig, target: ServiceTarget): types.input.core.v1.ServiceSpec {
   const { type, mirrorPort, sourceRanges } = access;
   const balanced = type === "loadBalancer";
   const portOf = (name: string, port: number) => ({ name, port, targetPort: name, protocol: "TCP" });
@@ -132,7 +156,7 @@ function spec(access: ExternalServices, target: Target): types.input.core.v1.Ser
     selector: target.selector,
     ports: [
       {
-        ...portOf("tcp-external", type === "nodePort" ? access.port : externalPort(access, 0)),
+        ...portOf("tcp-external", type === "nodePort" ? access.port : externalBrokerPort(access, 0)),
         ...(type === "nodePort" && target.nodePort !== null ? { nodePort: target.nodePort } : {}),
       },
       ...(mirrorPort ? [portOf("tcp-mirror", mirrorPort)] : []),
@@ -142,8 +166,11 @@ function spec(access: ExternalServices, target: Target): types.input.core.v1.Ser
   };
 }
 
-/** Those that name the host, such as external-dns asks for, are left out where there is none. */
-function annotations({ annotations: stated }: ExternalServices, host: string | null): Record<string, string> {
-  const kept = Object.entries(stated).filter(([, value]) => host !== null || !value.includes("{host}"));
-  return Object.fromEntries(kept.map(([key, value]) => [key, value.replaceAll("{host}", host ?? "")]));
+/** Fills in `{host}`, as used for external-dns. If there is no host, annotations that contain it are omitted. */
+function hostAnnotations(
+  { annotations: configured }: ExternalAccessConfig,
+  host: string | null,
+): Record<string, string> {
+  const applicable = Object.entries(configured).filter(([, value]) => host !== null || !value.includes("{host}"));
+  return Object.fromEntries(applicable.map(([key, value]) => [key, value.replaceAll("{host}", host ?? "")]));
 }

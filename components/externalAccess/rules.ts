@@ -1,64 +1,64 @@
-/** Access from outside: every broker must be found at an address of its own. */
+/** Rules for external access, which requires a distinct, reachable address for every broker. */
 import { isIP } from "node:net";
-import { nodeIdBase } from "../../kafka/quorum.ts";
-import { ERROR, type Rule, WARNING } from "../rule.ts";
+import { firstNodeId } from "../../kafka/quorum.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../rule.ts";
 import type { Settings } from "../settings.ts";
-import { formatPath } from "../shared/settings/path.ts";
-import type { Finding } from "../shared/settings/problem.ts";
+import { formatSettingPath } from "../shared/settings/path.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
 import { GATEWAY_RULES } from "./gatewayRules.ts";
-import { externalHost, externalPort, hostsDiffer } from "./listener.ts";
+import { externalBrokerHost, externalBrokerPort, hasBrokerIdPlaceholder } from "./listener.ts";
 
-/** Range that Kubernetes gives to node ports where its API server is not told otherwise. */
-const NODE_PORTS = { first: 30_000, last: 32_767 };
-const HOST = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)*$/i;
-/** `address/bits`, as NetworkPolicies and load balancers take it. */
-function isNetwork(text: string): boolean {
+/** The default node port range of Kubernetes. */
+const NODE_PORT_RANGE = { first: 30_000, last: 32_767 };
+const HOST_PATTERN = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)*$/i;
+/** Returns whether the text has the form `address/bits`, which NetworkPolicies and load balancers require. */
+function isCidr(text: string): boolean {
   const [address = "", bits = "", rest] = text.split("/");
-  const most = { 4: 32, 6: 128 }[isIP(address)];
-  return most !== undefined && rest === undefined && /^\d{1,3}$/.test(bits) && Number(bits) <= most;
+  const maxBits = { 4: 32, 6: 128 }[isIP(address)];
+  return maxBits !== undefined && rest === undefined && /^\d{1,3}$/.test(bits) && Number(bits) <= maxBits;
 }
-/** Kept for examples by RFC 2606. */
-const EXAMPLE = /(?:^|\.)example(?:\.(?:com|net|org))?$/i;
+/** Matches the domains that RFC 2606 reserves for examples. */
+const EXAMPLE_DOMAIN = /(?:^|\.)example(?:\.(?:com|net|org))?$/i;
 
-/** Speaks only where access is on. */
-const whenOn = (check: (settings: Settings) => Finding[]) => (settings: Settings) =>
+/** Runs a check only if external access is enabled. */
+const whenEnabled = (check: (settings: Settings) => RuleFinding[]) => (settings: Settings) =>
   settings.externalAccess.enabled ? check(settings) : [];
 
 const path = (key: string): string => `externalAccess.${key}`;
 
-function nodePortProblems({ externalAccess, kafka }: Settings): Finding[] {
+function nodePortProblems({ externalAccess, kafka }: Settings): RuleFinding[] {
   const { type, nodePorts } = externalAccess;
   if (type !== "nodePort") return [];
   const { first, bootstrap } = nodePorts;
-  const remedy = `set ${path("nodePorts.first")}=${NODE_PORTS.first + 92}`;
-  const expected = `ports from ${NODE_PORTS.first} to ${NODE_PORTS.last}, one a broker`;
+  const remedy = `set ${path("nodePorts.first")}=${NODE_PORT_RANGE.first + 92}`;
+  const expected = `ports from ${NODE_PORT_RANGE.first} to ${NODE_PORT_RANGE.last}, one a broker`;
   if (first === null) return [{ path: path("nodePorts.first"), found: "null", expected, remedy }];
-  const last = externalPort(externalAccess, kafka.replicas - 1);
-  const outside = (port: number) => port < NODE_PORTS.first || port > NODE_PORTS.last;
-  const range: Finding[] =
-    outside(first) || outside(last)
+  const last = externalBrokerPort(externalAccess, kafka.replicas - 1);
+  const isOutOfRange = (port: number) => port < NODE_PORT_RANGE.first || port > NODE_PORT_RANGE.last;
+  const range: RuleFinding[] =
+    isOutOfRange(first) || isOutOfRange(last)
       ? [{ path: path("nodePorts.first"), found: `${first} to ${last}`, expected, remedy }]
       : [];
-  if (bootstrap === null || (!outside(bootstrap) && (bootstrap < first || bootstrap > last))) return range;
+  if (bootstrap === null || (!isOutOfRange(bootstrap) && (bootstrap < first || bootstrap > last))) return range;
   return [
     ...range,
     {
       path: path("nodePorts.bootstrap"),
       found: `${bootstrap}, with brokers at ${first} to ${last}`,
-      expected: `a port from ${NODE_PORTS.first} to ${NODE_PORTS.last} that no broker has`,
+      expected: `a port from ${NODE_PORT_RANGE.first} to ${NODE_PORT_RANGE.last} that no broker has`,
       remedy: "choose another, or leave it out for one that Kubernetes chooses",
     },
   ];
 }
 
-export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
+export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
   {
     id: "external-host-missing",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "External access has a host for each broker to advertise: a load balancer's address is only known after the broker has started.",
-    check: whenOn(({ externalAccess: { addresses, hostTemplate } }) =>
+    check: whenEnabled(({ externalAccess: { addresses, hostTemplate } }) =>
       hostTemplate === null && addresses.brokers.length === 0
         ? [
             {
@@ -73,12 +73,12 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
   },
   {
     id: "external-host-shared",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "Behind load balancers or a gateway each broker advertises a host of its own, by {id}: the port is the same for all.",
-    check: whenOn(({ externalAccess: { hostTemplate, type } }) =>
-      hostTemplate === null || type === "nodePort" || hostsDiffer(hostTemplate)
+    check: whenEnabled(({ externalAccess: { hostTemplate, type } }) =>
+      hostTemplate === null || type === "nodePort" || hasBrokerIdPlaceholder(hostTemplate)
         ? []
         : [
             {
@@ -92,18 +92,19 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
   },
   {
     id: "external-host-invalid",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Advertised hosts are DNS names or addresses, without a port.",
-    check: whenOn(({ externalAccess }) =>
+    check: whenEnabled(({ externalAccess }) =>
       (["hostTemplate", "bootstrapHost", "sharedHost"] as const).flatMap((key) => {
-        const stated = externalAccess[key];
-        const host = key === "hostTemplate" ? externalHost(externalAccess, 0, nodeIdBase("brokers")) : stated;
-        if (stated === null || host === null || HOST.test(host)) return [];
+        const configured = externalAccess[key];
+        const host =
+          key === "hostTemplate" ? externalBrokerHost(externalAccess, 0, firstNodeId("brokers")) : configured;
+        if (configured === null || host === null || HOST_PATTERN.test(host)) return [];
         return [
           {
             path: path(key),
-            found: JSON.stringify(stated),
+            found: JSON.stringify(configured),
             expected: "a DNS name or an IPv4 address",
             remedy: `leave out the scheme and the port, which is ${path("port")}`,
           },
@@ -113,11 +114,11 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
   },
   {
     id: "external-host-example",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Advertised hosts are in your own domain: example.com and similar ones are reserved for documentation.",
-    check: whenOn(({ externalAccess: { hostTemplate } }) =>
-      hostTemplate !== null && EXAMPLE.test(hostTemplate)
+    check: whenEnabled(({ externalAccess: { hostTemplate } }) =>
+      hostTemplate !== null && EXAMPLE_DOMAIN.test(hostTemplate)
         ? [
             {
               path: path("hostTemplate"),
@@ -131,17 +132,17 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
   },
   {
     id: "external-node-port",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Node ports are set explicitly, as brokers advertise them, and are in Kubernetes' range.",
-    check: whenOn(nodePortProblems),
+    check: whenEnabled(nodePortProblems),
   },
   {
     id: "external-addresses",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Addresses for load balancers are set for all brokers or for none.",
-    check: whenOn(({ externalAccess: { addresses, type }, kafka: { replicas } }) => {
+    check: whenEnabled(({ externalAccess: { addresses, type }, kafka: { replicas } }) => {
       const found = addresses.brokers.length;
       if (found === 0 || (found === replicas && type === "loadBalancer" && new Set(addresses.brokers).size === found))
         return [];
@@ -157,20 +158,20 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
   },
   {
     id: "external-source-range",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "Source ranges are CIDR blocks, enforced by load balancers, or by network policies where client addresses are preserved.",
-    check: whenOn(({ externalAccess: { sourceRanges, type, trafficPolicy }, security: { networkPolicies } }) => {
-      // With a gateway gateway-hides-clients says it.
-      const kept = type !== "nodePort" || (networkPolicies && trafficPolicy === "Local");
+    check: whenEnabled(({ externalAccess: { sourceRanges, type, trafficPolicy }, security: { networkPolicies } }) => {
+      // The rule gateway-hides-clients covers the case of a gateway.
+      const isEnforced = type !== "nodePort" || (networkPolicies && trafficPolicy === "Local");
       return sourceRanges
-        .filter((range) => !kept || !isNetwork(range))
+        .filter((range) => !isEnforced || !isCidr(range))
         .map((range) => ({
           path: path("sourceRanges"),
-          found: `${JSON.stringify(range)} with type ${type}${kept ? "" : ", which keeps nobody out"}`,
+          found: `${JSON.stringify(range)} with type ${type}${isEnforced ? "" : ", which keeps nobody out"}`,
           expected: 'a network such as "203.0.113.0/24"',
-          remedy: kept
+          remedy: isEnforced
             ? "write it as address/bits"
             : `use a firewall, or set security.networkPolicies=true and ${path("trafficPolicy")}=Local`,
         }));
@@ -178,11 +179,11 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
   },
   {
     id: "external-node-port-local",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "With trafficPolicy Local a node port only works on the broker's own node: a load balancer in front has to check which node that is.",
-    check: whenOn(({ externalAccess: { type, trafficPolicy, sourceRanges } }) =>
+    check: whenEnabled(({ externalAccess: { type, trafficPolicy, sourceRanges } }) =>
       type === "nodePort" && trafficPolicy === "Local"
         ? [
             {
@@ -197,10 +198,10 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
   },
   {
     id: "external-access-open",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "External access without authentication is limited to known networks.",
-    check: whenOn(({ externalAccess: { sourceRanges }, security: { mode } }) =>
+    check: whenEnabled(({ externalAccess: { sourceRanges }, security: { mode } }) =>
       mode === "plaintext" && sourceRanges.length === 0
         ? [
             {
@@ -215,16 +216,16 @@ export const EXTERNAL_ACCESS_RULES: readonly Rule[] = [
   },
   {
     id: "external-dns-annotation-old",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Annotations for external-dns have the prefix that it reads since 0.22.",
-    check: whenOn(({ externalAccess: { annotations } }) =>
+    check: whenEnabled(({ externalAccess: { annotations } }) =>
       Object.keys(annotations).flatMap((key) => {
         const current = key.replace(/^external-dns\.alpha\./, "external-dns.");
         if (Object.hasOwn(annotations, current)) return [];
         return [
           {
-            path: formatPath(["externalAccess", "annotations", key]),
+            path: formatSettingPath(["externalAccess", "annotations", key]),
             found: "a key that external-dns 0.22 and later ignore by default",
             expected: current,
             remedy: "add that key with the same value; keep the old one until external-dns is upgraded",

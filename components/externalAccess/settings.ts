@@ -1,13 +1,13 @@
 /** Settings of access from outside the Kubernetes cluster. */
 import * as z from "zod";
-import { section, switchable } from "../shared/settings/section.ts";
-import { port, SUBDOMAIN } from "../shared/settings/values.ts";
+import { defineSettingsSection, schemaWithEnabledFlag } from "../shared/settings/section.ts";
+import { DNS_SUBDOMAIN_PATTERN, unprivilegedPortSchema } from "../shared/settings/values.ts";
 
 const objectName = (example: string) =>
   z
     .string()
     .max(253)
-    .regex(SUBDOMAIN, { error: `expected a name such as "${example}"` });
+    .regex(DNS_SUBDOMAIN_PATTERN, { error: `expected a name such as "${example}"` });
 
 const gateway = z.strictObject({
   name: objectName("edge").meta({ description: "Name of a Gateway that exists" }),
@@ -31,17 +31,19 @@ const certificate = z.strictObject({
   }),
 });
 
-export const externalAccessSettings = section({
+export const externalAccessSettings = defineSettingsSection({
   key: "externalAccess",
   description: "Access from outside the Kubernetes cluster",
-  schema: switchable({
+  schema: schemaWithEnabledFlag({
     type: z.enum(["loadBalancer", "nodePort", "gateway"]).meta({
       description: "How clients reach each broker: by its own load balancer, its own node port, or one shared Gateway",
     }),
     gateway: gateway.nullable().meta({
       description: "Gateway that gets a TLSRoute for each host; beside another type it prepares the change to gateway",
     }),
-    port: port.meta({ description: "Port of the listener in each pod, and of load balancers; default 9094" }),
+    port: unprivilegedPortSchema.meta({
+      description: "Port of the listener in each pod, and of load balancers; default 9094",
+    }),
     advertisedPort: z.int().min(1).max(65_535).nullable().meta({
       description: "Port of the load balancers or the Gateway, such as 443; null for that of the listener",
     }),
@@ -56,7 +58,7 @@ export const externalAccessSettings = section({
     sharedHost: z.string().nullable().meta({
       description: "Second bootstrap host, shared with a standby cluster: its DNS record leads to the active one",
     }),
-    mirrorPort: port.nullable().meta({
+    mirrorPort: unprivilegedPortSchema.nullable().meta({
       description:
         "Port of a second listener on the same hosts, for the MirrorMaker of a standby cluster; null for none",
     }),

@@ -1,22 +1,22 @@
-/** What is known of ksqlDB: its properties, the topic that it keeps its statements in, and what it may do on the brokers. */
+/** The ksqlDB configuration: its properties, the topic that stores its statements, and its ACLs. */
 
-import { type Acl, CLUSTER_NAME, may } from "../../kafka/access/acl.ts";
+import { ACL_CLUSTER_RESOURCE_NAME, type Acl, allowAcls } from "../../kafka/access/acl.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
-import type { Properties, Property } from "../../kafka/properties.ts";
-import { TRUST_STORE } from "../../kafka/security/tls.ts";
+import type { GroupedProperties, KafkaProperty } from "../../kafka/properties.ts";
+import { TRUST_STORE_KEY } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
-import { SERVICES, type servicesOn } from "../shared/services.ts";
-import { shellText, type Values } from "../shared/shellText.ts";
+import { type enabledServiceUrls, SHARED_SERVICES } from "../shared/services.ts";
+import { renderShellTemplate, type ShellTemplateValues } from "../shared/shellTemplate.ts";
 
-/** `ksql.service.id`: servers that share it are one ksqlDB. Its queries are lost under another one. */
+/** The `ksql.service.id`. Servers with the same id form one ksqlDB cluster, and changing the id loses all queries. */
 const SERVICE_ID = "ksql_";
-const INTERNAL = `_confluent-ksql-${SERVICE_ID}`;
+const INTERNAL_PREFIX = `_confluent-ksql-${SERVICE_ID}`;
 
 export const KSQLDB_PATHS = {
   config: "/etc/kafka-platform",
   properties: "server.properties",
   login: "/run/secrets/kafka-platform/login",
-  /** In memory, for the file with the login in it. */
+  /** An in-memory folder for the properties file that contains the credentials. */
   rendered: "/run/ksqldb",
   state: "/var/lib/ksqldb",
 } as const;
@@ -26,26 +26,30 @@ interface Replication {
   readonly minInSyncReplicas: number;
 }
 
-export interface KsqldbInput extends Replication {
-  /** Every broker, `host:port` separated by commas. */
+export interface KsqldbPropertiesInput extends Replication {
+  /** All brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly protocol: SecurityProtocol;
-  readonly services: ReturnType<typeof servicesOn>;
-  /** Servers. */
+  readonly services: ReturnType<typeof enabledServiceUrls>;
+  /** The number of servers. */
   readonly replicas: number;
 }
 
-/** Properties of each server but for its login and its own address, which {@link ksqldbStart} adds. */
-export function ksqldbProperties(input: KsqldbInput): Properties {
+/**
+ * Returns each server's properties, except for its credentials and its own address, which {@link ksqldbStartScript}
+ * adds.
+ */
+export function ksqldbProperties(input: KsqldbPropertiesInput): GroupedProperties {
   const { brokers, protocol, services, replicas, replicationFactor, minInSyncReplicas } = input;
-  const url = (key: string, value: string | undefined): Property[] => (value === undefined ? [] : [[key, value]]);
+  const optionalProperty = (key: string, value: string | undefined): KafkaProperty[] =>
+    value === undefined ? [] : [[key, value]];
   return [
     {
       why: "Who these servers are, and where they listen",
       entries: [
         ["ksql.service.id", SERVICE_ID],
-        ["listeners", `http://0.0.0.0:${SERVICES.ksqldb.port}`],
-        // It would tell its maker how it is used.
+        ["listeners", `http://0.0.0.0:${SHARED_SERVICES.ksqldb.port}`],
+        // Otherwise ksqlDB would send usage data to its vendor.
         ["confluent.support.metrics.enable", "false"],
       ],
     },
@@ -55,11 +59,11 @@ export function ksqldbProperties(input: KsqldbInput): Properties {
         ["bootstrap.servers", brokers],
         ["security.protocol", protocol],
         ...(protocol.startsWith("SASL_") ? [["sasl.mechanism", "SCRAM-SHA-512"] as const] : []),
-        // It refuses PEM.
+        // ksqlDB does not accept a PEM trust store.
         ...(protocol.endsWith("SSL")
           ? ([
               ["ssl.truststore.type", "JKS"],
-              ["ssl.truststore.location", `${KSQLDB_PATHS.login}/${TRUST_STORE}`],
+              ["ssl.truststore.location", `${KSQLDB_PATHS.login}/${TRUST_STORE_KEY}`],
             ] as const)
           : []),
       ],
@@ -67,8 +71,8 @@ export function ksqldbProperties(input: KsqldbInput): Properties {
     {
       why: "What else the stack has",
       entries: [
-        ...url("ksql.schema.registry.url", services.schemaRegistry),
-        ...url("ksql.connect.url", services.connect),
+        ...optionalProperty("ksql.schema.registry.url", services.schemaRegistry),
+        ...optionalProperty("ksql.connect.url", services.connect),
       ],
     },
     {
@@ -94,28 +98,31 @@ export function ksqldbProperties(input: KsqldbInput): Properties {
           : []),
       ],
     },
-  ].filter(({ entries }) => entries.length > 0) as Properties;
+  ].filter(({ entries }) => entries.length > 0) as GroupedProperties;
 }
 
 /**
- * Starts a server.
- * @param host of the pod, which `$HOSTNAME` names in it
+ * Returns the shell script that starts a server.
+ * @param host the pod's host name, in which `$HOSTNAME` stands for the pod's name
  */
-export function ksqldbStart(host: string): string {
+export function ksqldbStartScript(host: string): string {
   const { config, properties, login, rendered } = KSQLDB_PATHS;
-  const values: Values = {
+  const values: ShellTemplateValues = {
     CONFIG: `${config}/${properties}`,
     PROPERTIES: `${rendered}/${properties}`,
     LOGIN: login,
     HOST: host,
-    PORT: SERVICES.ksqldb.port,
+    PORT: SHARED_SERVICES.ksqldb.port,
   };
-  return shellText("ksqldb", values, {}, import.meta.dirname);
+  return renderShellTemplate("ksqldb", values, {}, import.meta.dirname);
 }
 
-/** Holds every statement: lost, all queries are. The server wants it exactly so. */
-export const commandTopic = ({ replicationFactor, minInSyncReplicas }: Replication): TopicSpec => ({
-  name: `${INTERNAL}_command_topic`,
+/**
+ * Returns the topic that holds every statement. If it is lost, all queries are lost. The server requires exactly this
+ * config.
+ */
+export const ksqldbCommandTopic = ({ replicationFactor, minInSyncReplicas }: Replication): TopicSpec => ({
+  name: `${INTERNAL_PREFIX}_command_topic`,
   partitions: 1,
   replicationFactor,
   config: {
@@ -128,18 +135,22 @@ export const commandTopic = ({ replicationFactor, minInSyncReplicas }: Replicati
   recreate: false,
 });
 
-/** @param reads topics that statements may read, @param writes those that they may write to beside its own */
+/**
+ * Returns the ACLs of the ksqlDB user.
+ * @param reads the topics that statements may read
+ * @param writes the topics that statements may write to, in addition to ksqlDB's own
+ */
 export const ksqldbAcls = (reads: readonly string[], writes: readonly string[]): Acl[] => [
-  ...may(["Describe", "DescribeConfigs"], "cluster", CLUSTER_NAME),
-  ...may(["All"], "topic", INTERNAL, "prefixed"),
-  ...may(["All"], "topic", SERVICE_ID, "prefixed"),
-  ...may(["All"], "group", INTERNAL, "prefixed"),
-  // It lists all before it takes a statement.
-  ...may(["Describe", "DescribeConfigs"], "topic", "*"),
-  ...may(["Describe"], "group", "*"),
-  ...reads.flatMap((topic) => may(["Read"], "topic", topic)),
-  ...writes.flatMap((topic) => may(["Write"], "topic", topic)),
-  // Statements are written in transactions under its own name, results under that of each query.
-  ...may(["Write"], "transactionalId", SERVICE_ID),
-  ...may(["Write"], "transactionalId", INTERNAL, "prefixed"),
+  ...allowAcls(["Describe", "DescribeConfigs"], "cluster", ACL_CLUSTER_RESOURCE_NAME),
+  ...allowAcls(["All"], "topic", INTERNAL_PREFIX, "prefixed"),
+  ...allowAcls(["All"], "topic", SERVICE_ID, "prefixed"),
+  ...allowAcls(["All"], "group", INTERNAL_PREFIX, "prefixed"),
+  // ksqlDB lists all topics and groups before it accepts a statement.
+  ...allowAcls(["Describe", "DescribeConfigs"], "topic", "*"),
+  ...allowAcls(["Describe"], "group", "*"),
+  ...reads.flatMap((topic) => allowAcls(["Read"], "topic", topic)),
+  ...writes.flatMap((topic) => allowAcls(["Write"], "topic", topic)),
+  // Statements are written in transactions under the service id, and results under the name of each query.
+  ...allowAcls(["Write"], "transactionalId", SERVICE_ID),
+  ...allowAcls(["Write"], "transactionalId", INTERNAL_PREFIX, "prefixed"),
 ];

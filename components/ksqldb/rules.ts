@@ -1,49 +1,57 @@
-/** Rules of ksqlDB. */
+/** The rules that check the ksqlDB settings. */
 
-import { logsIn } from "../../kafka/security/modes.ts";
-import { nearest } from "../../kafka/values/nearest.ts";
-import { starredNames } from "../../kafka/values/wildcards.ts";
-import type { PartRule } from "../shared/part.ts";
-import { ERROR, WARNING } from "../shared/rule.ts";
-import type { KsqldbStack } from "./settings.ts";
+import { usesSasl } from "../../kafka/security/modes.ts";
+import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
+import { formatGlobMatches } from "../../kafka/values/wildcards.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
+import type { KsqldbSettingsView } from "./settings.ts";
 
-/** Topics that ksqlDB makes itself. */
-const OWN = /^_confluent-ksql-|^ksql_/;
+/** Matches the topics that ksqlDB creates itself. */
+const INTERNAL_TOPIC_PATTERN = /^_confluent-ksql-|^ksql_/;
 
-/** Which topics a star may stand for, as a remedy that others follow. */
-const starred = ({ topics }: KsqldbStack, topic: string): string => {
-  const names = starredNames(
+/**
+ * Returns the start of a remedy that lists the topics which a wildcard may stand for, or an empty string if there are
+ * none.
+ */
+const wildcardRemedy = ({ topics }: KsqldbSettingsView, topic: string): string => {
+  const names = formatGlobMatches(
     topic,
     topics.items.map(({ name }) => name),
   );
   return names === undefined ? "" : `write ${names}; else `;
 };
 
-/** Topics of `reads` and `writes` that nobody declares, each with the one that may have been meant. Without logins neither counts. */
-function undeclared(stack: KsqldbStack): { key: "reads" | "writes"; topic: string; similar: string | undefined }[] {
+/**
+ * Returns the topics in `reads` and `writes` that are not declared, each with its closest match. Both settings only
+ * matter if clients authenticate.
+ */
+function findUndeclaredTopics(
+  stack: KsqldbSettingsView,
+): { key: "reads" | "writes"; topic: string; similar: string | undefined }[] {
   const { ksqldb, topics, mirrorMaker } = stack;
-  if (!ksqldb.enabled || !logsIn(stack)) return [];
+  if (!ksqldb.enabled || !usesSasl(stack)) return [];
   const known = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
-  const copied = Object.entries(mirrorMaker.enabled ? mirrorMaker.clusters : {})
+  const mirrorPrefixes = Object.entries(mirrorMaker.enabled ? mirrorMaker.clusters : {})
     .filter(([, { direction = "to" }]) => direction !== "to")
     .map(([alias]) => `${alias}.`);
   return (["reads", "writes"] as const).flatMap((key) =>
     ksqldb[key]
-      .filter((topic) => topic !== "*" && !known.includes(topic) && !OWN.test(topic))
-      .filter((topic) => !copied.some((prefix) => topic.startsWith(prefix)))
-      .map((topic) => ({ key, topic, similar: nearest(topic, known)[0] })),
+      .filter((topic) => topic !== "*" && !known.includes(topic) && !INTERNAL_TOPIC_PATTERN.test(topic))
+      .filter((topic) => !mirrorPrefixes.some((prefix) => topic.startsWith(prefix)))
+      .map((topic) => ({ key, topic, similar: suggestSimilarWords(topic, known)[0] })),
   );
 }
 
-export const RULES: readonly PartRule<KsqldbStack>[] = [
+export const KSQLDB_RULES: readonly ComponentRule<KsqldbSettingsView>[] = [
   {
     id: "ksqldb-topic-unknown",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary:
       "Topics that ksqlDB may read or write are spelt as they are declared: else statements on the real ones are denied.",
     check: (stack) =>
-      undeclared(stack).flatMap(({ key, topic, similar }) =>
+      findUndeclaredTopics(stack).flatMap(({ key, topic, similar }) =>
         similar === undefined
           ? []
           : [
@@ -58,11 +66,11 @@ export const RULES: readonly PartRule<KsqldbStack>[] = [
   },
   {
     id: "ksqldb-topic-undeclared",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Topics that ksqlDB may read or write are declared: others may not be there.",
     check: (stack) =>
-      undeclared(stack).flatMap(({ key, topic, similar }) =>
+      findUndeclaredTopics(stack).flatMap(({ key, topic, similar }) =>
         similar !== undefined
           ? []
           : [
@@ -70,7 +78,7 @@ export const RULES: readonly PartRule<KsqldbStack>[] = [
                 path: `ksqldb.${key}`,
                 found: JSON.stringify(topic),
                 expected: "a topic of topics.items",
-                remedy: `${starred(stack, topic)}declare the topic in topics.items, or take it out`,
+                remedy: `${wildcardRemedy(stack, topic)}declare the topic in topics.items, or take it out`,
               },
             ],
       ),

@@ -1,36 +1,46 @@
-/** Settings of ksqlDB. */
+/** The `ksqldb` settings. */
 
 import * as z from "zod";
 import type { CaRotation } from "../certificates/caRotation.ts";
-import type { PartStack } from "../shared/part.ts";
-import type { servicesOn } from "../shared/services.ts";
-import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
-import { className, count, image, namespaces, quantity, resources, serviceNames } from "../shared/settings/values.ts";
+import type { BaseSettings } from "../shared/part.ts";
+import type { enabledServiceUrls } from "../shared/services.ts";
+import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
+import {
+  classNameSchema,
+  countSchema,
+  imageSchema,
+  namespaceNamesSchema,
+  quantitySchema,
+  resourcesSchema,
+  serviceNamesSchema,
+} from "../shared/settings/values.ts";
 
-export const ksqldbSettings = section({
+export const ksqldbSettings = defineSettingsSection({
   key: "ksqldb",
   description: "ksqlDB",
-  schema: switchable({
-    image: image.meta({ description: "Image of ksqldb-server; it has a licence of Confluent's own" }),
-    replicas: count.meta({ description: "Servers, which share the queries" }),
-    resources,
+  schema: schemaWithEnabledFlag({
+    image: imageSchema.meta({ description: "Image of ksqldb-server; it has a licence of Confluent's own" }),
+    replicas: countSchema.meta({ description: "Servers, which share the queries" }),
+    resources: resourcesSchema,
     storage: z.strictObject({
-      class: className.nullable().meta({ description: "StorageClass; null for the cluster's default" }),
-      data: quantity.meta({ description: "Volume of each server, for the state of its queries" }),
+      class: classNameSchema.nullable().meta({ description: "StorageClass; null for the cluster's default" }),
+      data: quantitySchema.meta({ description: "Volume of each server, for the state of its queries" }),
     }),
     reads: z.array(z.string()).meta({ description: "Topics that statements may read; * is every one" }),
     writes: z.array(z.string()).meta({
       description: "Declared topics that statements may write to, beside those that it makes, which begin with ksql_",
     }),
-    namespaces: namespaces.meta({ description: "Namespaces whose pods may connect to it; it has no authentication" }),
-    aliases: serviceNames.meta({ description: "Further names of its Service ksqldb" }),
+    namespaces: namespaceNamesSchema.meta({
+      description: "Namespaces whose pods may connect to it; it has no authentication",
+    }),
+    aliases: serviceNamesSchema.meta({ description: "Further names of its Service ksqldb" }),
   }),
   defaults: {
     enabled: false,
-    image: "docker.io/confluentinc/ksqldb-server:0.29.0", // that of Confluent Platform 7.4
+    image: "docker.io/confluentinc/ksqldb-server:0.29.0", // the version in Confluent Platform 7.4
     replicas: 1,
-    resources: { requests: { cpu: "500m", memory: "2Gi" }, limits: { memory: "2Gi" } }, // ours
-    storage: { class: null, data: "10Gi" }, // ours
+    resources: { requests: { cpu: "500m", memory: "2Gi" }, limits: { memory: "2Gi" } }, // our choice
+    storage: { class: null, data: "10Gi" }, // our choice
     reads: ["*"],
     writes: [],
     namespaces: [],
@@ -38,10 +48,10 @@ export const ksqldbSettings = section({
   },
 });
 
-export type KsqldbSettings = SettingsOf<typeof ksqldbSettings>;
+export type KsqldbSettings = SectionSettings<typeof ksqldbSettings>;
 
-export type KsqldbStack = PartStack &
-  Parameters<typeof servicesOn>[0] & {
+export type KsqldbSettingsView = BaseSettings &
+  Parameters<typeof enabledServiceUrls>[0] & {
     readonly kafka: { readonly config: Readonly<Record<string, string>> };
     readonly certificates: { readonly authority: CaRotation };
     readonly mirrorMaker: {

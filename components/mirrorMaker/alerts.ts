@@ -1,8 +1,11 @@
-/** Alerts on replication between clusters. Those on its workers and connectors are in connect/alerts.ts. */
-import type { Alert } from "../shared/alert.ts";
-import type { MirrorMakerStack } from "./settings.ts";
+/**
+ * Alerts on replication between clusters. The alerts on MirrorMaker's workers and connectors are in
+ * components/connect/alerts.ts.
+ */
+import type { AlertDefinition } from "../shared/alert.ts";
+import type { MirrorMakerSettingsView } from "./settings.ts";
 
-export const ALERTS = {
+export const MIRROR_MAKER_ALERTS = {
   KafkaMirrorMakerLagHigh: {
     summary:
       "Records of {{ $labels.topic }} reach {{ $labels.target }} {{ $value | humanize }} seconds after they were written",
@@ -11,9 +14,9 @@ export const ALERTS = {
     unit: "seconds",
     for: "10m",
     severity: "warning",
-    // Also while it waits for another cluster.
+    // The alert also exists while MirrorMaker is enabled but has no remote cluster yet.
     when: ({ mirrorMaker }) => mirrorMaker.enabled,
     expr: ({ of }, threshold) =>
       `max by (source, target, topic) (${of("kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg")}) / 1000 > ${threshold}`,
   },
-} as const satisfies Readonly<Record<string, Alert<MirrorMakerStack>>>;
+} as const satisfies Readonly<Record<string, AlertDefinition<MirrorMakerSettingsView>>>;

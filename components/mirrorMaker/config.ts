@@ -1,9 +1,14 @@
-/** Settings of a copy that a stack may give by itself, in the words of MirrorMaker's own properties file. */
-import { clientKeys } from "../../kafka/catalogue/catalogue.ts";
-import { nearestDotted } from "../../kafka/values/nearest.ts";
+/**
+ * Validates and translates the extra MirrorMaker properties of a stack, which use the key names of MirrorMaker's
+ * properties file.
+ */
+import { knownClientConfigKeys } from "../../kafka/catalogue/catalogue.ts";
+import { suggestSimilarDottedKeys } from "../../kafka/values/suggestions.ts";
 
-/** Those of its connectors that contradict nothing that the program says. */
-const KNOWN = [
+/**
+ * The connector properties that a stack may set, because they do not conflict with any property that the platform sets.
+ */
+const ALLOWED_CONNECTOR_KEYS = [
   "admin.timeout.ms",
   "config.properties.exclude",
   "emit.checkpoints.interval.seconds",
@@ -18,44 +23,57 @@ const KNOWN = [
   "sync.topic.configs.interval.seconds",
   "topics.exclude",
 ];
-/** Each copy has the connectors that do it. */
-const ALWAYS_ON = /^emit\.(?:checkpoints|heartbeats)\.enabled$/;
-/** Under these words a connector has the producer that writes copies, and the consumer that reads what is copied. */
-const CLIENTS = { producer: "producer.override.", consumer: "source.consumer." } as const;
-const OF_CLIENT = /^(producer|consumer)\.(.+)$/;
-/** How clients connect, and what they write, follows from the cluster. */
-const OWNED =
+/** These keys cannot be set, because every flow has a checkpoint connector and a heartbeat connector. */
+const ALWAYS_ENABLED_KEYS = /^emit\.(?:checkpoints|heartbeats)\.enabled$/;
+/**
+ * The prefixes of a connector's properties for the producer that writes to the target and the consumer that reads the
+ * source.
+ */
+const CLIENT_PREFIXES = { producer: "producer.override.", consumer: "source.consumer." } as const;
+const CLIENT_KEY_PATTERN = /^(producer|consumer)\.(.+)$/;
+/**
+ * The platform manages these client properties, because the connection and the record format follow from the cluster's
+ * settings.
+ */
+const MANAGED_CLIENT_KEYS =
   /^(?:bootstrap\.servers|security\.|sasl\.|ssl\.|client\.id|group\.|key\.|value\.|enable\.auto\.commit|transactional\.id)/;
 
-/** What is wrong with a key; undefined where it may be set. */
-export function copyKeyProblem(key: string): { readonly expected: string; readonly remedy: string } | undefined {
-  const [, client, property = ""] = OF_CLIENT.exec(key) ?? [];
+/** Returns the problem with a config key, or undefined if the stack may set the key. */
+export function mirrorConfigKeyProblem(
+  key: string,
+): { readonly expected: string; readonly remedy: string } | undefined {
+  const [, client, property = ""] = CLIENT_KEY_PATTERN.exec(key) ?? [];
   if (client === "producer" || client === "consumer") {
-    const known = clientKeys(client).filter((one) => !OWNED.test(one));
+    const known = knownClientConfigKeys(client).filter((clientKey) => !MANAGED_CLIENT_KEYS.test(clientKey));
     if (known.includes(property)) return undefined;
-    if (OWNED.test(property)) {
+    if (MANAGED_CLIENT_KEYS.test(property)) {
       const expected = "another key, as this one follows from the cluster";
       return { expected, remedy: "take it out, and use secret, mechanism and protocol of the cluster" };
     }
-    const [guess] = nearestDotted(property, known);
+    const [guess] = suggestSimilarDottedKeys(property, known);
     const remedy = guess === undefined ? "take it out" : `did you mean ${client}.${guess}?`;
     return { expected: `a key that a ${client} knows`, remedy };
   }
-  if (KNOWN.includes(key)) return undefined;
-  if (ALWAYS_ON.test(key)) return { expected: "nothing here", remedy: "take it out: it is always on" };
-  const bare = (["producer", "consumer"] as const).find((one) => clientKeys(one).includes(key) && !OWNED.test(key));
-  const [guess] = bare === undefined ? nearestDotted(key, KNOWN) : [`${bare}.${key}`];
+  if (ALLOWED_CONNECTOR_KEYS.includes(key)) return undefined;
+  if (ALWAYS_ENABLED_KEYS.test(key)) return { expected: "nothing here", remedy: "take it out: it is always on" };
+  const bare = (["producer", "consumer"] as const).find(
+    (clientType) => knownClientConfigKeys(clientType).includes(key) && !MANAGED_CLIENT_KEYS.test(key),
+  );
+  const [guess] = bare === undefined ? suggestSimilarDottedKeys(key, ALLOWED_CONNECTOR_KEYS) : [`${bare}.${key}`];
   return {
-    expected: `producer.<key>, consumer.<key>, or one of ${KNOWN.join(", ")}`,
+    expected: `producer.<key>, consumer.<key>, or one of ${ALLOWED_CONNECTOR_KEYS.join(", ")}`,
     remedy: guess === undefined ? "take it out" : `did you mean ${guess}?`,
   };
 }
 
-/** The settings by the names that a connector has for them. */
-export const copyConfig = (config: Readonly<Record<string, string>>): Record<string, string> =>
+/** Rewrites the `producer.` and `consumer.` keys to the names that a connector expects. */
+export const toMirrorConnectorConfig = (config: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(
     Object.entries(config).map(([key, value]) => [
-      key.replace(OF_CLIENT, (_, client: keyof typeof CLIENTS, property: string) => `${CLIENTS[client]}${property}`),
+      key.replace(
+        CLIENT_KEY_PATTERN,
+        (_, client: keyof typeof CLIENT_PREFIXES, property: string) => `${CLIENT_PREFIXES[client]}${property}`,
+      ),
       value,
     ]),
   );

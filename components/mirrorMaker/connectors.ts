@@ -1,62 +1,73 @@
 /**
- * MirrorMaker 2 as connectors: what copies topics, their settings and the positions of consumer groups from one cluster to another.
- * Source and checkpoint connector agree on names and filters, as the second finds by them what the first has copied.
+ * Builds the MirrorMaker 2 connectors that replicate topics, topic configs and consumer group offsets from one cluster
+ * to another. The source and checkpoint connectors must use the same naming policy and filters, because the checkpoint
+ * connector uses them to find the mirrored topics.
  */
 
 import type { Acl } from "../../kafka/access/acl.ts";
-import { may } from "../../kafka/access/acl.ts";
-import { BUFFER_BYTES } from "../../kafka/recordSizes.ts";
-import type { Connector } from "../connect/config/connector.ts";
-import { joined } from "../connect/config/patternLists.ts";
-import { MIRROR_METRICS } from "../connect/config/workerMetrics.ts";
-import { type ClusterAccess, clientProperties } from "../connect/config/workers.ts";
-import { SERVICES } from "../shared/services.ts";
-import { groupsLeftOut, INTERNAL_NAMES, TOPICS_LEFT_OUT } from "./filters.ts";
+import { allowAcls } from "../../kafka/access/acl.ts";
+import { DEFAULT_PRODUCER_BUFFER_BYTES } from "../../kafka/recordSizes.ts";
+import type { ConnectorSpec } from "../connect/config/connector.ts";
+import { joinPatternList } from "../connect/config/patternLists.ts";
+import { MIRROR_METRICS_CONFIG } from "../connect/config/workerMetrics.ts";
+import { type ClusterConnection, clusterClientProperties } from "../connect/config/workers.ts";
+import { SHARED_SERVICES } from "../shared/services.ts";
+import { EXCLUDED_TOPIC_PATTERNS, excludedGroupPatterns, INTERNAL_TOPIC_SUFFIX_PATTERN } from "./filters.ts";
 
-/** Name of the workers, and of all that belongs to them. */
-export const MIRROR_MAKER = SERVICES.mirrorMaker.app;
+/** The name of the MirrorMaker workers and of the objects that belong to them. */
+export const MIRROR_MAKER_NAME = SHARED_SERVICES.mirrorMaker.app;
 
-/** One end of a copy. */
-export interface MirrorEnd extends ClusterAccess {
-  /** What the other cluster knows it by. */
+/** The source or the target cluster of a replication flow. */
+export interface MirrorCluster extends ClusterConnection {
+  /** The name under which the other cluster knows this cluster. */
   readonly alias: string;
   readonly replicationFactor: number;
 }
 
-export interface Mirror {
-  readonly from: MirrorEnd;
-  readonly to: MirrorEnd;
-  /** Regular expressions of topics and groups. */
+/** The settings of one replication flow, from which its connectors are built. */
+export interface MirrorFlowSpec {
+  readonly from: MirrorCluster;
+  readonly to: MirrorCluster;
+  /** Regular expressions that select the topics and consumer groups to replicate. */
   readonly topics: readonly string[];
   readonly groups: readonly string[];
-  /** prefix: `orders` arrives as `<alias>.orders`; same: as `orders`. */
+  /** With `prefix`, the topic `orders` is named `<alias>.orders` on the target. With `same`, it keeps its name. */
   readonly names: "prefix" | "same";
-  /** Whether topics at the target follow the configs of their source after they were made. */
+  /** Whether mirrored topics keep following the configs of their source topics after they are created. */
   readonly syncsConfigs: boolean;
   readonly tasks: number;
-  readonly state: Connector["state"];
-  /** Largest request that the producer sends, and so the largest record that is copied. */
+  readonly state: ConnectorSpec["state"];
+  /** The producer's maximum request size, which also limits the size of a replicated record. */
   readonly requestBytes: number;
-  /** Whether workers leave out names that end as those of Kafka's internal topics do. */
+  /** Whether the workers skip topics whose names end like those of Kafka's internal topics. */
   readonly skipsInternalNames: boolean;
-  /** Further settings as {@link copyConfig} gives them, which win; topics and groups that they exclude come on top. */
+  /**
+   * Extra properties from {@link toMirrorConnectorConfig}. They override the defaults, except that topic and group
+   * exclusions are added to the defaults.
+   */
   readonly config: Readonly<Record<string, string>>;
-  /** Whether the workers tell Prometheus what they do. */
+  /** Whether the workers expose Prometheus metrics. */
   readonly monitored: boolean;
 }
 
-const PACKAGE = "org.apache.kafka.connect.mirror";
-const BYTES = "org.apache.kafka.connect.converters.ByteArrayConverter";
+const MIRROR_JAVA_PACKAGE = "org.apache.kafka.connect.mirror";
+const BYTE_ARRAY_CONVERTER = "org.apache.kafka.connect.converters.ByteArrayConverter";
 
-/** Seconds after which a new topic or group is copied, and a group's position arrives; Kafka's own are up to ten minutes. */
-const REFRESH = "60";
-const CHECKPOINTS = "10";
+/**
+ * How soon a new topic or group is discovered, and how soon a group's offsets reach the target. Kafka's defaults are up
+ * to ten minutes.
+ */
+const REFRESH_INTERVAL_SECONDS = "60";
+const CHECKPOINT_INTERVAL_SECONDS = "10";
 
-/** How often workers note how far they are, milliseconds: a copy is known to be whole by it. Kafka's own is a minute. */
-export const NOTED_EVERY_MS = 10_000;
+/**
+ * How often the workers commit their source offsets, which show whether replication has caught up. Kafka's default is
+ * one minute.
+ */
+export const MIRROR_OFFSET_FLUSH_MS = 10_000;
 
-/** Configs that MirrorMaker leaves out unless somebody names others. */
-const CONFIGS_LEFT_OUT = [
+/** The topic configs that MirrorMaker does not replicate, unless the stack sets a different list. */
+const DEFAULT_EXCLUDED_CONFIGS = [
   "follower\\.replication\\.throttled\\.replicas",
   "leader\\.replication\\.throttled\\.replicas",
   "message\\.timestamp\\.difference\\.max\\.ms",
@@ -64,104 +75,116 @@ const CONFIGS_LEFT_OUT = [
   "unclean\\.leader\\.election\\.enable",
   "min\\.insync\\.replicas",
 ];
-/** Configs that brokers of today don't know: they refuse the whole topic for one. */
-const FORMER_CONFIGS = ["message\\.format\\.version", "message\\.downconversion\\.enable", "confluent\\..*"];
+/** Topic configs that current brokers do not know. A broker rejects the whole topic if it has any of them. */
+const UNSUPPORTED_CONFIGS = ["message\\.format\\.version", "message\\.downconversion\\.enable", "confluent\\..*"];
 
-/** Topic on the source that says which offset there is which one at the target. */
-export const offsetSyncs = (target: string): string => `mm2-offset-syncs.${target}.internal`;
+/** Returns the name of the topic on the source that maps source offsets to target offsets. */
+export const offsetSyncsTopicName = (target: string): string => `mm2-offset-syncs.${target}.internal`;
 
-/** The connectors of one copy. */
-export function mirrorConnectors(mirror: Mirror): Connector[] {
+/** Returns the source, checkpoint and heartbeat connectors of one replication flow. */
+export function mirrorFlowConnectors(mirror: MirrorFlowSpec): ConnectorSpec[] {
   const { from, to, topics, groups, names, syncsConfigs, tasks, state, monitored, requestBytes } = mirror;
-  // A stack's own exclusions add to these: without them workers of the other cluster would run the connectors of this one.
+  // The stack's exclusions extend the defaults instead of replacing them. Without the defaults, the other cluster's
+  // workers would run this cluster's connectors.
   const {
-    "topics.exclude": furtherTopics,
-    "groups.exclude": furtherGroups,
-    "config.properties.exclude": statedConfigs,
-    ...own
+    "topics.exclude": extraExcludedTopics,
+    "groups.exclude": extraExcludedGroups,
+    "config.properties.exclude": customExcludedConfigs,
+    ...overrides
   } = mirror.config;
-  const topicsLeftOut = joined([
-    ...TOPICS_LEFT_OUT,
-    ...(mirror.skipsInternalNames ? [INTERNAL_NAMES] : []),
-    ...(furtherTopics ? [furtherTopics] : []),
+  const excludedTopics = joinPatternList([
+    ...EXCLUDED_TOPIC_PATTERNS,
+    ...(mirror.skipsInternalNames ? [INTERNAL_TOPIC_SUFFIX_PATTERN] : []),
+    ...(extraExcludedTopics ? [extraExcludedTopics] : []),
   ]);
-  const groupsNotCopied = joined([...groupsLeftOut(groups), ...(furtherGroups ? [furtherGroups] : [])]);
+  const excludedGroups = joinPatternList([
+    ...excludedGroupPatterns(groups),
+    ...(extraExcludedGroups ? [extraExcludedGroups] : []),
+  ]);
   const policy = names === "prefix" ? "DefaultReplicationPolicy" : "IdentityReplicationPolicy";
   const common = {
     "source.cluster.alias": from.alias,
     "target.cluster.alias": to.alias,
-    ...Object.fromEntries(clientProperties("source.cluster.", from)),
-    ...Object.fromEntries(clientProperties("target.cluster.", to)),
-    // The workers keep their own state on the stack's brokers; records go where the copy is.
-    ...Object.fromEntries(clientProperties("producer.override.", to)),
+    ...Object.fromEntries(clusterClientProperties("source.cluster.", from)),
+    ...Object.fromEntries(clusterClientProperties("target.cluster.", to)),
+    // The workers keep their state on the stack's own brokers, so the producer must be pointed at the target
+    // explicitly.
+    ...Object.fromEntries(clusterClientProperties("producer.override.", to)),
     "producer.override.max.request.size": String(requestBytes),
-    ...(requestBytes > BUFFER_BYTES ? { "producer.override.buffer.memory": String(requestBytes) } : {}),
-    "replication.policy.class": `${PACKAGE}.${policy}`,
-    "key.converter": BYTES,
-    "value.converter": BYTES,
-    "header.converter": BYTES,
+    ...(requestBytes > DEFAULT_PRODUCER_BUFFER_BYTES
+      ? { "producer.override.buffer.memory": String(requestBytes) }
+      : {}),
+    "replication.policy.class": `${MIRROR_JAVA_PACKAGE}.${policy}`,
+    "key.converter": BYTE_ARRAY_CONVERTER,
+    "value.converter": BYTE_ARRAY_CONVERTER,
+    "header.converter": BYTE_ARRAY_CONVERTER,
   };
-  const connector = (kind: string, config: Readonly<Record<string, string>>): Connector => ({
+  const connector = (kind: string, config: Readonly<Record<string, string>>): ConnectorSpec => ({
     name: `${from.alias}-to-${to.alias}.${kind}`,
     state,
-    config: { "connector.class": `${PACKAGE}.Mirror${kind}Connector`, ...common, ...config, ...own },
+    config: { "connector.class": `${MIRROR_JAVA_PACKAGE}.Mirror${kind}Connector`, ...common, ...config, ...overrides },
   });
   const factor = String(to.replicationFactor);
   return [
     connector("Source", {
       "tasks.max": String(tasks),
-      topics: joined(topics),
-      "topics.exclude": topicsLeftOut,
+      topics: joinPatternList(topics),
+      "topics.exclude": excludedTopics,
       "replication.factor": factor,
       "offset-syncs.topic.replication.factor": String(from.replicationFactor),
-      "refresh.topics.interval.seconds": REFRESH,
+      "refresh.topics.interval.seconds": REFRESH_INTERVAL_SECONDS,
       "sync.topic.configs.enabled": String(syncsConfigs),
-      "config.properties.exclude": joined([
-        ...(statedConfigs === undefined ? CONFIGS_LEFT_OUT : [statedConfigs]),
-        ...FORMER_CONFIGS,
+      "config.properties.exclude": joinPatternList([
+        ...(customExcludedConfigs === undefined ? DEFAULT_EXCLUDED_CONFIGS : [customExcludedConfigs]),
+        ...UNSUPPORTED_CONFIGS,
       ]),
-      // It would take writing away and knows neither groups nor transactions: rights at the target follow from its own declaration.
+      // MirrorMaker's ACL sync drops write permissions and ignores groups and transactions, so the target declares its
+      // ACLs itself.
       "sync.topic.acls.enabled": "false",
-      // What a transaction took back must not arrive as a record.
+      // Records of aborted transactions must not be replicated.
       "source.consumer.isolation.level": "read_committed",
-      // A group that is a little behind goes on close to where it was.
+      // A small value lets a slightly lagging group resume close to its position on the source.
       "offset.lag.max": "10",
-      ...(monitored ? MIRROR_METRICS : {}),
+      ...(monitored ? MIRROR_METRICS_CONFIG : {}),
     }),
     connector("Checkpoint", {
       "tasks.max": "1",
-      topics: joined(topics),
-      "topics.exclude": topicsLeftOut,
-      groups: joined(groups),
-      "groups.exclude": groupsNotCopied,
+      topics: joinPatternList(topics),
+      "topics.exclude": excludedTopics,
+      groups: joinPatternList(groups),
+      "groups.exclude": excludedGroups,
       "checkpoints.topic.replication.factor": factor,
-      "refresh.groups.interval.seconds": REFRESH,
-      "emit.checkpoints.interval.seconds": CHECKPOINTS,
+      "refresh.groups.interval.seconds": REFRESH_INTERVAL_SECONDS,
+      "emit.checkpoints.interval.seconds": CHECKPOINT_INTERVAL_SECONDS,
       "sync.group.offsets.enabled": "true",
-      "sync.group.offsets.interval.seconds": CHECKPOINTS,
+      "sync.group.offsets.interval.seconds": CHECKPOINT_INTERVAL_SECONDS,
     }),
     connector("Heartbeat", { "tasks.max": "1", "heartbeats.topic.replication.factor": factor }),
   ];
 }
 
-/** What the workers' user needs on the stack's own brokers, of which records are copied away. */
-export function sourceAcls(topics: readonly string[], targets: readonly string[]): Acl[] {
+/** Returns the ACLs that the workers' user needs on the stack's brokers when they are the source of a flow. */
+export function mirrorSourceAcls(topics: readonly string[], targets: readonly string[]): Acl[] {
   return [
     ...topics.flatMap((pattern) => {
-      const [, prefix, open] = /^([\w-]*)(\.\*)?$/.exec(pattern) ?? [];
-      const rights = ["Read", "DescribeConfigs"] as const;
-      if (prefix === undefined || (prefix === "" && open !== undefined)) return may(rights, "topic", "*");
-      return may(rights, "topic", prefix, open === undefined ? "literal" : "prefixed");
+      const [, prefix, wildcard] = /^([\w-]*)(\.\*)?$/.exec(pattern) ?? [];
+      const operations = ["Read", "DescribeConfigs"] as const;
+      if (prefix === undefined || (prefix === "" && wildcard !== undefined)) return allowAcls(operations, "topic", "*");
+      return allowAcls(operations, "topic", prefix, wildcard === undefined ? "literal" : "prefixed");
     }),
-    ...may(["Describe"], "group", "*"),
-    ...may(["Describe"], "cluster", "kafka-cluster"),
-    ...targets.flatMap((alias) => may(["Create", "Read", "Write", "DescribeConfigs"], "topic", offsetSyncs(alias))),
+    ...allowAcls(["Describe"], "group", "*"),
+    ...allowAcls(["Describe"], "cluster", "kafka-cluster"),
+    ...targets.flatMap((alias) =>
+      allowAcls(["Create", "Read", "Write", "DescribeConfigs"], "topic", offsetSyncsTopicName(alias)),
+    ),
   ];
 }
 
-/** What the workers' user needs besides where records arrive on the stack's own brokers. */
-export const targetAcls = (): Acl[] => [
-  ...may(["Create", "Read", "Write", "Alter", "AlterConfigs"], "topic", "*"),
-  ...may(["Read"], "group", "*"),
-  ...may(["Create", "Describe"], "cluster", "kafka-cluster"),
+/**
+ * Returns the additional ACLs that the workers' user needs on the stack's brokers when they are the target of a flow.
+ */
+export const mirrorTargetAcls = (): Acl[] => [
+  ...allowAcls(["Create", "Read", "Write", "Alter", "AlterConfigs"], "topic", "*"),
+  ...allowAcls(["Read"], "group", "*"),
+  ...allowAcls(["Create", "Describe"], "cluster", "kafka-cluster"),
 ];

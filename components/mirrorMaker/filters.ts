@@ -1,59 +1,84 @@
-/** What copies leave where it is: topics and groups that belong to one cluster, and are of no use at another or do harm there. */
+/**
+ * Lists the topics and groups that are never replicated, because they belong to one cluster and are useless or harmful
+ * on another.
+ */
 
-export interface LeftOut {
+export interface TopicExclusion {
   readonly pattern: string;
-  /** Whose they are. */
+  /** The owner of the topics or the reason for the exclusion, as shown in messages. */
   readonly whose: string;
-  /** Whose records would be missed: nobody's, those of a tool that may move by its own means, or those of any application. */
+  /**
+   * Who would miss the records on the target: nobody, a tool that may have its own way to migrate, or any application.
+   */
   readonly missed: "by nobody" | "by a tool" | "by applications";
 }
 
-const noOne = (pattern: string, whose: string): LeftOut => ({ pattern, whose, missed: "by nobody" });
-const tool = (pattern: string, whose: string): LeftOut => ({ pattern, whose, missed: "by a tool" });
-const anyone = (pattern: string, whose: string): LeftOut => ({ pattern, whose, missed: "by applications" });
+const clusterLocalTopic = (pattern: string, whose: string): TopicExclusion => ({ pattern, whose, missed: "by nobody" });
+const toolTopic = (pattern: string, whose: string): TopicExclusion => ({ pattern, whose, missed: "by a tool" });
+const applicationTopic = (pattern: string, whose: string): TopicExclusion => ({
+  pattern,
+  whose,
+  missed: "by applications",
+});
 
-/** Workers that come upon another cluster's state run its connectors, ksqlDB its statements. */
-const TOPICS: readonly LeftOut[] = [
-  noOne("mm2.*\\.internal", "MirrorMaker's own"),
-  noOne(".*\\.checkpoints\\.internal", "MirrorMaker's own"),
-  noOne("heartbeats", "MirrorMaker's own"),
-  anyone(".*\\.replica", "left out by Kafka for its ending"),
-  noOne("__.*", "internal to Kafka or a tool of it"),
-  tool("_schemas", "a schema registry's"),
-  tool("kafkasql-.*", "a schema registry's"),
-  tool("registry-events", "a schema registry's"),
-  noOne("_kafka-platform.*", "the platform's own"),
-  tool(
+/**
+ * State topics are excluded, because Connect workers would run the other cluster's connectors and ksqlDB would run its
+ * statements.
+ */
+const TOPIC_EXCLUSIONS: readonly TopicExclusion[] = [
+  clusterLocalTopic("mm2.*\\.internal", "MirrorMaker's own"),
+  clusterLocalTopic(".*\\.checkpoints\\.internal", "MirrorMaker's own"),
+  clusterLocalTopic("heartbeats", "MirrorMaker's own"),
+  applicationTopic(".*\\.replica", "left out by Kafka for its ending"),
+  clusterLocalTopic("__.*", "internal to Kafka or a tool of it"),
+  toolTopic("_schemas", "a schema registry's"),
+  toolTopic("kafkasql-.*", "a schema registry's"),
+  toolTopic("registry-events", "a schema registry's"),
+  clusterLocalTopic("_kafka-platform.*", "the platform's own"),
+  toolTopic(
     "(kafka-connect|kafka-mirror-maker|connect|connect-cluster|mirrormaker2-cluster)-(configs|offsets|status)",
     "where Connect's workers keep their state",
   ),
-  tool("kafka-connect-(iceberg|schema-history)\\..*", "where a connector keeps its state"),
-  tool("_confluent-ksql-.*", "where ksqlDB keeps its statements and its state"),
+  toolTopic("kafka-connect-(iceberg|schema-history)\\..*", "where a connector keeps its state"),
+  toolTopic("_confluent-ksql-.*", "where ksqlDB keeps its statements and its state"),
 ];
-/** Names that MirrorMaker leaves out by itself, whatever its settings say. */
-const HIDDEN = anyone("\\..*", "left out by Kafka for the dot that it begins with");
-const INTERNAL = anyone(".*[.-]internal", "left out by Kafka 3.9 for its ending");
-/** For the settings of workers that leave them out: so these say all that is not copied. */
-export const INTERNAL_NAMES = INTERNAL.pattern;
+/** MirrorMaker skips these names regardless of its settings. */
+const DOT_PREFIX_EXCLUSION = applicationTopic("\\..*", "left out by Kafka for the dot that it begins with");
+const INTERNAL_SUFFIX_EXCLUSION = applicationTopic(".*[.-]internal", "left out by Kafka 3.9 for its ending");
+/**
+ * This pattern is added to `topics.exclude` if the workers skip such names anyway, so that the connector config lists
+ * every exclusion.
+ */
+export const INTERNAL_TOPIC_SUFFIX_PATTERN = INTERNAL_SUFFIX_EXCLUSION.pattern;
 
-export const TOPICS_LEFT_OUT = TOPICS.map(({ pattern }) => pattern);
+export const EXCLUDED_TOPIC_PATTERNS = TOPIC_EXCLUSIONS.map(({ pattern }) => pattern);
 
 /**
- * Beginnings of groups that are left out unless somebody asks for them: Kafka's own list, and queries of ksqlDB, whose state stays behind.
- * `connect-` are the sinks of Connect.
+ * The prefixes of groups that are excluded unless the stack selects them. They are Kafka's default list and ksqlDB's
+ * queries, whose state is not replicated. The `connect-` groups belong to sink connectors.
  */
-const GROUPS = ["console-consumer-", "connect-", "__", "_confluent-ksql-"];
+const EXCLUDED_GROUP_PREFIXES = ["console-consumer-", "connect-", "__", "_confluent-ksql-"];
 
-/** @param asked patterns of the groups that are copied: one that begins as those left out asks for them */
-export const groupsLeftOut = (asked: readonly string[]): string[] =>
-  GROUPS.filter((start) => !asked.some((pattern) => pattern.startsWith(start))).map((start) => `${start}.*`);
+/**
+ * Returns the patterns of the consumer groups that are not replicated.
+ * @param included the patterns of the groups to replicate. A pattern that starts with an excluded prefix lifts that
+ * exclusion.
+ */
+export const excludedGroupPatterns = (included: readonly string[]): string[] =>
+  EXCLUDED_GROUP_PREFIXES.filter((prefix) => !included.some((pattern) => pattern.startsWith(prefix))).map(
+    (prefix) => `${prefix}.*`,
+  );
 
-/** A pattern that one name alone fits, without a comma, at which Kafka would split it. */
-export const exactly = (name: string): string =>
+/**
+ * Returns a pattern that matches only this name. Commas are escaped too, because Kafka splits pattern lists at commas.
+ */
+export const toLiteralPattern = (name: string): string =>
   name.replace(/[^\w-]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
 
-/** Whether a pattern means the whole name; not where it is none that is read here as Java reads it. */
-export function fits(pattern: string, name: string): boolean {
+/**
+ * Whether a pattern matches the whole name. Returns false for a pattern that JavaScript cannot parse, even if Java can.
+ */
+export function matchesWholeName(pattern: string, name: string): boolean {
   try {
     return new RegExp(`^(?:${pattern})$`).test(name);
   } catch {
@@ -61,24 +86,30 @@ export function fits(pattern: string, name: string): boolean {
   }
 }
 
-/** Why a topic is never copied; undefined where it is. */
-export function leftOut(topic: string, version: { readonly mirrorsInternalNames: boolean }): LeftOut | undefined {
-  const all = version.mirrorsInternalNames ? [...TOPICS, HIDDEN] : [...TOPICS, HIDDEN, INTERNAL];
-  return all.find(({ pattern }) => fits(pattern, topic));
+/** Returns the exclusion that keeps a topic from being replicated, or undefined if there is none. */
+export function findTopicExclusion(
+  topic: string,
+  version: { readonly mirrorsInternalNames: boolean },
+): TopicExclusion | undefined {
+  const all = version.mirrorsInternalNames
+    ? [...TOPIC_EXCLUSIONS, DOT_PREFIX_EXCLUSION]
+    : [...TOPIC_EXCLUSIONS, DOT_PREFIX_EXCLUSION, INTERNAL_SUFFIX_EXCLUSION];
+  return all.find(({ pattern }) => matchesWholeName(pattern, topic));
 }
 
-export interface Naming {
-  /** What each cluster is called in the copy. */
+export interface MirrorTopicNaming {
+  /** The aliases of the source and target clusters. */
   readonly from: string;
   readonly to: string;
   readonly keepsNames: boolean;
 }
 
 /**
- * What a topic is called where it is copied to, by MirrorMaker's replication policies; undefined for one that is not copied, as its name says
- * that it came from there. One that keeps names still renames what may be heartbeats.
+ * Returns the name that MirrorMaker's replication policies give a topic on the target. Returns undefined if the topic
+ * is skipped because its name suggests that it came from the target. Even the identity policy renames topics that may
+ * be heartbeats.
  */
-export function nameThere(topic: string, { from, to, keepsNames }: Naming): string | undefined {
+export function mirroredTopicName(topic: string, { from, to, keepsNames }: MirrorTopicNaming): string | undefined {
   if (keepsNames && !topic.endsWith("heartbeats")) return topic;
   return topic.split(".").slice(0, -1).includes(to) ? undefined : `${from}.${topic}`;
 }

@@ -1,61 +1,78 @@
-/** Copies that would lose records, or copy them for ever. */
+/** Rules that catch replication flows that would lose records or replicate them in an endless loop. */
 
-import { durationMs, humanDuration } from "../../kafka/values/units.ts";
-import { listed } from "../connect/config/patternLists.ts";
-import type { PartRule } from "../shared/part.ts";
-import { ERROR, WARNING } from "../shared/rule.ts";
-import { clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
-import { fits } from "./filters.ts";
-import { at, copied, meant, once, topicsPath } from "./topicChoice.ts";
+import { formatDuration, parseDurationMs } from "../../kafka/values/units.ts";
+import { splitPatternList } from "../connect/config/patternLists.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
+import { matchesWholeName } from "./filters.ts";
+import {
+  isMirrorSource,
+  isMirrorTarget,
+  type MirrorMakerSettingsView,
+  type RemoteClusterSettings,
+  remoteClusterEntries,
+} from "./flows.ts";
+import {
+  intendedMirrorTopics,
+  listPresentMirrors,
+  mirrorSettingPath,
+  mirrorTopicsSettingPath,
+  uniqueFindings,
+} from "./topicSelection.ts";
 
-/** Ours: one that stands still in the night is running again by the next one. */
-const BEHIND = "1d";
-const BEHIND_MS = durationMs(BEHIND) ?? 0;
+/**
+ * One day is our own estimate. It assumes that a flow that stalls during the night is running again by the next night.
+ */
+const MIN_RETENTION = "1d";
+const MIN_RETENTION_MS = parseDurationMs(MIN_RETENTION) ?? 0;
 
-const runs = ({ state = "running" }: OtherCluster): boolean => state === "running";
+const isRunning = ({ state = "running" }: RemoteClusterSettings): boolean => state === "running";
 
-const addresses = ({ brokers }: OtherCluster): string[] => brokers.split(",").map((address) => address.trim());
+const brokerAddressList = ({ brokers }: RemoteClusterSettings): string[] =>
+  brokers.split(",").map((address) => address.trim());
 
-/** What every name begins with that a pattern matches; empty where that is not plain to see. */
-const beginning = (pattern: string): string =>
+/** Returns the prefix shared by all names that a pattern matches, or an empty string if the prefix is not obvious. */
+const literalPrefix = (pattern: string): string =>
   pattern.includes("|") ? "" : (/^(?:[\w-]|\\\.)*(?![*?{+\w-])/.exec(pattern)?.[0] ?? "").replaceAll("\\.", ".");
 
-/** Whether some topic may fit two patterns. */
-function overlap(one: string, other: string): boolean {
-  if (fits(one, other) || fits(other, one)) return true;
+/** Whether some topic name could match both patterns. */
+function patternsMayOverlap(pattern: string, other: string): boolean {
+  if (matchesWholeName(pattern, other) || matchesWholeName(other, pattern)) return true;
   const isName = (pattern: string) => /^[\w-]+$/.test(pattern);
-  if (isName(one) || isName(other)) return false;
-  const [first, second] = [beginning(one), beginning(other)];
+  if (isName(pattern) || isName(other)) return false;
+  const [first, second] = [literalPrefix(pattern), literalPrefix(other)];
   return first.startsWith(second) || second.startsWith(first);
 }
 
-export const LOSS_RULES: readonly PartRule<MirrorMakerStack>[] = [
+export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsView>[] = [
   {
     id: "mirror-two-ways",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary:
       "Of two entries for one cluster, to it and from it, at most one keeps topic names: else each record would be copied back and forth for ever.",
     check: (stack) => {
       const { mirrorMaker } = stack;
-      const same = clustersOf(stack).filter(([, one]) => mirrorMaker.enabled && one.names === "same" && runs(one));
-      const topicsOf = ({ topics }: OtherCluster) => listed(topics ?? mirrorMaker.topics);
-      return same.flatMap(([alias, back]) => {
-        const there = same.find(
-          ([other, one]) =>
+      const keepingNames = remoteClusterEntries(stack).filter(
+        ([, cluster]) => mirrorMaker.enabled && cluster.names === "same" && isRunning(cluster),
+      );
+      const topicsOf = ({ topics }: RemoteClusterSettings) => splitPatternList(topics ?? mirrorMaker.topics);
+      return keepingNames.flatMap(([alias, back]) => {
+        const opposite = keepingNames.find(
+          ([other, cluster]) =>
             other !== alias &&
-            goesTo(one) &&
-            comesFrom(back) &&
-            addresses(one).some((address) => addresses(back).includes(address)) &&
-            topicsOf(one).some((topic) => topicsOf(back).some((other) => overlap(topic, other))),
+            isMirrorTarget(cluster) &&
+            isMirrorSource(back) &&
+            brokerAddressList(cluster).some((address) => brokerAddressList(back).includes(address)) &&
+            topicsOf(cluster).some((topic) => topicsOf(back).some((other) => patternsMayOverlap(topic, other))),
         );
-        if (there === undefined) return [];
+        if (opposite === undefined) return [];
         return [
           {
-            path: at(alias, "names"),
-            found: `same, from the cluster that ${there[0]} copies the same topics to by their names`,
+            path: mirrorSettingPath(alias, "names"),
+            found: `same, from the cluster that ${opposite[0]} copies the same topics to by their names`,
             expected: "prefix for one of them, or other topics",
-            remedy: `set ${at(alias, "names")}=prefix, or ${at(alias, "state")}=paused while the other one copies`,
+            remedy: `set ${mirrorSettingPath(alias, "names")}=prefix, or ${mirrorSettingPath(alias, "state")}=paused while the other one copies`,
           },
         ];
       });
@@ -63,29 +80,29 @@ export const LOSS_RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-behind-retention",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Replicated topics retain records for at least a day: records that expire while replication is stalled are lost.",
     check: (stack) => {
       if (!stack.mirrorMaker.enabled) return [];
-      const findings = copied(stack).flatMap(([alias, cluster]) => {
-        if (!goesTo(cluster)) return [];
-        const topics = meant(stack, listed(cluster.topics ?? stack.mirrorMaker.topics), true);
+      const findings = listPresentMirrors(stack).flatMap(([alias, cluster]) => {
+        if (!isMirrorTarget(cluster)) return [];
+        const topics = intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? stack.mirrorMaker.topics), true);
         return stack.topics.items.flatMap(({ name, config }) => {
           const age = Number(config["retention.ms"] ?? -1);
-          if (!topics.includes(name) || age < 0 || age >= BEHIND_MS) return [];
+          if (!topics.includes(name) || age < 0 || age >= MIN_RETENTION_MS) return [];
           return [
             {
-              path: topicsPath(alias, cluster),
-              found: `${name}, whose retention.ms is ${humanDuration(age)}`,
-              expected: `at least ${BEHIND}: records that are deleted before they are copied are missing there`,
-              remedy: `set topics.items["${name}"].retention=${BEHIND}, or leave the topic out`,
+              path: mirrorTopicsSettingPath(alias, cluster),
+              found: `${name}, whose retention.ms is ${formatDuration(age)}`,
+              expected: `at least ${MIN_RETENTION}: records that are deleted before they are copied are missing there`,
+              remedy: `set topics.items["${name}"].retention=${MIN_RETENTION}, or leave the topic out`,
             },
           ];
         });
       });
-      return once(findings);
+      return uniqueFindings(findings);
     },
   },
 ];

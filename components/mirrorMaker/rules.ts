@@ -1,60 +1,74 @@
-/** What can be wrong with copies to and from other clusters. */
+/** Rules that validate replication to and from other clusters. */
 
-import { RECORD_LIMITS, USUAL_RECORD } from "../../kafka/recordSizes.ts";
-import { nearest } from "../../kafka/values/nearest.ts";
-import { show } from "../../kafka/values/plainSecrets.ts";
-import { requireVersion } from "../../kafka/versions.ts";
-import { listed } from "../connect/config/patternLists.ts";
-import type { PartRule } from "../shared/part.ts";
-import { ERROR, WARNING } from "../shared/rule.ts";
-import type { Finding } from "../shared/settings/problem.ts";
-import { copyKeyProblem } from "./config.ts";
-import { changesOver, clustersOf, comesFrom, goesTo, type MirrorMakerStack, type OtherCluster } from "./copies.ts";
-import { leftOut, nameThere } from "./filters.ts";
-import { LOSS_RULES } from "./lossRules.ts";
+import { DEFAULT_MAX_MESSAGE_BYTES, MAX_MESSAGE_BYTES_KEYS } from "../../kafka/recordSizes.ts";
+import { formatRedacted } from "../../kafka/values/redaction.ts";
+import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
+import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { splitPatternList } from "../connect/config/patternLists.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
+import { mirrorConfigKeyProblem } from "./config.ts";
+import { findTopicExclusion, mirroredTopicName } from "./filters.ts";
+import {
+  isFailoverSource,
+  isMirrorSource,
+  isMirrorTarget,
+  type MirrorMakerSettingsView,
+  type RemoteClusterSettings,
+  remoteClusterEntries,
+} from "./flows.ts";
+import { MIRROR_DATA_LOSS_RULES } from "./lossRules.ts";
 import { SHARED_HOST_RULES } from "./sharedHostRules.ts";
-import { at, copied, meant, namesIn, once, topicsPath } from "./topicChoice.ts";
+import {
+  intendedMirrorTopics,
+  listPresentMirrors,
+  literalTopicNames,
+  mirrorSettingPath,
+  mirrorTopicsSettingPath,
+  uniqueFindings,
+} from "./topicSelection.ts";
 
-/** Settings that hold patterns as Kafka has them: in one text, with commas between them. */
-const LISTS = ["topics.exclude", "groups.exclude", "config.properties.exclude"];
+/** The properties whose value is a comma-separated list of patterns. */
+const PATTERN_LIST_KEYS = ["topics.exclude", "groups.exclude", "config.properties.exclude"];
 
-/** Patterns of all copies and of single clusters, with where each stands. */
-function patternsOf({ mirrorMaker }: MirrorMakerStack): (readonly [path: string, pattern: string])[] {
+/** Returns every topic and group pattern in the MirrorMaker settings, global or per cluster, with its settings path. */
+function configuredPatterns({ mirrorMaker }: MirrorMakerSettingsView): (readonly [path: string, pattern: string])[] {
   if (!mirrorMaker.enabled) return [];
-  const of = (path: string, { topics = [], groups = [], config = {} }: Partial<OtherCluster>) => [
+  const patternsAt = (path: string, { topics = [], groups = [], config = {} }: Partial<RemoteClusterSettings>) => [
     ...Object.entries({ topics, groups }).flatMap(([key, patterns]) =>
       patterns.map((pattern, index) => [`${path}.${key}[${index}]`, pattern] as const),
     ),
-    ...LISTS.flatMap((key) => {
+    ...PATTERN_LIST_KEYS.flatMap((key) => {
       const patterns = config[key];
       return patterns === undefined ? [] : [[`${path}.config["${key}"]`, patterns] as const];
     }),
   ];
   const clusters = Object.entries(mirrorMaker.clusters);
   return [
-    ...of("mirrorMaker", mirrorMaker),
-    ...clusters.flatMap(([alias, cluster]) => of(`mirrorMaker.clusters.${alias}`, cluster)),
+    ...patternsAt("mirrorMaker", mirrorMaker),
+    ...clusters.flatMap(([alias, cluster]) => patternsAt(`mirrorMaker.clusters.${alias}`, cluster)),
   ];
 }
 
-const COUNTED = /\{(\d+),(\d*)\}/;
-/** What Java's expressions have and those of this program's language lack. */
-const JAVA_ALONE = /\(\?|[*+?}]\+|&&|\\[QEAzZGhHRX]/;
+const RANGE_QUANTIFIER = /\{(\d+),(\d*)\}/;
+/** Matches syntax that Java's regular expressions support and JavaScript's do not. */
+const JAVA_ONLY_SYNTAX = /\(\?|[*+?}]\+|&&|\\[QEAzZGhHRX]/;
 
-/** What is wrong with a pattern as one of a list that Kafka splits at every comma. */
-function patternProblem(pattern: string): Pick<Finding, "expected" | "remedy"> | undefined {
-  const [counted, least = "", most = ""] = COUNTED.exec(pattern) ?? [];
+/** Returns the problem with a pattern, if any, given that Kafka splits the pattern list at every comma. */
+function patternProblem(pattern: string): Pick<RuleFinding, "expected" | "remedy"> | undefined {
+  const [counted, least = "", most = ""] = RANGE_QUANTIFIER.exec(pattern) ?? [];
   if (counted !== undefined) {
     const expected = "no comma in it: Kafka splits the list there";
     if (most === "") return { expected, remedy: `write {${least}} and + in its place, as in [0-9]{${least}}[0-9]*` };
     const each = [least, most].map((count) => JSON.stringify(pattern.replace(counted, `{${count}}`)));
     return { expected, remedy: `write a pattern for each number, from ${each.join(" to ")}` };
   }
-  const broken = listed([pattern]).some((part) => {
+  const broken = splitPatternList([pattern]).some((part) => {
     try {
       return new RegExp(part).source === "";
     } catch {
-      return !JAVA_ALONE.test(part);
+      return !JAVA_ONLY_SYNTAX.test(part);
     }
   });
   if (!broken) return undefined;
@@ -63,14 +77,14 @@ function patternProblem(pattern: string): Pick<Finding, "expected" | "remedy"> |
     : { expected: "a regular expression", remedy: 'write .* for any letters, as in "orders-.*"' };
 }
 
-export const RULES: readonly PartRule<MirrorMakerStack>[] = [
+export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>[] = [
   {
     id: "mirror-maker-without-cluster",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "MirrorMaker 2 has at least one other cluster: without one nothing is replicated.",
     check: (stack) =>
-      stack.mirrorMaker.enabled && clustersOf(stack).length === 0
+      stack.mirrorMaker.enabled && remoteClusterEntries(stack).length === 0
         ? [
             {
               path: "mirrorMaker.clusters",
@@ -83,7 +97,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-without-login",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A cluster with authentication has a Secret with the credentials.",
     check: ({ mirrorMaker }) =>
@@ -92,17 +106,17 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
           ? []
           : [
               {
-                path: at(alias, "secret"),
+                path: mirrorSettingPath(alias, "secret"),
                 found: `nothing with ${protocol}`,
                 expected: "the name of a Secret with sasl.jaas.config",
-                remedy: `set ${at(alias, "secret")}=<secret>, or ${at(alias, "protocol")}=PLAINTEXT`,
+                remedy: `set ${mirrorSettingPath(alias, "secret")}=<secret>, or ${mirrorSettingPath(alias, "protocol")}=PLAINTEXT`,
               },
             ],
       ),
   },
   {
     id: "mirror-alias-hides-topic",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "The alias of a cluster is no part of a topic's name before a dot: MirrorMaker takes such a topic for one that came from there, and skips it.",
@@ -110,7 +124,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
       Object.entries(mirrorMaker.clusters).flatMap(([alias, { names = "prefix" }]) => {
         if (!mirrorMaker.enabled || names === "same") return [];
         const naming = { from: mirrorMaker.alias, to: alias, keepsNames: false };
-        const hidden = topics.items.filter(({ name }) => nameThere(name, naming) === undefined);
+        const hidden = topics.items.filter(({ name }) => mirroredTopicName(name, naming) === undefined);
         return hidden.slice(0, 1).map(({ name }) => ({
           path: `mirrorMaker.clusters.${alias}`,
           found: `${alias}, which the topic ${name} has before a dot`,
@@ -121,7 +135,7 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-endless",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "Replication in both directions prefixes topic names: else each record would be copied back and forth for ever.",
@@ -130,10 +144,10 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
         mirrorMaker.enabled && direction === "both" && names === "same"
           ? [
               {
-                path: at(alias, "names"),
+                path: mirrorSettingPath(alias, "names"),
                 found: "same with direction both",
                 expected: "prefix",
-                remedy: `set ${at(alias, "names")}=prefix, or ${at(alias, "direction")}=to`,
+                remedy: `set ${mirrorSettingPath(alias, "names")}=prefix, or ${mirrorSettingPath(alias, "direction")}=to`,
               },
             ]
           : [],
@@ -141,109 +155,125 @@ export const RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-pattern-invalid",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Patterns of topics and groups are regular expressions, without a comma in one: Kafka splits lists there.",
     check: (stack) =>
-      patternsOf(stack).flatMap(([path, pattern]) => {
+      configuredPatterns(stack).flatMap(([path, pattern]) => {
         const problem = patternProblem(pattern);
         return problem === undefined ? [] : [{ path, found: JSON.stringify(pattern), ...problem }];
       }),
   },
   {
     id: "mirror-topic-unknown",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Topics that are copied by their names are spelt as they are declared: a misspelt one would never arrive.",
     check: (stack) => {
       const { mirrorMaker, topics } = stack;
       const known = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
-      const findings = copied(stack).flatMap(([alias, cluster]) => {
-        // What the other cluster has, nobody knows here.
-        if (!mirrorMaker.enabled || comesFrom(cluster)) return [];
-        return namesIn(listed(cluster.topics ?? mirrorMaker.topics)).flatMap((name) => {
-          const [similar] = known.includes(name) ? [] : nearest(name, known);
+      const findings = listPresentMirrors(stack).flatMap(([alias, cluster]) => {
+        // The topics of a remote source are unknown to this stack, so their names cannot be checked.
+        if (!mirrorMaker.enabled || isMirrorSource(cluster)) return [];
+        return literalTopicNames(splitPatternList(cluster.topics ?? mirrorMaker.topics)).flatMap((name) => {
+          const [similar] = known.includes(name) ? [] : suggestSimilarWords(name, known);
           if (similar === undefined) return [];
           const expected = `a topic of topics.items, such as ${similar}`;
-          return [{ path: topicsPath(alias, cluster), found: name, expected, remedy: `did you mean ${similar}?` }];
+          return [
+            {
+              path: mirrorTopicsSettingPath(alias, cluster),
+              found: name,
+              expected,
+              remedy: `did you mean ${similar}?`,
+            },
+          ];
         });
       });
-      return once(findings);
+      return uniqueFindings(findings);
     },
   },
   {
     id: "mirror-topic-left-out",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "A topic that is to be replicated doesn't have a name that MirrorMaker skips or rewrites.",
     check: (stack) => {
       const { mirrorMaker, kafka } = stack;
       if (!mirrorMaker.enabled) return [];
-      const version = requireVersion(kafka.version);
-      const findings = copied(stack).flatMap(([alias, cluster]) => {
-        const path = topicsPath(alias, cluster);
-        const declared = goesTo(cluster) || changesOver(cluster);
-        const topics = meant(stack, listed(cluster.topics ?? mirrorMaker.topics), declared);
-        const [from, to] = goesTo(cluster) ? [mirrorMaker.alias, alias] : [alias, mirrorMaker.alias];
+      const version = requireKafkaVersionInfo(kafka.version);
+      const findings = listPresentMirrors(stack).flatMap(([alias, cluster]) => {
+        const path = mirrorTopicsSettingPath(alias, cluster);
+        const declared = isMirrorTarget(cluster) || isFailoverSource(cluster);
+        const topics = intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? mirrorMaker.topics), declared);
+        const [from, to] = isMirrorTarget(cluster) ? [mirrorMaker.alias, alias] : [alias, mirrorMaker.alias];
         return topics.flatMap((name) => {
-          const why = leftOut(name, version)?.whose;
-          const there =
-            why === undefined && cluster.names === "same" ? nameThere(name, { from, to, keepsNames: true }) : name;
-          const isRenamed = there !== name;
+          const why = findTopicExclusion(name, version)?.whose;
+          const targetName =
+            why === undefined && cluster.names === "same"
+              ? mirroredTopicName(name, { from, to, keepsNames: true })
+              : name;
+          const isRenamed = targetName !== name;
           if (why === undefined && !isRenamed) return [];
-          const found = why ?? (there === undefined ? `taken for one of ${to}` : `arrives as ${there} for its ending`);
-          const later =
-            leftOut(name, { mirrorsInternalNames: true })?.whose === why ? "" : ", or run Kafka 4.0 or later";
+          const found =
+            why ?? (targetName === undefined ? `taken for one of ${to}` : `arrives as ${targetName} for its ending`);
+          const upgradeHint =
+            findTopicExclusion(name, { mirrorsInternalNames: true })?.whose === why
+              ? ""
+              : ", or run Kafka 4.0 or later";
           const isDeclared = stack.topics.items.some((topic) => topic.name === name);
-          const isNamed = namesIn(listed(cluster.topics ?? mirrorMaker.topics)).includes(name);
+          const isNamed = literalTopicNames(splitPatternList(cluster.topics ?? mirrorMaker.topics)).includes(name);
           const other = isNamed ? `take it out of ${path}` : `write a pattern into ${path} that doesn't match it`;
           const remedy = isDeclared || isRenamed ? "give it another name" : other;
           const expected = "topics that MirrorMaker copies as they are";
-          return [{ path, found: `${name}, ${found}`, expected, remedy: `${remedy}${later}` }];
+          return [{ path, found: `${name}, ${found}`, expected, remedy: `${remedy}${upgradeHint}` }];
         });
       });
-      return once(findings);
+      return uniqueFindings(findings);
     },
   },
-  ...LOSS_RULES,
+  ...MIRROR_DATA_LOSS_RULES,
   ...SHARED_HOST_RULES,
   {
     id: "mirror-record-limit",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Records above Kafka's default of 1 MiB are allowed by their topics: a replicated topic gets the configs of its source topic, not those of the source brokers.",
     check: (stack) => {
-      const path = `kafka.config["${RECORD_LIMITS.brokers}"]`;
-      const limit = stack.kafka.config[RECORD_LIMITS.brokers];
-      if (!stack.mirrorMaker.enabled || limit === undefined || Number(limit) <= USUAL_RECORD) return [];
-      const topics = copied(stack).flatMap(([, cluster]) =>
-        goesTo(cluster) ? meant(stack, listed(cluster.topics ?? stack.mirrorMaker.topics), true) : [],
+      const path = `kafka.config["${MAX_MESSAGE_BYTES_KEYS.brokers}"]`;
+      const limit = stack.kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers];
+      if (!stack.mirrorMaker.enabled || limit === undefined || Number(limit) <= DEFAULT_MAX_MESSAGE_BYTES) return [];
+      const topics = listPresentMirrors(stack).flatMap(([, cluster]) =>
+        isMirrorTarget(cluster)
+          ? intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? stack.mirrorMaker.topics), true)
+          : [],
       );
       const [topic] = stack.topics.items.filter(
-        ({ name, config }) => topics.includes(name) && config[RECORD_LIMITS.topic] === undefined,
+        ({ name, config }) => topics.includes(name) && config[MAX_MESSAGE_BYTES_KEYS.topic] === undefined,
       );
       if (topic === undefined) return [];
-      const remedy = `set topics.items["${topic.name}"].config["${RECORD_LIMITS.topic}"]=${limit}, and at others with such records`;
+      const remedy = `set topics.items["${topic.name}"].config["${MAX_MESSAGE_BYTES_KEYS.topic}"]=${limit}, and at others with such records`;
       return [{ path, found: limit, expected: "the same at each topic that is copied", remedy }];
     },
   },
   {
     id: "mirror-config-unknown",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Additional properties are known to MirrorMaker or its clients, and aren't derived from other settings.",
     check: ({ mirrorMaker }) => {
       const maps = [
         ["mirrorMaker.config", mirrorMaker.config] as const,
         ...Object.entries(mirrorMaker.clusters).map(
-          ([alias, { config = {} }]) => [at(alias, "config"), config] as const,
+          ([alias, { config = {} }]) => [mirrorSettingPath(alias, "config"), config] as const,
         ),
       ];
       return maps.flatMap(([path, config]) =>
         Object.entries(config).flatMap(([key, value]) => {
-          const problem = mirrorMaker.enabled ? copyKeyProblem(key) : undefined;
-          return problem === undefined ? [] : [{ path: `${path}["${key}"]`, found: show(value, key), ...problem }];
+          const problem = mirrorMaker.enabled ? mirrorConfigKeyProblem(key) : undefined;
+          return problem === undefined
+            ? []
+            : [{ path: `${path}["${key}"]`, found: formatRedacted(value, key), ...problem }];
         }),
       );
     },

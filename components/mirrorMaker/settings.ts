@@ -1,11 +1,17 @@
-/** The part of the schema that describes copies to and from other clusters. */
+/** The settings schema for replication to and from other clusters. */
 
 import * as z from "zod";
 import { CONNECTOR_STATES } from "../connect/config/connector.ts";
-import { SASL_MECHANISMS } from "../connect/config/workers.ts";
-import type { PartStack } from "../shared/part.ts";
-import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
-import { count, existingSecret, heap, propertyMap, resources } from "../shared/settings/values.ts";
+import { CONNECT_SASL_MECHANISMS } from "../connect/config/workers.ts";
+import type { BaseSettings } from "../shared/part.ts";
+import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
+import {
+  countSchema,
+  existingSecretNameSchema,
+  heapSizeSchema,
+  propertyMapSchema,
+  resourcesSchema,
+} from "../shared/settings/values.ts";
 
 const alias = z
   .string()
@@ -18,11 +24,11 @@ const cluster = z.strictObject({
     .enum(["PLAINTEXT", "SASL_PLAINTEXT", "SSL", "SASL_SSL"])
     .optional()
     .meta({ description: "How to connect; default SASL_SSL" }),
-  secret: existingSecret.optional().meta({
+  secret: existingSecretNameSchema.optional().meta({
     description:
       "Secret in the namespace with sasl.jaas.config, and ca.crt unless authority is public, as this program makes them for users",
   }),
-  mechanism: z.enum(SASL_MECHANISMS).optional().meta({
+  mechanism: z.enum(CONNECT_SASL_MECHANISMS).optional().meta({
     description: "SASL mechanism; default SCRAM-SHA-512, PLAIN for Azure Event Hubs and Confluent Cloud",
   }),
   authority: z.enum(["own", "public"]).optional().meta({
@@ -39,30 +45,30 @@ const cluster = z.strictObject({
     .meta({ description: "prefix: a topic arrives as <alias>.<topic>; same: under its own name; default prefix" }),
   topics: patterns("the topics that are copied; default mirrorMaker.topics").optional(),
   groups: patterns("the consumer groups whose offsets are replicated; default mirrorMaker.groups").optional(),
-  replicationFactor: count
+  replicationFactor: countSchema
     .optional()
     .meta({ description: "Replication factor of the topics in that cluster; default 3" }),
   state: z
     .enum(CONNECTOR_STATES)
     .optional()
     .meta({ description: "absent deletes its connectors; topics that were copied stay" }),
-  config: propertyMap
+  config: propertyMapSchema
     .optional()
     .meta({ description: "As mirrorMaker.config, for replication to and from that cluster" }),
 });
 
-export const mirrorMakerSettings = section({
+export const mirrorMakerSettings = defineSettingsSection({
   key: "mirrorMaker",
   description: "MirrorMaker 2",
-  schema: switchable({
+  schema: schemaWithEnabledFlag({
     alias: alias.meta({ description: "Alias of this cluster in the others" }),
-    replicas: count.meta({ description: "Workers" }),
-    heap: heap.meta({ description: "JVM heap of each worker" }),
-    resources,
-    tasks: count.meta({ description: "Tasks that share the partitions of one replication flow" }),
+    replicas: countSchema.meta({ description: "Workers" }),
+    heap: heapSizeSchema.meta({ description: "JVM heap of each worker" }),
+    resources: resourcesSchema,
+    tasks: countSchema.meta({ description: "Tasks that share the partitions of one replication flow" }),
     topics: patterns("the topics that are copied"),
     groups: patterns("the consumer groups whose offsets are replicated"),
-    config: propertyMap.meta({
+    config: propertyMapSchema.meta({
       description:
         "Further settings of MirrorMaker's connectors, such as offset.lag.max; producer.<key> and consumer.<key> for the clients that write and read records",
     }),
@@ -71,7 +77,8 @@ export const mirrorMakerSettings = section({
   defaults: {
     enabled: false,
     alias: "source",
-    // Ours: one worker carries some ten MiB a second; the second takes over when it goes.
+    // Two workers are our own choice. One worker replicates about 10 MiB per second, and the second takes over if it
+    // fails.
     replicas: 2,
     heap: "1g",
     resources: { requests: { cpu: "500m", memory: "1536Mi" }, limits: { memory: "1536Mi" } },
@@ -83,12 +90,12 @@ export const mirrorMakerSettings = section({
   },
 });
 
-export type MirrorMakerSettings = SettingsOf<typeof mirrorMakerSettings>;
-export type OtherCluster = MirrorMakerSettings["clusters"][string];
+export type MirrorMakerSettings = SectionSettings<typeof mirrorMakerSettings>;
+export type RemoteClusterSettings = MirrorMakerSettings["clusters"][string];
 
-export interface MirrorMakerStack extends PartStack {
-  readonly kafka: PartStack["kafka"] & { readonly config: Readonly<Record<string, string>> };
-  readonly externalAccess: PartStack["externalAccess"] & {
+export interface MirrorMakerSettingsView extends BaseSettings {
+  readonly kafka: BaseSettings["kafka"] & { readonly config: Readonly<Record<string, string>> };
+  readonly externalAccess: BaseSettings["externalAccess"] & {
     readonly bootstrapHost?: string | null;
     readonly sharedHost?: string | null;
   };

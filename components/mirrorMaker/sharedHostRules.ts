@@ -1,11 +1,11 @@
-/** What can be wrong with a failover by name. */
-import { externalHosts } from "../externalAccess/listener.ts";
-import type { PartRule } from "../shared/part.ts";
-import { ERROR } from "../shared/rule.ts";
-import { clustersOf, type MirrorMakerStack, sharedHostOf } from "./copies.ts";
-import { at } from "./topicChoice.ts";
+/** Rules that validate failover through a DNS name that two clusters share. */
+import { allExternalHosts } from "../externalAccess/listener.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_ERROR } from "../shared/rule.ts";
+import { type MirrorMakerSettingsView, remoteClusterEntries, sharedFailoverHost } from "./flows.ts";
+import { mirrorSettingPath } from "./topicSelection.ts";
 
-const hostsIn = (brokers: string): string[] =>
+const brokerHostNames = (brokers: string): string[] =>
   brokers.split(",").map((broker) =>
     broker
       .trim()
@@ -13,34 +13,36 @@ const hostsIn = (brokers: string): string[] =>
       .toLowerCase(),
   );
 
-export const SHARED_HOST_RULES: readonly PartRule<MirrorMakerStack>[] = [
+export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[] = [
   {
     id: "shared-host-copied",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "MirrorMaker reaches another cluster by that cluster's own names: the shared host can lead to this stack.",
     check: (stack) => {
-      const shared = sharedHostOf(stack);
+      const shared = sharedFailoverHost(stack);
       if (!stack.mirrorMaker.enabled || shared === undefined) return [];
-      return clustersOf(stack)
-        .filter(([, { brokers }]) => hostsIn(brokers).includes(shared.toLowerCase()))
+      return remoteClusterEntries(stack)
+        .filter(([, { brokers }]) => brokerHostNames(brokers).includes(shared.toLowerCase()))
         .map(([alias, { brokers }]) => ({
-          path: at(alias, "brokers"),
+          path: mirrorSettingPath(alias, "brokers"),
           found: `${brokers}, with externalAccess.sharedHost`,
           expected: "names of that cluster alone: after a failover the shared host leads to this stack",
-          remedy: `set ${at(alias, "brokers")}=<its bootstrapHost>:<its mirrorPort>`,
+          remedy: `set ${mirrorSettingPath(alias, "brokers")}=<its bootstrapHost>:<its mirrorPort>`,
         }));
     },
   },
   {
     id: "shared-host-own",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "The shared host is none of the cluster's own names: those keep leading to it after a failover.",
     check: (stack) => {
-      const [shared, access] = [sharedHostOf(stack), stack.externalAccess];
-      const own = { ...access, bootstrapHost: access.bootstrapHost ?? null, sharedHost: null };
-      if (!externalHosts(own, stack.kafka.replicas).some((host) => host.toLowerCase() === shared?.toLowerCase()))
+      const [shared, access] = [sharedFailoverHost(stack), stack.externalAccess];
+      const ownAccess = { ...access, bootstrapHost: access.bootstrapHost ?? null, sharedHost: null };
+      if (
+        !allExternalHosts(ownAccess, stack.kafka.replicas).some((host) => host.toLowerCase() === shared?.toLowerCase())
+      )
         return [];
       const path = "externalAccess.sharedHost";
       const found = `${shared}, also the bootstrapHost or a broker's host`;
@@ -49,7 +51,7 @@ export const SHARED_HOST_RULES: readonly PartRule<MirrorMakerStack>[] = [
   },
   {
     id: "mirror-port-unreachable",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "The listener for a standby's MirrorMaker has its own port on load balancers or a Gateway.",
     check: ({ externalAccess: access }) => {

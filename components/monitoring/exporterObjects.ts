@@ -1,39 +1,42 @@
-/** The pod of the exporter: the agent in a role that runs until it is stopped. */
+/** Builds the exporter's Deployment, which runs the agent with its long-running `export` command. */
 
 import type { types } from "@pulumi/kubernetes";
-import { METRICS_PORT } from "../../kafka/metrics.ts";
-import { quantityBytes } from "../../kafka/values/units.ts";
-import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
-import { type Labels, selector } from "../shared/labels.ts";
-import { CATALOGUES } from "../teams/request/catalogue.ts";
-import { EXPORTER } from "./exporter/endpoint.ts";
-import { exportRole } from "./job.ts";
-import { EXPORTER_APP } from "./part.ts";
+import { METRICS_PORT_NAME } from "../../kafka/metrics.ts";
+import { parseQuantityBytes } from "../../kafka/values/units.ts";
+import { type AgentRuntime, agentPodSpec } from "../shared/jobs/agentPod.ts";
+import { appSelector, type Labels } from "../shared/labels.ts";
+import { CATALOGUES_DIR } from "../teams/request/catalogue.ts";
+import { EXPORTER_ENDPOINT } from "./job/endpoint.ts";
+import { exportMetricsCommand } from "./job/index.ts";
+import { EXPORTER_APP_LABEL } from "./part.ts";
 
 export interface ExporterArgs {
   readonly labels: Labels;
-  /** With its own account, resources and login. */
+  /** The agent runtime, with the exporter's ServiceAccount, resources and credentials. */
   readonly agent: AgentRuntime;
-  /** Every broker, `host:port` separated by commas. */
+  /** The `host:port` addresses of all brokers, separated by commas. */
   readonly brokers: string;
-  /** Consumer groups that nothing is told of. */
+  /** The consumer groups for which no metrics are exported. */
   readonly groupExclude: readonly string[];
-  /** Bytes that the stack declares for each data volume, if it declares any. */
+  /** The declared size of each data volume in bytes, if the stack declares one. */
   readonly volumeBytes?: number | undefined;
-  /** Listener → port at which each broker serves a certificate; default none. */
+  /** Maps each listener to the port on which the brokers serve a certificate. Defaults to none. */
   readonly servedPorts?: Readonly<Record<string, number>> | undefined;
-  /** ConfigMap that says when restores were last proven; undefined where nobody tries any. */
+  /** The ConfigMap that records the last successful restore drills, or undefined if there are no drills. */
   readonly provenRestores: string | undefined;
-  /** ConfigMaps with the catalogues of teams. */
+  /** The ConfigMaps that contain the teams' catalogues. */
   readonly catalogues: readonly string[];
 }
 
-const PROVEN_RESTORES = "/etc/kafka-platform/proven-restores";
+const PROVEN_RESTORES_DIR = "/etc/kafka-platform/proven-restores";
 const MEBIBYTE = 2 ** 20;
-/** Ours: what Node takes beside its heap is about twice as much. */
+/**
+ * The heap gets a third of the memory limit, because we estimate that Node.js needs about twice as much outside the
+ * heap.
+ */
 const HEAP_SHARE = 1 / 3;
 
-export function exporterSpec({
+export function exporterDeploymentSpec({
   labels,
   agent,
   brokers,
@@ -43,38 +46,38 @@ export function exporterSpec({
   provenRestores,
   catalogues,
 }: ExporterArgs): types.input.apps.v1.DeploymentSpec {
-  const heap = Math.floor(((quantityBytes(agent.resources.limits.memory) ?? 0) * HEAP_SHARE) / MEBIBYTE);
-  const probe = (path: string) => ({ httpGet: { path, port: METRICS_PORT }, timeoutSeconds: 5 });
-  const pod = agentPod(agent, {
-    ...exportRole.order({
-      port: EXPORTER.port,
+  const heap = Math.floor(((parseQuantityBytes(agent.resources.limits.memory) ?? 0) * HEAP_SHARE) / MEBIBYTE);
+  const probe = (path: string) => ({ httpGet: { path, port: METRICS_PORT_NAME }, timeoutSeconds: 5 });
+  const pod = agentPodSpec(agent, {
+    ...exportMetricsCommand.withInput({
+      port: EXPORTER_ENDPOINT.port,
       interval: 15_000,
       excludeGroup: groupExclude,
       volumeBytes,
       servedPorts,
-      ...(provenRestores !== undefined && { provenRestores: PROVEN_RESTORES }),
-      ...(catalogues.length > 0 && { catalogues: CATALOGUES }),
+      ...(provenRestores !== undefined && { provenRestores: PROVEN_RESTORES_DIR }),
+      ...(catalogues.length > 0 && { catalogues: CATALOGUES_DIR }),
     }),
     brokers,
-    inputs: catalogues.length > 0 ? { [CATALOGUES]: catalogues } : {},
-    laterInputs: provenRestores === undefined ? {} : { [PROVEN_RESTORES]: provenRestores },
+    inputs: catalogues.length > 0 ? { [CATALOGUES_DIR]: catalogues } : {},
+    laterInputs: provenRestores === undefined ? {} : { [PROVEN_RESTORES_DIR]: provenRestores },
     variables: { NODE_OPTIONS: `--max-old-space-size=${heap} --max-semi-space-size=4` },
     restartPolicy: "Always",
-    ports: [{ name: METRICS_PORT, containerPort: EXPORTER.port }],
+    ports: [{ name: METRICS_PORT_NAME, containerPort: EXPORTER_ENDPOINT.port }],
     probes: {
-      readinessProbe: { ...probe(EXPORTER.paths.ready), periodSeconds: 5 },
-      livenessProbe: { ...probe(EXPORTER.paths.live), periodSeconds: 30, failureThreshold: 4 },
+      readinessProbe: { ...probe(EXPORTER_ENDPOINT.paths.ready), periodSeconds: 5 },
+      livenessProbe: { ...probe(EXPORTER_ENDPOINT.paths.live), periodSeconds: 30, failureThreshold: 4 },
     },
   });
   return {
-    // A second one would tell everything twice.
+    // A second replica would export every series twice.
     replicas: 1,
-    selector: { matchLabels: selector(EXPORTER_APP) },
+    selector: { matchLabels: appSelector(EXPORTER_APP_LABEL) },
     template: {
       metadata: {
         labels,
-        // Prometheus may be outside the mesh.
-        annotations: { "traffic.sidecar.istio.io/excludeInboundPorts": String(EXPORTER.port) },
+        // The port bypasses Istio, because Prometheus may run outside the mesh.
+        annotations: { "traffic.sidecar.istio.io/excludeInboundPorts": String(EXPORTER_ENDPOINT.port) },
       },
       spec: pod,
     },

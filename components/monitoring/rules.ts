@@ -1,28 +1,30 @@
-/** Rules of scrapes and receivers. */
+/** Rules that validate the scrape settings and the alert receivers. */
 
-import { humanDuration } from "../../kafka/values/units.ts";
-import type { PartRule } from "../shared/part.ts";
-import { ERROR, WARNING } from "../shared/rule.ts";
-import type { AlertStack } from "./alerts/alert.ts";
-import { ALERT_RULES } from "./alerts/rules.ts";
+import { formatDuration } from "../../kafka/values/units.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
+import type { AlertSettingsView } from "./alerts/alert.ts";
+import { ALERT_OVERRIDE_RULES } from "./alerts/rules.ts";
 import type { MonitoringSettings } from "./settings.ts";
 
-/** Two of them fit into the five minutes for which Prometheus keeps a sample, with one that fails. */
-const LONGEST_INTERVAL = 120_000;
-/** Prometheus' default lookback, in milliseconds. */
-const FORGOTTEN_AFTER = 300_000;
+/** Two such intervals fit into Prometheus' five-minute lookback, so one scrape may fail without a gap. */
+const MAX_SCRAPE_INTERVAL_MS = 120_000;
+/** Prometheus' default lookback. */
+const PROMETHEUS_LOOKBACK_MS = 300_000;
 
 const intervalFinding = (interval: number) => ({
   path: "monitoring.interval",
-  found: humanDuration(interval),
-  expected: `${humanDuration(LONGEST_INTERVAL)} at most`,
-  remedy: `set monitoring.interval=${humanDuration(LONGEST_INTERVAL)}, or less`,
+  found: formatDuration(interval),
+  expected: `${formatDuration(MAX_SCRAPE_INTERVAL_MS)} at most`,
+  remedy: `set monitoring.interval=${formatDuration(MAX_SCRAPE_INTERVAL_MS)}, or less`,
 });
 
-export const RULES: readonly PartRule<AlertStack & { readonly monitoring: MonitoringSettings }>[] = [
+export const MONITORING_RULES: readonly ComponentRule<
+  AlertSettingsView & { readonly monitoring: MonitoringSettings }
+>[] = [
   {
     id: "receivers-without-operator",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Alert receivers need Prometheus Operator; without it they belong in Alertmanager's own configuration.",
     check: ({ monitoring: { enabled, operator, notify } }) =>
@@ -39,24 +41,26 @@ export const RULES: readonly PartRule<AlertStack & { readonly monitoring: Monito
   },
   {
     id: "scrapes-too-far-apart",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary:
       "Prometheus scrapes every five minutes at least: it forgets samples after that, and alerts would have no data.",
     check: ({ monitoring: { enabled, interval } }) =>
-      enabled && interval > FORGOTTEN_AFTER ? [intervalFinding(interval)] : [],
+      enabled && interval > PROMETHEUS_LOOKBACK_MS ? [intervalFinding(interval)] : [],
   },
   {
     id: "scrapes-far-apart",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Prometheus scrapes every two minutes at least: with a longer interval alerts fire while a pod restarts.",
     check: ({ monitoring: { enabled, interval } }) =>
-      enabled && interval > LONGEST_INTERVAL && interval <= FORGOTTEN_AFTER ? [intervalFinding(interval)] : [],
+      enabled && interval > MAX_SCRAPE_INTERVAL_MS && interval <= PROMETHEUS_LOOKBACK_MS
+        ? [intervalFinding(interval)]
+        : [],
   },
   {
     id: "email-without-server",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary:
       "An email receiver has `from` and `smarthost`: if Alertmanager's global configuration lacks them too, Prometheus Operator stops configuring it for all its users.",
@@ -75,7 +79,7 @@ export const RULES: readonly PartRule<AlertStack & { readonly monitoring: Monito
   },
   {
     id: "jmx-exporter-without-image",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "The JMX exporter needs an image with its agent: the jar is too large for a ConfigMap.",
     check: ({ monitoring: { enabled, nodes } }) =>
@@ -93,7 +97,7 @@ export const RULES: readonly PartRule<AlertStack & { readonly monitoring: Monito
   },
   {
     id: "metric-name-with-comma",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Names of further metrics have no comma, which separates them in the reporter's list.",
     check: ({ monitoring: { enabled, nodes } }) =>
@@ -110,5 +114,5 @@ export const RULES: readonly PartRule<AlertStack & { readonly monitoring: Monito
           : [],
       ),
   },
-  ...ALERT_RULES,
+  ...ALERT_OVERRIDE_RULES,
 ];

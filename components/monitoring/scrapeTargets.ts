@@ -1,89 +1,96 @@
 /**
- * What Prometheus scrapes: the pods that it is let into, by the table of flows and by what parts say of their ports. With a list of its
- * own it would be let in and never ask, or ask in vain.
+ * Derives the scrape targets from the network flows and component ports that admit Prometheus. A separate list could
+ * drift, so that Prometheus would skip a reachable pod or scrape a blocked one.
  */
 
-import { METRICS_PORT } from "../../kafka/metrics.ts";
-import { activeFlows, type PortsInput, partFlows } from "../networkPolicies/flows.ts";
-import { ownPods, selector } from "../shared/labels.ts";
-import type { PartPods } from "../shared/part.ts";
+import { METRICS_PORT_NAME } from "../../kafka/metrics.ts";
+import { activeNetworkFlows, componentNetworkFlows, type PortsSettingsView } from "../networkPolicies/flows.ts";
+import { appSelector, platformPodSelector } from "../shared/labels.ts";
+import type { ComponentPods } from "../shared/part.ts";
 
 export interface ScrapeTarget {
-  /** Value of its pods' label `app`. */
+  /** The value of the `app` label on the target's pods. */
   readonly app: string;
   readonly relabelings: readonly Relabeling[];
 }
 
-/** As Prometheus Operator writes it; Prometheus itself has the keys in snake case. */
+/** A relabeling rule in Prometheus Operator's form. Prometheus itself uses the same keys in snake case. */
 interface Relabeling {
   readonly sourceLabels: readonly string[];
   readonly regex: string;
   readonly targetLabel?: string;
   readonly replacement?: string;
-  /** Default: the target label is replaced. */
+  /** By default, the rule replaces the target label. */
   readonly action?: "drop";
 }
 
-const rename = (regex: string, replacement: string): Relabeling => ({
+const renameMetric = (regex: string, replacement: string): Relabeling => ({
   sourceLabels: ["__name__"],
   regex,
   targetLabel: "__name__",
   replacement,
 });
 
-/** Nodes choose by names alone, and have these times for every kind of request: alerts read those of FetchConsumer. */
-const OTHER_TIMES: Relabeling = {
+/**
+ * Kafka nodes can filter metrics only by name, so they export this timing for every request type. The alerts need only
+ * FetchConsumer.
+ */
+const DROP_OTHER_LOCAL_TIMES: Relabeling = {
   sourceLabels: ["__name__", "request"],
   regex: "kafka_network_requestmetrics_localtimems.*;([^F]|F[^e]|Fetch([^C]|$)).*",
   action: "drop",
 };
 
 const RELABELINGS: Readonly<Record<string, readonly Relabeling[]>> = {
-  kafka: [OTHER_TIMES],
-  "kafka-controller": [OTHER_TIMES],
-  // Its own names could be anybody's, such as `avg_latency`; those of its JVM are the usual ones.
-  zookeeper: [rename("(.+)", "zookeeper_$1"), rename("zookeeper_((?:jvm|process)_.+)", "$1")],
+  kafka: [DROP_OTHER_LOCAL_TIMES],
+  "kafka-controller": [DROP_OTHER_LOCAL_TIMES],
+  // ZooKeeper's metrics get a prefix, because names such as `avg_latency` are too generic. Its JVM metrics keep their
+  // usual names.
+  zookeeper: [renameMetric("(.+)", "zookeeper_$1"), renameMetric("zookeeper_((?:jvm|process)_.+)", "$1")],
 };
 
-export function scrapeTargets(input: PortsInput, parts: readonly PartPods[]): ScrapeTarget[] {
-  const flows = [...activeFlows(input), ...partFlows(parts, input)];
+export function prometheusScrapeTargets(input: PortsSettingsView, parts: readonly ComponentPods[]): ScrapeTarget[] {
+  const flows = [...activeNetworkFlows(input), ...componentNetworkFlows(parts, input)];
   const apps = flows.flatMap(({ from, to }) => (from.includes("prometheus") ? [to] : []));
   return [...new Set(apps)].map((app) => ({ app, relabelings: RELABELINGS[app] ?? [] }));
 }
 
-/** Prometheus gives a scrape as long as it takes to the next one, less what the answer needs to arrive. */
-const timeoutOf = (interval: number): number => Math.max(1, Math.floor((interval / 1000) * 0.8));
+/** A scrape may take up to the scrape interval, minus a margin for the response to arrive. */
+const scrapeTimeoutSeconds = (interval: number): number => Math.max(1, Math.floor((interval / 1000) * 0.8));
 
-/** Spec of the PodMonitor of a target. @param interval in milliseconds */
-export const podMonitor = ({ app, relabelings }: ScrapeTarget, interval: number) => ({
-  // job="kafka", where the operator would put its own object's name.
+/**
+ * Returns the spec of a target's PodMonitor.
+ * @param interval the scrape interval in milliseconds
+ */
+export const podMonitorSpec = ({ app, relabelings }: ScrapeTarget, interval: number) => ({
+  // This yields job="kafka". By default, the operator would use the name of the PodMonitor.
   jobLabel: "app",
-  selector: { matchLabels: ownPods(selector(app)) },
+  selector: { matchLabels: platformPodSelector(appSelector(app)) },
   podMetricsEndpoints: [
     {
-      port: METRICS_PORT,
+      port: METRICS_PORT_NAME,
       interval: `${interval / 1000}s`,
-      scrapeTimeout: `${timeoutOf(interval)}s`,
+      scrapeTimeout: `${scrapeTimeoutSeconds(interval)}s`,
       ...(relabelings.length > 0 ? { metricRelabelings: relabelings } : {}),
     },
   ],
 });
 
-/** The same for a Prometheus without the operator, which reads it by `scrape_config_files`. */
-export function scrapeConfig(targets: readonly ScrapeTarget[], namespace: string, interval: number) {
+/** Returns the scrape config for a Prometheus without the operator, which loads it through `scrape_config_files`. */
+export function prometheusScrapeConfig(targets: readonly ScrapeTarget[], namespace: string, interval: number) {
   const label = (name: string) => `__meta_kubernetes_pod_${name}`;
   const keep = (name: string, regex: string) => ({ source_labels: [label(name)], regex, action: "keep" });
-  const ofPod = (name: string) => `label_${name.replaceAll(/[./-]/g, "_")}`;
+  const podLabel = (name: string) => `label_${name.replaceAll(/[./-]/g, "_")}`;
   const copy = (from: string, to: string) => ({ source_labels: [label(from)], target_label: to });
   return {
     scrape_configs: targets.map(({ app, relabelings }) => ({
       job_name: `${namespace}/${app}`,
       scrape_interval: `${interval / 1000}s`,
-      scrape_timeout: `${timeoutOf(interval)}s`,
+      scrape_timeout: `${scrapeTimeoutSeconds(interval)}s`,
       kubernetes_sd_configs: [{ role: "pod", namespaces: { names: [namespace] } }],
       relabel_configs: [
-        ...Object.entries(ownPods(selector(app))).map(([name, value]) => keep(ofPod(name), value)),
-        keep("container_port_name", METRICS_PORT),
+        ...Object.entries(platformPodSelector(appSelector(app))).map(([name, value]) => keep(podLabel(name), value)),
+        keep("container_port_name", METRICS_PORT_NAME),
         copy("label_app", "job"),
         { source_labels: ["__meta_kubernetes_namespace"], target_label: "namespace" },
         copy("name", "pod"),

@@ -1,30 +1,30 @@
 /**
- * The namespace that a platform, or its clients, live in: labels for the mesh and for Pod Security Admission, a quota and
- * limits. A namespace that exists already is adopted: read, filled, and never labelled, changed or deleted.
+ * Builds a namespace for the platform or its clients, with labels for the service mesh and Pod Security Admission, a
+ * quota and limits. An existing namespace is only read and deployed into, and is never labelled, changed or deleted.
  */
-import { inNamespace } from "../shared/learned.ts";
+import { deferredNamespace } from "../shared/deferred.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 
 export interface KafkaNamespaceArgs {
-  /** Name of the namespace; plain, because it decides which namespace every other object is part of. */
+  /** The name as a plain string, because it decides the namespace of every other object. */
   readonly name: string;
-  /** False adopts a namespace that must exist. */
+  /** If false, the namespace must already exist. */
   readonly create: boolean;
-  /** Labels of the namespace and of what is put into it. */
+  /** The labels of the namespace and of the objects created in it. */
   readonly labels: Readonly<Record<string, string>>;
   /** Pod Security Standard to enforce, audit and warn about. Default: none is set. */
   readonly podSecurity?: "restricted" | "baseline" | "privileged";
   /** Sets the label that makes Istio inject its sidecar. Default false. */
   readonly istioInjection?: boolean;
-  /** Ceiling over the requests of all pods and claims. Default none. */
+  /** An optional limit on the total requests of all pods and claims. */
   readonly quota?: { readonly cpu: string; readonly memory: string; readonly storage: string } | null;
-  /** Defaults and ceiling of a single container. Default none. */
+  /** Optional defaults and maximums for a single container. */
   readonly limitRange?: {
     readonly default?: ContainerSize | undefined;
     readonly defaultRequest?: ContainerSize | undefined;
     readonly max?: ContainerSize | undefined;
   } | null;
-  /** Refuse to delete the namespace, and leave it in place should that refusal be lifted. */
+  /** Protects the namespace from deletion, and retains it even if the protection is lifted. */
   readonly deletionProtection: boolean;
 }
 
@@ -32,8 +32,8 @@ export interface KafkaNamespaceArgs {
 type ContainerSize = Readonly<Partial<Record<"cpu" | "memory", string | undefined>>>;
 
 export function namespaceObjects(args: KafkaNamespaceArgs): PlatformObject[] {
-  const { name, create, labels, deletionProtection: kept, quota, limitRange } = args;
-  const own = { name: "kafka-platform", namespace: inNamespace(name), labels };
+  const { name, create, labels, deletionProtection: isProtected, quota, limitRange } = args;
+  const metadata = { name: "kafka-platform", namespace: deferredNamespace(name), labels };
   return [
     {
       kind: "Namespace",
@@ -42,14 +42,14 @@ export function namespaceObjects(args: KafkaNamespaceArgs): PlatformObject[] {
       create,
       labels: namespaceLabels(args),
       // Deleting a namespace deletes every claim in it, whatever the claims' own policy says.
-      options: { protect: kept, retainOnDelete: kept },
+      options: { protect: isProtected, retainOnDelete: isProtected },
     },
     ...(quota
       ? [
           {
             kind: "ResourceQuota" as const,
             id: "quota" as const,
-            ...own,
+            ...metadata,
             body: {
               spec: {
                 hard: { "requests.cpu": quota.cpu, "requests.memory": quota.memory, "requests.storage": quota.storage },
@@ -63,16 +63,17 @@ export function namespaceObjects(args: KafkaNamespaceArgs): PlatformObject[] {
           {
             kind: "LimitRange" as const,
             id: "limits" as const,
-            ...own,
-            body: { spec: { limits: [{ type: "Container", ...stated(limitRange) }] } },
+            ...metadata,
+            body: { spec: { limits: [{ type: "Container", ...withoutUndefined(limitRange) }] } },
           },
         ]
       : []),
   ];
 }
 
-/** Without what is not said. */
-const stated = (range: Readonly<Record<string, ContainerSize | undefined>>): Record<string, Record<string, string>> =>
+const withoutUndefined = (
+  range: Readonly<Record<string, ContainerSize | undefined>>,
+): Record<string, Record<string, string>> =>
   JSON.parse(JSON.stringify(range)) as Record<string, Record<string, string>>;
 
 function namespaceLabels(args: KafkaNamespaceArgs): Record<string, string> {

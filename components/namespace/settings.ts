@@ -1,11 +1,11 @@
 /** Settings of the platform's namespace. */
 import * as z from "zod";
-import { section } from "../shared/settings/section.ts";
-import { cpu, existingSecret, quantity } from "../shared/settings/values.ts";
+import { defineSettingsSection } from "../shared/settings/section.ts";
+import { cpuSchema, existingSecretNameSchema, quantitySchema } from "../shared/settings/values.ts";
 
-const containerSize = z.strictObject({ cpu, memory: quantity }).partial();
+const containerSize = z.strictObject({ cpu: cpuSchema, memory: quantitySchema }).partial();
 
-export const namespaceSettings = section({
+export const namespaceSettings = defineSettingsSection({
   key: "namespace",
   description: "Namespace of the platform",
   schema: z.strictObject({
@@ -25,7 +25,7 @@ export const namespaceSettings = section({
       .enum(["restricted", "baseline", "privileged"])
       .meta({ description: "Pod Security Standard that the namespace enforces" }),
     quota: z
-      .strictObject({ cpu, memory: quantity, storage: quantity })
+      .strictObject({ cpu: cpuSchema, memory: quantitySchema, storage: quantitySchema })
       .nullable()
       .meta({ description: "ResourceQuota over all pods and claims of the namespace; null for none" }),
     limitRange: z
@@ -37,7 +37,7 @@ export const namespaceSettings = section({
       .partial()
       .nullable()
       .meta({ description: "LimitRange for the namespace's containers; null for none" }),
-    imagePullSecrets: z.array(existingSecret).meta({
+    imagePullSecrets: z.array(existingSecretNameSchema).meta({
       description:
         "Secrets in the namespace, of type kubernetes.io/dockerconfigjson, by which its pods pull images; for them a new stack's namespace is made beforehand, with namespace.create=false",
     }),

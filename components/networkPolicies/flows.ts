@@ -1,25 +1,26 @@
 /**
- * Who may open a connection to which of the platform's pods, from which the network policies and their page of documentation follow: a
- * table for nodes and Jobs, whose ports are in {@link openPorts}. The components beside them say it in their part.ts.
+ * The table of allowed connections to the Kafka nodes, ZooKeeper and Jobs. The network policies and their documentation
+ * are generated from it, with the ports from {@link listeningPorts}. Other components declare their connections in
+ * their part.ts.
  */
 
-import { phaseFacts } from "../../kafka/coordination.ts";
+import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { type ListenerPurpose, nodeListeners } from "../../kafka/listeners.ts";
-import { NODE_METRICS } from "../../kafka/metrics.ts";
-import { certificatePorts, listenerSets } from "../../kafka/security/modes.ts";
+import { NODE_METRICS_CONFIG } from "../../kafka/metrics.ts";
+import { buildListenerSets, clientTlsPorts } from "../../kafka/security/modes.ts";
 import { brokerRole } from "../brokers/config/serverProperties.ts";
-import { SIDECAR } from "../brokers/sidecarContract.ts";
-import type { App } from "../shared/labels.ts";
-import type { PartPods } from "../shared/part.ts";
-import type { PortsInput } from "../shared/ports.ts";
-import { ENSEMBLE_TLS, ensembleTls } from "../zookeeper/ensembleTls.ts";
-import { ensemblePorts } from "../zookeeper/zookeeper.ts";
+import { SIDECAR_CONTRACT } from "../brokers/sidecarContract.ts";
+import type { AppLabel } from "../shared/labels.ts";
+import type { ComponentPods } from "../shared/part.ts";
+import type { PortsSettingsView } from "../shared/ports.ts";
+import { ZOOKEEPER_TLS_FLAGS, zookeeperTlsStage } from "../zookeeper/ensembleTls.ts";
+import { enabledZooKeeperPorts } from "../zookeeper/zookeeper.ts";
 
-/** What a flow starts from: pods of the platform, of applications, of Prometheus, or anything outside the cluster. */
-export type Source = App | "kafka-exporter" | "clients" | "prometheus" | "outside";
+/** The origin of a connection: platform pods, applications, Prometheus, or anything outside the Kubernetes cluster. */
+export type NetworkFlowSource = AppLabel | "kafka-exporter" | "clients" | "prometheus" | "outside";
 
-/** A port of the pods that a flow leads to. */
-export type FlowPort =
+/** A named port on the destination pods. */
+export type NetworkFlowPort =
   | "client"
   | "secure"
   | "replication"
@@ -30,30 +31,32 @@ export type FlowPort =
   | "election"
   | "metrics";
 
-export interface Flow {
-  readonly from: readonly Source[];
-  readonly to: App;
-  readonly ports: readonly FlowPort[];
-  /** Name of the NetworkPolicy that lets it in; one policy has one target. */
+export interface NetworkFlow {
+  readonly from: readonly NetworkFlowSource[];
+  readonly to: AppLabel;
+  readonly ports: readonly NetworkFlowPort[];
+  /** The name of the NetworkPolicy that allows the flow. Each policy has a single destination. */
   readonly policy: string;
-  /** Holds only while there is a ZooKeeper ensemble, or one that keeps something for whoever speaks plain text. */
+  /**
+   * Limits the flow to stacks with a ZooKeeper ensemble or, with `plain`, an ensemble that accepts plaintext sessions.
+   */
   readonly withZooKeeper?: true | "plain";
-  /** Holds only while dedicated controllers join a quorum of brokers. */
+  /** Limits the flow to the time when dedicated controllers are joining a quorum of combined nodes. */
   readonly whileJoining?: true;
-  /** Holds only with monitoring, where the external listener has a certificate of its own. */
+  /** Limits the flow to stacks with monitoring and a dedicated external certificate. */
   readonly withOutsideCertificate?: true;
-  /** What would no longer work without it. */
+  /** The reason why the flow is needed. */
   readonly why: string;
 }
 
-/** What nodes need of each other, and the platform's other pods of the brokers. */
-export const PLATFORM_ACCESS = "kafka-platform-access";
+/** The policy that lets the Kafka nodes and the platform's other pods connect to the brokers. */
+export const PLATFORM_ACCESS_POLICY = "kafka-platform-access";
 
 /**
- * A row counts as far as its pods and ports exist: combined nodes have a controller port, brokers beside controllers have
- * none. What is not here is refused: that is every connection to a pod of an agent's Job.
+ * The allowed connections. A row applies only to pods and ports that exist, so a controller port counts only on
+ * combined nodes, not on plain brokers. Everything else is denied, including all connections to the pods of agent Jobs.
  */
-export const FLOWS: readonly Flow[] = [
+export const NETWORK_FLOWS: readonly NetworkFlow[] = [
   {
     from: ["clients"],
     to: "kafka",
@@ -72,7 +75,7 @@ export const FLOWS: readonly Flow[] = [
     from: ["kafka-exporter"],
     to: "kafka",
     ports: ["external"],
-    policy: PLATFORM_ACCESS,
+    policy: PLATFORM_ACCESS_POLICY,
     withOutsideCertificate: true,
     why: "The exporter reads the expiry of the certificate that `externalAccess.certificate` brings.",
   },
@@ -80,22 +83,22 @@ export const FLOWS: readonly Flow[] = [
     from: ["kafka"],
     to: "kafka",
     ports: ["replication", "controller", "sidecar"],
-    policy: PLATFORM_ACCESS,
+    policy: PLATFORM_ACCESS_POLICY,
     why: "Brokers replicate, combined nodes vote, and sidecars agree on who may stop.",
   },
   {
     from: ["kafka"],
     to: "kafka",
     ports: ["client"],
-    policy: PLATFORM_ACCESS,
-    // Its bootstrap is localhost; from there on it dials the address that each broker advertises.
+    policy: PLATFORM_ACCESS_POLICY,
+    // A tool bootstraps from localhost and then connects to the address that each broker advertises.
     why: "Kafka's own tools, run in one broker's pod, are sent on to the others.",
   },
   {
     from: ["kafka-controller"],
     to: "kafka",
     ports: ["replication"],
-    policy: PLATFORM_ACCESS,
+    policy: PLATFORM_ACCESS_POLICY,
     withZooKeeper: true,
     why: "Controllers send requests to brokers that are still on ZooKeeper, on the way to KRaft.",
   },
@@ -103,7 +106,7 @@ export const FLOWS: readonly Flow[] = [
     from: ["kafka-agent"],
     to: "kafka",
     ports: ["client"],
-    policy: PLATFORM_ACCESS,
+    policy: PLATFORM_ACCESS_POLICY,
     why: "Jobs reconcile topics, move replicas, detect drift and verify the cluster.",
   },
   {
@@ -124,7 +127,7 @@ export const FLOWS: readonly Flow[] = [
     from: ["kafka-controller"],
     to: "kafka",
     ports: ["controller", "sidecar"],
-    policy: PLATFORM_ACCESS,
+    policy: PLATFORM_ACCESS_POLICY,
     whileJoining: true,
     why: "New controllers copy the metadata log from brokers that vote, and agree with them on who may stop.",
   },
@@ -188,18 +191,18 @@ export const FLOWS: readonly Flow[] = [
   },
 ];
 
-export type { PortsInput };
+export type { PortsSettingsView };
 
-const APPS: readonly App[] = ["kafka", "kafka-controller", "kafka-agent", "zookeeper"];
+const APPS: readonly AppLabel[] = ["kafka", "kafka-controller", "kafka-agent", "zookeeper"];
 
-/** Whether pods of an app are part of a stack; ones that are stopped count, as they were running a step before. */
-function exists(app: App, { coordination, controllers }: PortsInput): boolean {
-  const facts = phaseFacts(coordination);
+/** Returns whether a stack has pods of this app. Stopped pods count, because they were running in the previous step. */
+function appExists(app: AppLabel, { coordination, controllers }: PortsSettingsView): boolean {
+  const facts = migrationPhaseLayout(coordination);
   if (app === "zookeeper") return facts.ensemble;
   return app !== "kafka-controller" || (controllers.mode === "dedicated" && facts.controllers !== "none");
 }
 
-const PORT_OF: Readonly<Record<ListenerPurpose, FlowPort>> = {
+const PORT_BY_LISTENER: Readonly<Record<ListenerPurpose, NetworkFlowPort>> = {
   CLIENT: "client",
   REPLICATION: "replication",
   CONTROLLER: "controller",
@@ -207,45 +210,54 @@ const PORT_OF: Readonly<Record<ListenerPurpose, FlowPort>> = {
   MIRROR: "external",
 };
 
-/** The ports that pods of an app listen on: two of a kind where listeners of another mode are open beside those in use. */
-export function openPorts(app: App, input: PortsInput): Partial<Record<FlowPort, readonly number[]>> {
+/**
+ * Returns the ports that an app's pods listen on. A purpose has two ports while the listeners of two security modes are
+ * open.
+ */
+export function listeningPorts(
+  app: AppLabel,
+  input: PortsSettingsView,
+): Partial<Record<NetworkFlowPort, readonly number[]>> {
   if (app === "kafka-agent") return {};
   if (app === "zookeeper") {
-    return Object.fromEntries(Object.entries(ensemblePorts(ensembleTls(input))).map(([name, port]) => [name, [port]]));
+    return Object.fromEntries(
+      Object.entries(enabledZooKeeperPorts(zookeeperTlsStage(input))).map(([name, port]) => [name, [port]]),
+    );
   }
   const role = app === "kafka" ? brokerRole(input) : "controller";
-  const open: Partial<Record<FlowPort, number[]>> = {
-    sidecar: [SIDECAR.port],
-    ...(input.monitoring.enabled ? { metrics: [NODE_METRICS.port] } : {}),
+  const open: Partial<Record<NetworkFlowPort, number[]>> = {
+    sidecar: [SIDECAR_CONTRACT.port],
+    ...(input.monitoring.enabled ? { metrics: [NODE_METRICS_CONFIG.port] } : {}),
   };
-  for (const { purpose, port } of nodeListeners(role, listenerSets(input))) (open[PORT_OF[purpose]] ??= []).push(port);
+  for (const { purpose, port } of nodeListeners(role, buildListenerSets(input)))
+    (open[PORT_BY_LISTENER[purpose]] ??= []).push(port);
   return open;
 }
 
-export interface ActiveFlow {
-  /** Sources, or pods of a part by their label `app`. */
+export interface ActiveNetworkFlow {
+  /** The sources, which are either a {@link NetworkFlowSource} or the `app` label of a component's pods. */
   readonly from: readonly string[];
   readonly to: string;
   readonly ports: readonly number[];
   readonly policy: string;
 }
 
-const isApp = (source: Source): source is App => APPS.some((app) => app === source);
+const isApp = (source: NetworkFlowSource): source is AppLabel => APPS.some((app) => app === source);
 
-/** The rows that count in a stack, with their sources and ports as far as these exist. */
-export function activeFlows(input: PortsInput): ActiveFlow[] {
-  const { ensemble } = phaseFacts(input.coordination);
-  const plain = ensemble && !ENSEMBLE_TLS[ensembleTls(input)].enforced;
-  const probed = input.monitoring.enabled && certificatePorts(input)?.["external"] !== undefined;
-  const holds = ({ withZooKeeper, whileJoining, withOutsideCertificate }: Flow) =>
+/** Returns the flows that apply to a stack, limited to the sources and ports that exist. */
+export function activeNetworkFlows(input: PortsSettingsView): ActiveNetworkFlow[] {
+  const { ensemble } = migrationPhaseLayout(input.coordination);
+  const plain = ensemble && !ZOOKEEPER_TLS_FLAGS[zookeeperTlsStage(input)].enforced;
+  const probed = input.monitoring.enabled && clientTlsPorts(input)?.["external"] !== undefined;
+  const applies = ({ withZooKeeper, whileJoining, withOutsideCertificate }: NetworkFlow) =>
     (withOutsideCertificate === undefined || probed) &&
     (withZooKeeper === undefined || (withZooKeeper === "plain" ? plain : ensemble)) &&
     (whileJoining === undefined || input.controllers.joining === true);
-  return FLOWS.filter((flow) => exists(flow.to, input) && holds(flow))
+  return NETWORK_FLOWS.filter((flow) => appExists(flow.to, input) && applies(flow))
     .map(({ from, to, ports, policy }) => {
-      const open = openPorts(to, input);
+      const open = listeningPorts(to, input);
       return {
-        from: from.filter((source) => !isApp(source) || exists(source, input)),
+        from: from.filter((source) => !isApp(source) || appExists(source, input)),
         to,
         ports: ports.flatMap((port) => open[port] ?? []),
         policy,
@@ -254,26 +266,29 @@ export function activeFlows(input: PortsInput): ActiveFlow[] {
     .filter(({ from, ports }) => from.length > 0 && ports.length > 0);
 }
 
-/** All pods of a stack, by their label `app`. */
-export const appsOf = (parts: readonly PartPods[], input: PortsInput): string[] => [
-  ...APPS.filter((app) => exists(app, input)),
-  ...parts.map(({ app }) => app),
+/** Returns the `app` labels of all pods in a stack. */
+export const platformAppLabels = (components: readonly ComponentPods[], input: PortsSettingsView): string[] => [
+  ...APPS.filter((app) => appExists(app, input)),
+  ...components.map(({ app }) => app),
 ];
 
-/** Name of the policy for pods that have one of their own. */
-export const accessTo = (app: string): string => `${app}-access`;
+/** Returns the name of an app's dedicated policy. */
+export const accessPolicyName = (app: string): string => `${app}-access`;
 
-/** The flows of the parts that a stack has: each says who may connect to its ports. */
-export function partFlows(parts: readonly PartPods[], input: PortsInput): ActiveFlow[] {
-  const clients = parts.filter(({ usesBrokers = true }) => usesBrokers).map(({ app }) => app);
+/** Returns the flows of the enabled components, each of which declares who may connect to its ports. */
+export function componentNetworkFlows(
+  components: readonly ComponentPods[],
+  input: PortsSettingsView,
+): ActiveNetworkFlow[] {
+  const clients = components.filter(({ usesBrokers = true }) => usesBrokers).map(({ app }) => app);
   const toBrokers = {
     from: clients,
     to: "kafka",
-    ports: openPorts("kafka", input).client ?? [],
-    policy: PLATFORM_ACCESS,
+    ports: listeningPorts("kafka", input).client ?? [],
+    policy: PLATFORM_ACCESS_POLICY,
   };
-  const toParts = parts.flatMap(({ app, ports }) =>
-    ports.map(({ port, from }): ActiveFlow => ({ from, to: app, ports: [port], policy: accessTo(app) })),
+  const toComponents = components.flatMap(({ app, ports }) =>
+    ports.map(({ port, from }): ActiveNetworkFlow => ({ from, to: app, ports: [port], policy: accessPolicyName(app) })),
   );
-  return [...(clients.length > 0 ? [toBrokers] : []), ...toParts];
+  return [...(clients.length > 0 ? [toBrokers] : []), ...toComponents];
 }

@@ -1,16 +1,16 @@
 /**
- * Who gets in: the NetworkPolicies of the platform's namespace, from the table of flows. A cluster whose network plugin knows
- * no policies takes the objects and lets everybody in.
+ * Builds the NetworkPolicy objects of the platform's namespace. If the cluster's network plugin does not support
+ * policies, it accepts the objects but allows all traffic.
  */
 
 import type { Labels } from "../shared/labels.ts";
-import { idsOf, type PlatformObject } from "../shared/objects.ts";
-import { type PoliciesInput, policyRounds } from "./policies.ts";
+import { objectIds, type PlatformObject } from "../shared/objects.ts";
+import { type NetworkPoliciesInput, networkPolicyStages } from "./policies.ts";
 
-export function policiesObjects(stack: PoliciesInput, labels: Labels): PlatformObject[] {
+export function networkPolicyObjects(stack: NetworkPoliciesInput, labels: Labels): PlatformObject[] {
   const objects: PlatformObject[] = [];
-  for (const round of policyRounds(stack)) {
-    const after = idsOf(objects);
+  for (const round of networkPolicyStages(stack)) {
+    const after = objectIds(objects);
     objects.push(
       ...round.map(
         ({ name, spec }) => ({ kind: "NetworkPolicy", id: name, name, labels, body: { spec }, after }) as const,

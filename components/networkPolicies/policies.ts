@@ -1,27 +1,34 @@
 /**
- * Kubernetes NetworkPolicies from the table of flows, as plain data. They govern what comes in. What goes out stays open:
- * name servers, the API server, remote clusters and object stores have no address that the program knows, and a pod that
- * may connect anywhere still gets into a platform pod by the table alone. Kubernetes always lets the node of a pod reach
- * it, so probes need no row, nor does a Kafka node's hook before a stop, which asks inside its pod.
+ * Builds NetworkPolicies, as plain data, from the table of flows. They restrict only ingress. Egress stays open,
+ * because the addresses of DNS servers, the API server, remote clusters and object stores are unknown, and ingress
+ * rules already protect the platform's pods. Probes need no rule, because Kubernetes always lets a node reach its pods,
+ * and the preStop hook stays inside its pod.
  */
 
-import { IMAGE_CHECK, type Labels, ownPods, selector } from "../shared/labels.ts";
-import type { PartPods } from "../shared/part.ts";
-import { accessTo, activeFlows, appsOf, PLATFORM_ACCESS, type PortsInput, partFlows } from "./flows.ts";
+import { appSelector, IMAGE_CHECK_APP, type Labels, platformPodSelector } from "../shared/labels.ts";
+import type { ComponentPods } from "../shared/part.ts";
+import {
+  accessPolicyName,
+  activeNetworkFlows,
+  componentNetworkFlows,
+  PLATFORM_ACCESS_POLICY,
+  type PortsSettingsView,
+  platformAppLabels,
+} from "./flows.ts";
 
 interface Selector {
-  /** None selects everything. */
+  /** If unset, the selector matches everything. */
   readonly matchLabels?: Labels;
 }
-/** A NetworkPolicyPeer; a podSelector alone means the policy's own namespace. */
-export interface Peer {
+/** An allowed source. A `podSelector` without a `namespaceSelector` refers to the policy's namespace. */
+export interface NetworkPolicyPeer {
   readonly podSelector?: Selector;
   readonly namespaceSelector?: Selector;
   readonly ipBlock?: { readonly cidr: string };
 }
 export interface IngressRule {
-  /** Left out where anybody may. */
-  readonly from?: Peer[];
+  /** If unset, any source may connect. */
+  readonly from?: NetworkPolicyPeer[];
   readonly ports: { readonly protocol: "TCP"; readonly port: number }[];
 }
 export interface NetworkPolicy {
@@ -33,23 +40,23 @@ export interface NetworkPolicy {
   };
 }
 
-/** What the policies follow from; {@link Settings} fits. */
-export interface PoliciesInput extends PortsInput {
+/** The subset of {@link Settings} that determines the policies. */
+export interface NetworkPoliciesInput extends PortsSettingsView {
   readonly namespace: {
     readonly name: string;
-    /** False where the namespace is not the platform's own. */
+    /** False if the platform uses an existing namespace. */
     readonly create: boolean;
   };
   readonly clients: {
     readonly namespaces: Readonly<Record<string, ClientNamespaceLabels>>;
   };
-  readonly monitoring: PortsInput["monitoring"] & {
-    /** Where Prometheus runs, null for nowhere, and the labels of its pods. */
+  readonly monitoring: PortsSettingsView["monitoring"] & {
+    /** The namespace of Prometheus, or null if there is none, and the labels of its pods. */
     readonly prometheus: { readonly namespace: string | null; readonly labels: Labels };
   };
-  /** Pods beside the brokers. Default none. */
-  readonly parts?: readonly PartPods[];
-  readonly externalAccess: PortsInput["externalAccess"] & {
+  /** The pods of the other components, if any. */
+  readonly parts?: readonly ComponentPods[];
+  readonly externalAccess: PortsSettingsView["externalAccess"] & {
     readonly sourceRanges: readonly string[];
     readonly trafficPolicy: "Cluster" | "Local";
     readonly gateway?: { readonly podNamespace?: string | undefined } | null;
@@ -60,37 +67,45 @@ interface ClientNamespaceLabels {
   readonly labels?: Labels | undefined;
 }
 
-export const DEFAULT_DENY = "default-deny-ingress";
+export const DEFAULT_DENY_POLICY = "default-deny-ingress";
 
 /**
- * The policies of a stack in the order in which a running cluster can take them, a round after the other. With the first one that
- * selects a pod it refuses whatever none lets in: so what nodes need of each other comes first, and what refuses the rest last.
+ * Groups the policies into stages that are safe to apply in order to a running cluster. As soon as one policy selects a
+ * pod, all other traffic to it is denied. So the traffic between Kafka nodes is allowed first, and the default deny
+ * comes last.
  */
-export function policyRounds(input: PoliciesInput): NetworkPolicy[][] {
-  const round = ({ name }: NetworkPolicy) => (name === PLATFORM_ACCESS ? 0 : name === DEFAULT_DENY ? 2 : 1);
-  const policies = networkPolicies(input);
+export function networkPolicyStages(input: NetworkPoliciesInput): NetworkPolicy[][] {
+  const round = ({ name }: NetworkPolicy) =>
+    name === PLATFORM_ACCESS_POLICY ? 0 : name === DEFAULT_DENY_POLICY ? 2 : 1;
+  const policies = buildNetworkPolicies(input);
   return [0, 1, 2].map((number) => policies.filter((policy) => round(policy) === number));
 }
 
-/** Whether applications run beside the platform in its namespace. */
-export function sharesNamespace({ namespace, clients }: Pick<PoliciesInput, "namespace" | "clients">): boolean {
+/** Returns whether applications may run in the platform's namespace. */
+export function sharesNamespaceWithClients({
+  namespace,
+  clients,
+}: Pick<NetworkPoliciesInput, "namespace" | "clients">): boolean {
   return !namespace.create || Object.hasOwn(clients.namespaces, namespace.name);
 }
 
 /**
- * The policies of a stack, by name. In a namespace of the platform's own everything else that comes in is refused as well. In a shared one
- * that would cut off the applications there: pods of the platform that nobody may connect to have a policy each, as Kubernetes opens
- * every port of a pod that no policy selects.
+ * Returns the policies of a stack. In a dedicated namespace, a default policy denies all other ingress. That would cut
+ * off the applications in a shared namespace, so there each platform app without allowed connections gets a deny
+ * policy, because Kubernetes leaves unselected pods open.
  */
-export function networkPolicies(input: PoliciesInput): NetworkPolicy[] {
+export function buildNetworkPolicies(input: NetworkPoliciesInput): NetworkPolicy[] {
   const policies = new Map<string, { to: string; ingress: IngressRule[] }>();
-  for (const { from, to, ports, policy } of [...activeFlows(input), ...partFlows(input.parts ?? [], input)]) {
+  for (const { from, to, ports, policy } of [
+    ...activeNetworkFlows(input),
+    ...componentNetworkFlows(input.parts ?? [], input),
+  ]) {
     const ingress: IngressRule[] = policies.get(policy)?.ingress ?? [];
     const listed = ports.map((port) => ({ protocol: "TCP" as const, port }));
-    const peers = from.map((source) => peersOf(source, input));
+    const peers = from.map((source) => sourcePeers(source, input));
     const anyone = peers.includes("anyone");
-    const named = peers.flatMap((some) => (some === "anyone" ? [] : some));
-    // Kubernetes reads an empty list as one that lets everybody in.
+    const named = peers.flatMap((peerList) => (peerList === "anyone" ? [] : peerList));
+    // Kubernetes treats an empty list as allowing all sources.
     if (!anyone && named.length === 0) continue;
     ingress.push({ ...(anyone ? {} : { from: named }), ports: listed });
     policies.set(policy, { to, ingress });
@@ -99,51 +114,53 @@ export function networkPolicies(input: PoliciesInput): NetworkPolicy[] {
     name,
     spec: { podSelector, policyTypes: ["Ingress"], ...(ingress ? { ingress } : {}) },
   });
-  const to = (app: string): Selector => ({ matchLabels: podsOf(app, input) });
-  const allowing = [...policies].map(([name, one]) => policy(name, to(one.to), one.ingress));
-  if (!sharesNamespace(input)) return [...allowing, policy(DEFAULT_DENY, {})];
-  const open = new Set([...policies.values()].map((one) => one.to));
-  const closed = [...appsOf(input.parts ?? [], input), IMAGE_CHECK].filter((app) => !open.has(app));
-  return [...allowing, ...closed.map((app) => policy(accessTo(app), to(app)))];
+  const to = (app: string): Selector => ({ matchLabels: podLabels(app, input) });
+  const allowing = [...policies].map(([name, entry]) => policy(name, to(entry.to), entry.ingress));
+  if (!sharesNamespaceWithClients(input)) return [...allowing, policy(DEFAULT_DENY_POLICY, {})];
+  const open = new Set([...policies.values()].map((entry) => entry.to));
+  const closed = [...platformAppLabels(input.parts ?? [], input), IMAGE_CHECK_APP].filter((app) => !open.has(app));
+  return [...allowing, ...closed.map((app) => policy(accessPolicyName(app), to(app)))];
 }
 
-/** In a namespace of the platform's own `app` says enough: nobody else's pods are let in there. */
-function podsOf(app: string, input: PoliciesInput): Labels {
-  return sharesNamespace(input) ? ownPods(selector(app)) : selector(app);
+/** In a dedicated namespace the `app` label is sufficient, because no other pods run there. */
+function podLabels(app: string, input: NetworkPoliciesInput): Labels {
+  return sharesNamespaceWithClients(input) ? platformPodSelector(appSelector(app)) : appSelector(app);
 }
 
-function peersOf(source: string, input: PoliciesInput): Peer[] | "anyone" {
+function sourcePeers(source: string, input: NetworkPoliciesInput): NetworkPolicyPeer[] | "anyone" {
   if (source === "clients") return clientPeers(input);
   if (source === "prometheus") {
     const { namespace, labels } = input.monitoring.prometheus;
-    return namespace === null ? [] : [{ ...namespaceNamed(namespace), podSelector: { matchLabels: labels } }];
+    return namespace === null ? [] : [{ ...selectNamespace(namespace), podSelector: { matchLabels: labels } }];
   }
-  if (source !== "outside") return [{ podSelector: { matchLabels: podsOf(source, input) } }];
+  if (source !== "outside") return [{ podSelector: { matchLabels: podLabels(source, input) } }];
   const { type, gateway, sourceRanges, trafficPolicy } = input.externalAccess;
-  // Its pods need not run in the Gateway's namespace, and some run on the nodes' network: only the stack file can say where they are.
-  const ofGateway = gateway?.podNamespace === undefined ? [] : [namespaceNamed(gateway.podNamespace)];
-  if (type === "gateway") return ofGateway.length > 0 ? ofGateway : "anyone";
-  // Under `Cluster` what arrives has the address of a node: only the load balancers can tell the ranges apart.
+  // Only the stack file can say where the gateway's pods are, because they may run in another namespace or on the host
+  // network.
+  const gatewayPeers = gateway?.podNamespace === undefined ? [] : [selectNamespace(gateway.podNamespace)];
+  if (type === "gateway") return gatewayPeers.length > 0 ? gatewayPeers : "anyone";
+  // With `Cluster`, traffic arrives from a node's address, so only the load balancers can enforce the ranges.
   if (trafficPolicy === "Cluster" || sourceRanges.length === 0) return "anyone";
-  return [...sourceRanges.map((cidr) => ({ ipBlock: { cidr } })), ...ofGateway];
+  return [...sourceRanges.map((cidr) => ({ ipBlock: { cidr } })), ...gatewayPeers];
 }
 
 /**
- * Where the program makes a namespace with the label `name`, that label is selected, as clients' own policies know it. No
- * Kubernetes sets it by itself, so one that exists already is selected by the label that the API server sets and keeps.
+ * Returns the client namespaces as peers. A namespace that the program creates with a `name` label is selected by that
+ * label, as in the clients' own policies. Kubernetes does not set that label, so other namespaces are selected by the
+ * label that the API server maintains.
  */
-function clientPeers(input: PoliciesInput): Peer[] {
-  const own = input.namespace.name;
+function clientPeers(input: NetworkPoliciesInput): NetworkPolicyPeer[] {
+  const platformNamespace = input.namespace.name;
   const others = Object.entries(input.clients.namespaces)
-    .filter(([name]) => name !== own)
+    .filter(([name]) => name !== platformNamespace)
     .map(([name, client]) =>
       client.create === true && client.labels?.["name"] === name
         ? { namespaceSelector: { matchLabels: { name } } }
-        : namespaceNamed(name),
+        : selectNamespace(name),
     );
-  return sharesNamespace(input) ? [{ podSelector: {} }, ...others] : others;
+  return sharesNamespaceWithClients(input) ? [{ podSelector: {} }, ...others] : others;
 }
 
-function namespaceNamed(name: string): { namespaceSelector: Selector } {
+function selectNamespace(name: string): { namespaceSelector: Selector } {
   return { namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": name } } };
 }

@@ -1,72 +1,80 @@
 /**
- * What comes before a change of the nodes: a Job that finds that the cluster can stand a roll, or that there is none yet,
- * and that empties brokers which are about to go. Ensemble, controllers and brokers wait for it, so that an `up` which it stops
- * has touched no pod.
+ * Builds the preflight Job, which runs before any Kafka or ZooKeeper pod changes. The Job checks that the cluster can
+ * tolerate a rolling restart (or does not exist yet), and drains the brokers that will be removed. ZooKeeper, the
+ * controllers and the brokers all depend on the Job, so if it fails, the deployment has not touched any pod.
  */
 
 import type * as pulumi from "@pulumi/pulumi";
-import { phaseFacts } from "../../kafka/coordination.ts";
+import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
-import { podHost, serviceHost } from "../../kafka/listeners.ts";
-import { isDynamic, podAfterVoters, voters } from "../../kafka/quorum.ts";
-import type { ClusterShape } from "../brokers/cluster.ts";
+import { podHostname, serviceHostname } from "../../kafka/listeners.ts";
+import { hostAfterLastVoter, isDynamicQuorum, listQuorumVoters } from "../../kafka/quorum.ts";
+import type { KafkaClusterSpec } from "../brokers/cluster.ts";
 import { brokerAddresses } from "../brokers/nodeSets.ts";
-import { type AgentRuntime, OWN_CLUSTER } from "../shared/jobs/agentPod.ts";
+import { type AgentRuntime, CLUSTER_ID_ENV } from "../shared/jobs/agentPod.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";
-import { JOB_OVERHEAD_MS, movingTimeout, type Rebalance, throttleOf } from "../shared/jobs/rebalance.ts";
-import { idsOf, type PlatformObject } from "../shared/objects.ts";
-import { members, ZOOKEEPER_PORTS } from "../zookeeper/zookeeper.ts";
-import { type PreflightOrder, preflightRole } from "./job.ts";
+import {
+  JOB_OVERHEAD_MS,
+  type RebalanceSettings,
+  reassignmentTimeoutMs,
+  throttleBytesPerSecond,
+} from "../shared/jobs/rebalance.ts";
+import { objectIds, type PlatformObject } from "../shared/objects.ts";
+import { ZOOKEEPER_PORTS, zookeeperMembers } from "../zookeeper/zookeeper.ts";
+import { type PreflightInput, preflightCommand } from "./job/index.ts";
 import { type NodeSetTemplate, nodeCheckObjects } from "./nodeCheckObjects.ts";
 
 export interface KafkaPreflightArgs {
   readonly namespace: pulumi.Input<string>;
   readonly labels: Readonly<Record<string, string>>;
-  /** Name of the Job before its hash. */
+  /** The name prefix of the Job. A hash is appended to it. */
   readonly name: string;
-  readonly cluster: ClusterShape;
-  /** Id of the stack's Kafka cluster: no other one is changed. */
+  readonly cluster: KafkaClusterSpec;
+  /** The id of the stack's Kafka cluster. The preflight refuses to change any other cluster. */
   readonly clusterId: pulumi.Input<string>;
-  /** Digest of what makes the nodes' pods: the Job runs when it changes. */
+  /** A digest of everything that defines the Kafka and ZooKeeper pods. The Job runs again when the digest changes. */
   readonly roll: string;
-  /** Brokers that there were, where the change leaves fewer. */
+  /** The previous number of brokers. It is set only for a scale-down. */
   readonly formerBrokers?: number | undefined;
-  readonly rebalance: Rebalance;
-  /** Whether nothing can be there yet that would have to move; default false. */
+  readonly rebalance: RebalanceSettings;
+  /** True on the first deployment, when there is no data to move yet. Defaults to false. */
   readonly isNew?: boolean | undefined;
-  /** False lets an ill cluster pass; brokers that go are emptied all the same. */
+  /** If false, an unhealthy cluster passes the preflight. Brokers that will be removed are still drained. */
   readonly checks: boolean;
   readonly agent: AgentRuntime;
   /**
-   * The StatefulSets of the nodes, in the order in which they are updated. If they are given, the preflight checks their images and
-   * lets a deployment pass that repairs the nodes that are down.
+   * The StatefulSets of the Kafka and ZooKeeper nodes, in update order. If this is set, the preflight checks their
+   * images, and allows a deployment that repairs the nodes that are down.
    */
   readonly sets?: readonly NodeSetTemplate[] | undefined;
   /** Secrets with which the pods pull their images. The default is none. */
   readonly imagePullSecrets?: readonly string[] | undefined;
 }
 
-/** For nodes that an autoscaler has to bring, and images that come slowly. */
-const FIRST_MS = 300_000;
+/** Leaves enough time for an autoscaler to add Kubernetes nodes and for slow image pulls. */
+const FIRST_DEPLOYMENT_TIMEOUT_MS = 300_000;
 
-/** What the agent compares with the brokers themselves, as an `up` that failed may have gone further than the applied shape. */
-function coordinationOrder(cluster: ClusterShape) {
+/**
+ * Returns the coordination settings that the agent compares with the running brokers. It has to ask the brokers,
+ * because a failed deployment may have got further than the recorded state shows.
+ */
+function coordinationInput(cluster: KafkaClusterSpec) {
   const { coordination, kafka } = cluster;
   if (coordination.mode === "kraft") {
     return {
       phase: null,
       members: [],
-      voters: voters(cluster).map(({ id }) => id),
-      dynamicQuorum: isDynamic(cluster),
-      leavingVoter: isDynamic(cluster) ? podAfterVoters(cluster) : null,
+      voters: listQuorumVoters(cluster).map(({ id }) => id),
+      dynamicQuorum: isDynamicQuorum(cluster),
+      leavingVoter: isDynamicQuorum(cluster) ? hostAfterLastVoter(cluster) : null,
       reads: defaultMetadataVersion(kafka.version),
     };
   }
-  const { ensemble, expendable } = phaseFacts(coordination);
-  const asked = ensemble && expendable !== "ensemble" ? members(cluster) : [];
+  const { ensemble, expendable } = migrationPhaseLayout(coordination);
+  const checkedMembers = ensemble && expendable !== "ensemble" ? zookeeperMembers(cluster) : [];
   return {
     phase: coordination.phase,
-    members: asked.map(({ host }) => `${host}:${ZOOKEEPER_PORTS.client}`),
+    members: checkedMembers.map(({ host }) => `${host}:${ZOOKEEPER_PORTS.client}`),
     voters: [],
     reads: null,
   };
@@ -76,25 +84,29 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
   const { cluster, isNew, formerBrokers, checks, agent, labels, name, roll, sets, imagePullSecrets } = args;
   const { kafka, names, namespace } = cluster;
   const { replicas } = kafka;
-  // The first pod of all shows whether any can start here, which the engine does not say before the Job's time is up.
-  const rebalance = isNew ? { ...args.rebalance, timeout: Math.min(args.rebalance.timeout, FIRST_MS) } : args.rebalance;
+  // The preflight pod is the first to show whether pods can start here at all. Pulumi reports that only when the Job
+  // times out, so the first deployment uses a shorter timeout.
+  const rebalance = isNew
+    ? { ...args.rebalance, timeout: Math.min(args.rebalance.timeout, FIRST_DEPLOYMENT_TIMEOUT_MS) }
+    : args.rebalance;
   const brokers = brokerAddresses(cluster);
   const deadline = rebalance.timeout + JOB_OVERHEAD_MS;
   const nodes =
     sets && nodeCheckObjects({ name, labels, agent, sets, imagePullSecrets, brokers, checks, deadline }, "check");
-  const order: PreflightOrder = {
+  const input: PreflightInput = {
     replicas,
-    // Nobody looks these names up later: a name server may remember for a while that there was no such name.
-    discovery: serviceHost(names.headless, namespace),
-    leaving: podHost(`${names.brokers}-${replicas}`, names.headless, namespace),
+    // Nothing else resolves these names later. This matters because a DNS server may cache a negative answer for a
+    // while.
+    discovery: serviceHostname(names.headless, namespace),
+    leaving: podHostname(`${names.brokers}-${replicas}`, names.headless, namespace),
     former: formerBrokers ?? null,
-    throttle: throttleOf(rebalance),
+    throttle: throttleBytesPerSecond(rebalance),
     // Only a scale-down needs this. Otherwise a change of the disk guard would have to pass the preflight.
     ...(formerBrokers === undefined ? {} : { keepFree: rebalance.keepFree }),
     checks,
     wait: 300_000,
     grace: 20_000,
-    ...coordinationOrder(cluster),
+    ...coordinationInput(cluster),
     ...(nodes && { nodes: nodes.planned }),
   };
   return [
@@ -105,15 +117,15 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
       name,
       agent: nodes ? { ...agent, serviceAccount: name } : agent,
       run: {
-        ...preflightRole.order(order, movingTimeout(rebalance)),
+        ...preflightCommand.withInput(input, reassignmentTimeoutMs(rebalance)),
         brokers,
         inputs: {},
         apiToken: nodes !== undefined,
-        variables: OWN_CLUSTER,
+        variables: CLUSTER_ID_ENV,
       },
       subject: roll,
       deadline,
-      ...(nodes && { after: idsOf(nodes.before) }),
+      ...(nodes && { after: objectIds(nodes.before) }),
     }),
     ...(nodes?.after ?? []),
   ];

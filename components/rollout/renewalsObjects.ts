@@ -1,39 +1,40 @@
 /**
- * Restarts of nodes over renewed certificates: a CronJob that looks which nodes hold an older one, with a ServiceAccount that
- * may read these nodes' pods and Certificates, evict these pods and nothing else. It restarts none that a roll has restarted.
+ * Builds the CronJob that restarts nodes after their certificates are renewed. Its ServiceAccount can only read the
+ * nodes' pods and Certificates and evict those pods. The CronJob skips nodes that a rolling restart has already
+ * restarted.
  */
 
-import type { NodeCertificate } from "../certificates/objects.ts";
-import { awaitTimes, type NodeTimes, seconds } from "../shared/availability.ts";
-import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
-import { apiAccountObjects, apiRuntime } from "../shared/jobs/apiAccount.ts";
-import { jobSpec } from "../shared/jobs/contentJob.ts";
+import type { NodeCertificateRefs } from "../certificates/objects.ts";
+import { type NodeSetTimings, nodeSetTimeouts, toSecondsRoundedUp } from "../shared/availability.ts";
+import { type AgentRuntime, agentPodSpec } from "../shared/jobs/agentPod.ts";
+import { apiOnlyAgentRuntime, serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
+import { oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import type { PodNamespace } from "../shared/podAccount.ts";
-import { renewRole } from "./job.ts";
-import { renewalSchedule, renewalTimes } from "./renewals/restarts.ts";
+import type { PodNamespaceArgs } from "../shared/podAccount.ts";
+import { certificateRestartCommand } from "./job/index.ts";
+import { renewalCheckSchedule, renewalRestartDelays } from "./job/renewals/restarts.ts";
 
-export interface KafkaRenewalsArgs extends PodNamespace {
+export interface KafkaRenewalsArgs extends PodNamespaceArgs {
   readonly labels: Readonly<Record<string, string>>;
-  /** Name of the CronJob, its ServiceAccount and rights. */
+  /** The name of the CronJob and of its ServiceAccount, Role and RoleBinding. */
   readonly name: string;
-  /** Sets of nodes that hold on to a certificate. */
-  readonly sets: readonly (NodeTimes & { readonly name: string; readonly certificate?: NodeCertificate })[];
-  /** How long before its end a certificate is renewed, in milliseconds. */
+  /** The node sets that keep using the certificate they started with. */
+  readonly sets: readonly (NodeSetTimings & { readonly name: string; readonly certificate?: NodeCertificateRefs })[];
+  /** How long before it expires a certificate is renewed, in milliseconds. */
   readonly renewBefore: number;
-  /** Every broker, `host:port` separated by commas. */
+  /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly agent: AgentRuntime;
 }
 
-/** For a pod to come up and to tell how it went. */
+/** The time that the pod needs to start and to report its result. */
 const JOB_OVERHEAD_MS = 60_000;
-/** A run that does not get to its end is taken up by the next one. */
-const LONGEST = 4 * 3_600_000;
+/** If a run does not finish within this time, the next run continues its work. */
+const MAX_RUN_MS = 4 * 3_600_000;
 
-export function renewalsObjects(args: Omit<KafkaRenewalsArgs, "namespace">): PlatformObject[] {
-  const account = apiAccountObjects(args, rules(args));
+export function certificateRestartObjects(args: Omit<KafkaRenewalsArgs, "namespace">): PlatformObject[] {
+  const account = serviceAccountWithRoleObjects(args, rbacRules(args));
   return [
     ...account,
     {
@@ -41,23 +42,23 @@ export function renewalsObjects(args: Omit<KafkaRenewalsArgs, "namespace">): Pla
       id: "look",
       name: args.name,
       labels: args.labels,
-      body: { spec: cronJobSpec(renewalSchedule(args.renewBefore), run(args)) },
+      body: { spec: cronJobSpec(renewalCheckSchedule(args.renewBefore), renewalJobSpec(args)) },
       after: account.map(({ id }) => id),
     },
   ];
 }
 
 /** A Certificate has the name of the Secret that it fills. */
-function certificateOf({ name, certificate }: KafkaRenewalsArgs["sets"][number]): string {
+function certificateName({ name, certificate }: KafkaRenewalsArgs["sets"][number]): string {
   if (certificate === undefined) throw new Error(`${name}: expected a set of nodes that has a certificate`);
   return certificate.secret;
 }
 
-function rules({ sets }: Pick<KafkaRenewalsArgs, "sets">) {
+function rbacRules({ sets }: Pick<KafkaRenewalsArgs, "sets">) {
   const pods = sets.flatMap(({ name, replicas }) =>
     Array.from({ length: replicas }, (_, ordinal) => `${name}-${ordinal}`),
   );
-  const certificates = sets.map(certificateOf);
+  const certificates = sets.map(certificateName);
   return [
     { apiGroups: ["cert-manager.io"], resources: ["certificates"], resourceNames: certificates, verbs: ["get"] },
     { apiGroups: [""], resources: ["pods"], resourceNames: pods, verbs: ["get"] },
@@ -65,15 +66,15 @@ function rules({ sets }: Pick<KafkaRenewalsArgs, "sets">) {
   ];
 }
 
-function run({ sets, renewBefore, labels, name, brokers, agent }: Omit<KafkaRenewalsArgs, "namespace">) {
-  const wanted = sets.map((set) => ({ name: set.name, replicas: set.replicas, certificate: certificateOf(set) }));
-  const rolls = sets.reduce((time, set) => time + awaitTimes(set).update, 0);
-  const timeout = Math.min(LONGEST, rolls);
-  const pod = agentPod(apiRuntime(agent, name), {
-    ...renewRole.order({ sets: wanted, ...renewalTimes(renewBefore) }, timeout),
+function renewalJobSpec({ sets, renewBefore, labels, name, brokers, agent }: Omit<KafkaRenewalsArgs, "namespace">) {
+  const targets = sets.map((set) => ({ name: set.name, replicas: set.replicas, certificate: certificateName(set) }));
+  const totalRestartMs = sets.reduce((time, set) => time + nodeSetTimeouts(set).update, 0);
+  const timeout = Math.min(MAX_RUN_MS, totalRestartMs);
+  const pod = agentPodSpec(apiOnlyAgentRuntime(agent, name), {
+    ...certificateRestartCommand.withInput({ sets: targets, ...renewalRestartDelays(renewBefore) }, timeout),
     brokers,
     inputs: {},
     apiToken: true,
   });
-  return jobSpec(labels, pod, seconds(timeout + JOB_OVERHEAD_MS));
+  return oneShotJobSpec(labels, pod, toSecondsRoundedUp(timeout + JOB_OVERHEAD_MS));
 }

@@ -1,35 +1,46 @@
 /**
- * What comes after a change of the nodes: a Job that waits until every replica is in sync, spreads partitions onto brokers
- * that have joined, brings leaders back to where they belong and forgets brokers that are gone. Topics wait for it only where
- * their replicas move.
+ * Builds the settle Job, which runs after the Kafka nodes have changed. It waits until all replicas are in sync,
+ * spreads partitions onto new brokers, elects the preferred leaders and unregisters removed brokers. Topic changes wait
+ * for this Job only if they move replicas.
  */
 
 import type * as pulumi from "@pulumi/pulumi";
 import type { VoterEndpoint } from "../../kafka/client/apis.ts";
 import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";
-import { JOB_OVERHEAD_MS, movingTimeout, type Rebalance, throttleOf } from "../shared/jobs/rebalance.ts";
+import {
+  JOB_OVERHEAD_MS,
+  type RebalanceSettings,
+  reassignmentTimeoutMs,
+  throttleBytesPerSecond,
+} from "../shared/jobs/rebalance.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { settleRole } from "./job.ts";
+import { settleCommand } from "./job/index.ts";
 
 export interface KafkaSettleArgs {
   readonly namespace: pulumi.Input<string>;
   readonly labels: Readonly<Record<string, string>>;
-  /** Name of the Job before its hash. */
+  /** The name prefix of the Job. A hash is appended to it. */
   readonly name: string;
-  /** Brokers that there are to be. */
+  /** The desired number of brokers. */
   readonly replicas: number;
-  /** Digest of what makes the nodes' pods: the Job runs when it changes. */
+  /** A digest of everything that defines the Kafka and ZooKeeper pods. The Job runs again when the digest changes. */
   readonly roll: string;
-  readonly rebalance: Rebalance;
-  /** Every broker, `host:port` separated by commas. */
+  readonly rebalance: RebalanceSettings;
+  /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly agent: AgentRuntime;
-  /** Whether the metadata log is to know its voters from now on; default false. */
+  /** Whether to record the voters in the metadata log, which a dynamic quorum requires. Defaults to false. */
   readonly prepareQuorum?: boolean;
-  /** Where voters listen that can join the quorum, see components/brokers/config/voterEndpoints.ts; default: it is static. */
+  /**
+   * The endpoints of the voters of a dynamic quorum (see components/brokers/config/voterEndpoints.ts). Omit it for a
+   * static quorum.
+   */
   readonly voters?: string | undefined;
-  /** The lowest id of the brokers that this change adds. They lose any cordon that Kafka remembers for their ids. Default: none is added. */
+  /**
+   * The lowest id of the brokers that this deployment adds. Any cordon that Kafka remembers for their ids is removed.
+   * Omit it if no broker is added.
+   */
   readonly joinedFrom?: number | undefined;
 }
 
@@ -40,17 +51,17 @@ export const settleObjects = (args: Omit<KafkaSettleArgs, "namespace">): Platfor
     name: args.name,
     agent: args.agent,
     run: {
-      ...settleRole.order(
+      ...settleCommand.withInput(
         {
           replicas: args.replicas,
-          throttle: throttleOf(args.rebalance),
+          throttle: throttleBytesPerSecond(args.rebalance),
           keepFree: args.rebalance.keepFree,
           joinedFrom: args.joinedFrom,
           spread: args.rebalance.onScaleUp === "spread",
           prepareQuorum: args.prepareQuorum ?? false,
           voters: args.voters === undefined ? undefined : parseVoters(args.voters),
         },
-        movingTimeout(args.rebalance),
+        reassignmentTimeoutMs(args.rebalance),
       ),
       brokers: args.brokers,
       inputs: {},

@@ -1,39 +1,42 @@
 /**
- * Growth of the volumes that nodes have already: a Job that asks for more on each claim, with a ServiceAccount that may read
- * and patch these claims and nothing else. It does not wait for the nodes, whose full disks it may be about to mend; claims
- * of nodes that are still to come it waits for.
+ * Builds the Job that expands the nodes' existing volumes. Its ServiceAccount can only read and patch their claims. The
+ * Job does not wait for the nodes to be ready, because it may be about to fix their full disks. It does wait for the
+ * claims of nodes that are being added.
  */
 
 import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
-import { apiAccountObjects, apiRuntime } from "../shared/jobs/apiAccount.ts";
+import { apiOnlyAgentRuntime, serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import type { PodNamespace } from "../shared/podAccount.ts";
-import { type NodeStorage, volumes } from "../shared/statefulSets.ts";
-import { growRole } from "./job.ts";
+import type { PodNamespaceArgs } from "../shared/podAccount.ts";
+import { listVolumeSizes, type NodeStorageSettings } from "../shared/statefulSets.ts";
+import { expandVolumesCommand } from "./job/index.ts";
 
-export interface KafkaVolumesArgs extends PodNamespace {
+export interface KafkaVolumesArgs extends PodNamespaceArgs {
   readonly labels: Readonly<Record<string, string>>;
-  /** Name of the Job before its hash, and of its ServiceAccount and rights. */
+  /** The name prefix of the Job, and the name of its ServiceAccount, Role and RoleBinding. */
   readonly name: string;
-  readonly sets: readonly { readonly name: string; readonly replicas: number; readonly storage: NodeStorage }[];
-  /** Whether this is the first `up` of all: one that fails then does not wait for claims that never come. Default false. */
+  readonly sets: readonly { readonly name: string; readonly replicas: number; readonly storage: NodeStorageSettings }[];
+  /**
+   * True on the first deployment. The Job then does not wait for missing claims, which never appear if the deployment
+   * fails. Defaults to false.
+   */
   readonly isNew?: boolean | undefined;
-  /** Every broker, `host:port` separated by commas. */
+  /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly agent: AgentRuntime;
 }
 
-/** Time for pods to come up and for disks to grow, in milliseconds. */
-const DEADLINE = 1_800_000;
+/** The time allowed for pods to start and for disks to expand. */
+const DEADLINE_MS = 1_800_000;
 
-export function volumesObjects(args: Omit<KafkaVolumesArgs, "namespace">): PlatformObject[] {
+export function volumeExpansionObjects(args: Omit<KafkaVolumesArgs, "namespace">): PlatformObject[] {
   const claims = args.sets.flatMap((set) =>
     Array.from({ length: set.replicas }, (_, ordinal) =>
-      volumes(set.storage).map(([volume, size]) => ({ name: `${volume}-${set.name}-${ordinal}`, size })),
+      listVolumeSizes(set.storage).map(([volume, size]) => ({ name: `${volume}-${set.name}-${ordinal}`, size })),
     ).flat(),
   );
-  const account = apiAccountObjects(args, [
+  const account = serviceAccountWithRoleObjects(args, [
     {
       apiGroups: [""],
       resources: ["persistentvolumeclaims"],
@@ -47,15 +50,15 @@ export function volumesObjects(args: Omit<KafkaVolumesArgs, "namespace">): Platf
       id: "grow",
       labels: args.labels,
       name: args.name,
-      agent: apiRuntime(args.agent, args.name),
+      agent: apiOnlyAgentRuntime(args.agent, args.name),
       run: {
-        ...growRole.order({ claims, isNew: args.isNew ?? false }, DEADLINE - 60_000),
+        ...expandVolumesCommand.withInput({ claims, isNew: args.isNew ?? false }, DEADLINE_MS - 60_000),
         brokers: args.brokers,
         inputs: {},
         apiToken: true,
       },
       subject: null,
-      deadline: DEADLINE,
+      deadline: DEADLINE_MS,
       after: account.map(({ id }) => id),
     }),
   ];

@@ -1,29 +1,32 @@
-/** Avro schemas: whether a text is one, and which fields of a new version do not fit what was written, or is read, by the one before. */
+/** Validates Avro schemas, and finds the fields that make a new version incompatible with the previous one. */
 
 import { createRequire } from "node:module";
 import type * as avsc from "avsc";
-import { messageOf } from "../../kafka/values/words.ts";
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import type { CompatibilityLevel } from "./distributions.ts";
 
-type Library = Pick<typeof avsc, "Type">;
+type AvroLibrary = Pick<typeof avsc, "Type">;
 type RecordType = avsc.types.RecordType;
-/** The library knows the default, and its declarations leave it out. */
+/** The library supports an enum's default, but its type declarations omit it. */
 type EnumType = avsc.types.EnumType & { readonly default?: string };
 
-let library: Library | undefined;
-/** Loaded where there are schemas: most commands never see one. Its files and services, which would come with it, are not needed. */
-const avro = (): Library => (library ??= createRequire(import.meta.url)("avsc/lib/types") as Library);
+let library: AvroLibrary | undefined;
+/**
+ * Loads the library lazily, because most commands never see a schema. It loads only the types module, because the file
+ * and service support is not needed.
+ */
+const loadAvro = (): AvroLibrary => (library ??= createRequire(import.meta.url)("avsc/lib/types") as AvroLibrary);
 
-const parse = (schema: string): avsc.Type => avro().Type.forSchema(JSON.parse(schema) as avsc.Schema);
+const parse = (schema: string): avsc.Type => loadAvro().Type.forSchema(JSON.parse(schema) as avsc.Schema);
 
-/** What is wrong with a text that is to be a schema, and what helps where that is known; undefined where it is one. */
-export function schemaProblem(text: string): { readonly why: string; readonly remedy?: string } | undefined {
+/** Returns why a text is not a valid schema, with a remedy if one is known. Returns undefined for a valid schema. */
+export function findAvroSchemaProblem(text: string): { readonly why: string; readonly remedy?: string } | undefined {
   try {
     parse(text);
     return undefined;
   } catch (error) {
-    const why = messageOf(error);
-    // Without dot and capital it is rather a misspelt `string`.
+    const why = getErrorMessage(error);
+    // A name without a dot or a capital letter is more likely a misspelt primitive type, such as `string`.
     const [, name] = /^undefined type name: (.*[.A-Z].*)$/.exec(why) ?? [];
     if (name === undefined) return { why };
     return {
@@ -33,57 +36,71 @@ export function schemaProblem(text: string): { readonly why: string; readonly re
   }
 }
 
-/** Where two versions of a schema do not go together. */
-export interface Misfit {
-  /** Names of the fields on the way, with dots; empty for the schema itself. */
+/** One incompatibility between two versions of a schema. */
+export interface AvroIncompatibility {
+  /** The dotted path of the field, or an empty string for the schema itself. */
   readonly field: string;
-  /** What is the matter with it, after its name: `is new and has no default`. */
+  /** The problem, phrased to follow the field's name, as in `is new and has no default`. */
   readonly why: string;
-  /** What would let the new version pass; undefined where nothing does but leaving it as it was. */
+  /** How to make the new version compatible. It is undefined if the only fix is to undo the change. */
   readonly remedy?: string;
 }
 
-/** Which of two versions reads what the other one has written. */
+/** Which of the two versions reads what the other has written. */
 interface Direction {
-  /** Whether the new one reads. */
+  /** True if the new version is the reader. */
   readonly back: boolean;
 }
 
 const isRecord = (type: avsc.Type): type is RecordType => type.typeName === "record";
 const isEnum = (type: avsc.Type): type is EnumType => type.typeName === "enum";
 
-function misfits(writer: avsc.Type, reader: avsc.Type, direction: Direction, path: readonly string[] = []): Misfit[] {
+function findIncompatibilities(
+  writer: avsc.Type,
+  reader: avsc.Type,
+  direction: Direction,
+  path: readonly string[] = [],
+): AvroIncompatibility[] {
   try {
     reader.createResolver(writer);
     return [];
   } catch (error) {
     const field = path.join(".");
-    const named = namesApart(writer, reader, direction) ?? symbolsApart(writer, reader, direction);
-    if (named) return [{ field, ...named }];
+    const mismatch = nameMismatch(writer, reader, direction) ?? symbolMismatch(writer, reader, direction);
+    if (mismatch) return [{ field, ...mismatch }];
     const inside =
       isRecord(writer) && isRecord(reader)
-        ? fieldMisfits(writer, reader, direction, path)
-        : partMisfits(writer, reader, direction, path);
-    const why = messageOf(error);
+        ? fieldIncompatibilities(writer, reader, direction, path)
+        : nestedIncompatibilities(writer, reader, direction, path);
+    const why = getErrorMessage(error);
     return inside.length > 0 ? inside : [{ field, why: `does not fit: ${why}` }];
   }
 }
 
-/** Types with another name are others to a reader, unless it knows the former one. */
-function namesApart(writer: avsc.Type, reader: avsc.Type, { back }: Direction): Omit<Misfit, "field"> | undefined {
+/** Detects a renamed type. A reader treats it as a different type unless it has the old name as an alias. */
+function nameMismatch(
+  writer: avsc.Type,
+  reader: avsc.Type,
+  { back }: Direction,
+): Omit<AvroIncompatibility, "field"> | undefined {
   const [before, after] = back ? [writer, reader] : [reader, writer];
-  const [was, is] = [before.name, after.name];
-  if (was === undefined || is === undefined || was === is || before.typeName !== after.typeName) return undefined;
-  if (back && after.aliases?.includes(was)) return undefined;
-  // Without a dot it would be of the new namespace.
-  const alias = was.includes(".") || !is.includes(".") ? was : `.${was}`;
+  const [oldName, newName] = [before.name, after.name];
+  if (oldName === undefined || newName === undefined || oldName === newName || before.typeName !== after.typeName)
+    return undefined;
+  if (back && after.aliases?.includes(oldName)) return undefined;
+  // An alias without a dot would be resolved in the new namespace.
+  const alias = oldName.includes(".") || !newName.includes(".") ? oldName : `.${oldName}`;
   return {
-    why: `is named ${is}, and was ${was}`,
-    remedy: back ? `add "aliases": ["${alias}"] beside its name` : `name it ${was} again, as consumers know it`,
+    why: `is named ${newName}, and was ${oldName}`,
+    remedy: back ? `add "aliases": ["${alias}"] beside its name` : `name it ${oldName} again, as consumers know it`,
   };
 }
 
-function symbolsApart(writer: avsc.Type, reader: avsc.Type, { back }: Direction): Omit<Misfit, "field"> | undefined {
+function symbolMismatch(
+  writer: avsc.Type,
+  reader: avsc.Type,
+  { back }: Direction,
+): Omit<AvroIncompatibility, "field"> | undefined {
   if (!isEnum(writer) || !isEnum(reader)) return undefined;
   const unknown = writer.symbols.filter((symbol) => !reader.symbols.includes(symbol));
   if (unknown.length === 0 || reader.default !== undefined) return undefined;
@@ -100,8 +117,8 @@ function symbolsApart(writer: avsc.Type, reader: avsc.Type, { back }: Direction)
       };
 }
 
-/** Types within a type that has no name: those of a union, and what a list or map holds. */
-function partsOf(type: avsc.Type): readonly avsc.Type[] {
+/** Returns the types inside an unnamed type: the branches of a union, or the element type of an array or map. */
+function nestedTypes(type: avsc.Type): readonly avsc.Type[] {
   const { types, itemsType, valuesType } = type as {
     readonly types?: readonly avsc.Type[];
     readonly itemsType?: avsc.Type;
@@ -110,21 +127,31 @@ function partsOf(type: avsc.Type): readonly avsc.Type[] {
   return types ?? [itemsType, valuesType].filter((part) => part !== undefined);
 }
 
-function partMisfits(writer: avsc.Type, reader: avsc.Type, direction: Direction, path: readonly string[]): Misfit[] {
-  const others = partsOf(reader);
-  return partsOf(writer).flatMap((part) => {
+function nestedIncompatibilities(
+  writer: avsc.Type,
+  reader: avsc.Type,
+  direction: Direction,
+  path: readonly string[],
+): AvroIncompatibility[] {
+  const others = nestedTypes(reader);
+  return nestedTypes(writer).flatMap((part) => {
     const alike = others.filter(({ typeName }) => typeName === part.typeName);
     const [other] = alike;
-    return other === undefined || alike.length > 1 ? [] : misfits(part, other, direction, path);
+    return other === undefined || alike.length > 1 ? [] : findIncompatibilities(part, other, direction, path);
   });
 }
 
-function fieldMisfits(writer: RecordType, reader: RecordType, direction: Direction, path: readonly string[]): Misfit[] {
-  return reader.fields.flatMap((field): Misfit[] => {
-    const at = [...path, field.name];
-    const name = at.join(".");
+function fieldIncompatibilities(
+  writer: RecordType,
+  reader: RecordType,
+  direction: Direction,
+  path: readonly string[],
+): AvroIncompatibility[] {
+  return reader.fields.flatMap((field): AvroIncompatibility[] => {
+    const fieldPath = [...path, field.name];
+    const name = fieldPath.join(".");
     const written = writer.fields.find(({ name }) => name === field.name || field.aliases.includes(name));
-    if (written) return misfits(written.type, field.type, direction, at);
+    if (written) return findIncompatibilities(written.type, field.type, direction, fieldPath);
     if (field.defaultValue() !== undefined) return [];
     return direction.back
       ? [{ field: name, why: "is new and has no default", remedy: `give ${name} a default` }]
@@ -132,12 +159,16 @@ function fieldMisfits(writer: RecordType, reader: RecordType, direction: Directi
   });
 }
 
-/** What keeps a schema from following another one, both of them valid. */
-export function incompatibilities(before: string, after: string, level: CompatibilityLevel): Misfit[] {
+/** Returns the reasons why one schema cannot follow another at a compatibility level. Both schemas must be valid. */
+export function findAvroIncompatibilities(
+  before: string,
+  after: string,
+  level: CompatibilityLevel,
+): AvroIncompatibility[] {
   const [old, next] = [parse(before), parse(after)];
   const [kind] = level.split("_");
   return [
-    ...(kind === "BACKWARD" || kind === "FULL" ? misfits(old, next, { back: true }) : []),
-    ...(kind === "FORWARD" || kind === "FULL" ? misfits(next, old, { back: false }) : []),
+    ...(kind === "BACKWARD" || kind === "FULL" ? findIncompatibilities(old, next, { back: true }) : []),
+    ...(kind === "FORWARD" || kind === "FULL" ? findIncompatibilities(next, old, { back: false }) : []),
   ];
 }

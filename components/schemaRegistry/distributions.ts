@@ -1,17 +1,17 @@
 /**
- * The two registries that a stack may have, both with Confluent's API: where they keep schemas, what they may do on the brokers, and by
- * which variables they are set up.
+ * The two schema registries that a stack can run, both of which serve Confluent's API. This file defines their topics,
+ * their ACLs and the environment variables that configure them.
  */
 
 import type { Acl } from "../../kafka/access/acl.ts";
-import { may } from "../../kafka/access/acl.ts";
-import { MECHANISM } from "../../kafka/access/loginProperties.ts";
+import { allowAcls } from "../../kafka/access/acl.ts";
+import { SCRAM_MECHANISM } from "../../kafka/access/loginProperties.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { TLS_FILES } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
-import { requireVersion } from "../../kafka/versions.ts";
-import { stateTopic } from "../connect/config/workers.ts";
-import type { RegistryKind } from "../shared/services.ts";
+import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { stateTopicSpec } from "../connect/config/workers.ts";
+import type { SchemaRegistryKind } from "../shared/services.ts";
 
 export const COMPATIBILITY_LEVELS = [
   "BACKWARD",
@@ -24,72 +24,81 @@ export const COMPATIBILITY_LEVELS = [
 ] as const;
 export type CompatibilityLevel = (typeof COMPATIBILITY_LEVELS)[number];
 
-/** Ports beside the one that clients use, which is the proxy's. */
-export const REGISTRY_PORTS = {
-  /** The registry's own: only the proxy connects, and with Confluent's the other replicas. */
+/** The ports other than the client port, which belongs to the proxy. */
+export const SCHEMA_REGISTRY_PORTS = {
+  /** The registry's own port. Only the proxy connects to it, and with Confluent's registry so do the other replicas. */
   own: 8082,
-  /** Health and metrics, with Apicurio's. */
+  /** Apicurio's port for health checks and metrics. */
   management: 9000,
 } as const;
 
-/** Name of the consumer groups of the registry, or how they begin. */
-const GROUP = "schema-registry";
+/** The name, or the name prefix, of the registry's consumer groups. */
+const CONSUMER_GROUP = "schema-registry";
 
-export interface RegistryFacts {
-  /** Image that goes with a release of Kafka. */
+export interface RegistryDistribution {
+  /** Returns the image that matches a Kafka version. */
   readonly image: (kafka: string) => string;
-  /** Path below which it has Confluent's API. */
+  /** The path under which the registry serves Confluent's API. */
   readonly prefix: string;
   readonly topics: (replication: Replication) => TopicSpec[];
+  /** The ACLs of the registry's Kafka user. */
   readonly rights: readonly Acl[];
 }
-type Replication = Parameters<typeof stateTopic>[2];
+type Replication = Parameters<typeof stateTopicSpec>[2];
 
-/** Apicurio refuses to start over a topic that may lose records, and compacts nothing. */
-const journal = (name: string, replication: Replication): TopicSpec => {
-  const topic = stateTopic(name, 1, replication);
-  const kept = { "cleanup.policy": "delete", "retention.ms": "-1", "retention.bytes": "-1" };
-  return { ...topic, config: { ...topic.config, ...kept } };
+/**
+ * Returns an Apicurio topic. Apicurio does not start on a topic that may lose records, and it does not use compaction.
+ */
+const journalTopic = (name: string, replication: Replication): TopicSpec => {
+  const topic = stateTopicSpec(name, 1, replication);
+  const keepForever = { "cleanup.policy": "delete", "retention.ms": "-1", "retention.bytes": "-1" };
+  return { ...topic, config: { ...topic.config, ...keepForever } };
 };
 
 const APICURIO_TOPICS = ["kafkasql-journal", "kafkasql-snapshots", "registry-events"] as const;
 const CONFLUENT_TOPIC = "_schemas";
-/** Where registries of either kind keep their schemas: two that write to one of them spoil both. */
-export const REGISTRY_TOPICS: readonly string[] = [CONFLUENT_TOPIC, ...APICURIO_TOPICS];
+/**
+ * The topics in which either kind of registry stores its schemas. Two registries that write to the same topic corrupt
+ * each other.
+ */
+export const SCHEMA_REGISTRY_TOPICS: readonly string[] = [CONFLUENT_TOPIC, ...APICURIO_TOPICS];
 
-export const REGISTRY_FACTS: Readonly<Record<RegistryKind, RegistryFacts>> = {
+export const REGISTRY_DISTRIBUTIONS: Readonly<Record<SchemaRegistryKind, RegistryDistribution>> = {
   apicurio: {
     image: () => "docker.io/apicurio/apicurio-registry:3.3.3",
     prefix: "/apis/ccompat/v7",
-    topics: (replication) => APICURIO_TOPICS.map((name) => journal(name, replication)),
+    topics: (replication) => APICURIO_TOPICS.map((name) => journalTopic(name, replication)),
     rights: [
-      ...APICURIO_TOPICS.flatMap((name) => may(["Read", "Write", "DescribeConfigs"], "topic", name)),
-      // Each start reads all of the journal, as a group of its own.
-      ...may(["Read"], "group", `${GROUP}-`, "prefixed"),
+      ...APICURIO_TOPICS.flatMap((name) => allowAcls(["Read", "Write", "DescribeConfigs"], "topic", name)),
+      // Each start reads the whole journal with a new consumer group.
+      ...allowAcls(["Read"], "group", `${CONSUMER_GROUP}-`, "prefixed"),
     ],
   },
   confluent: {
-    image: (kafka) => `docker.io/confluentinc/cp-schema-registry:${requireVersion(kafka).confluentPlatform}.0`,
+    image: (kafka) => `docker.io/confluentinc/cp-schema-registry:${requireKafkaVersionInfo(kafka).confluentPlatform}.0`,
     prefix: "",
-    topics: (replication) => [stateTopic(CONFLUENT_TOPIC, 1, replication)],
-    rights: [...may(["Read", "Write", "DescribeConfigs"], "topic", CONFLUENT_TOPIC), ...may(["Read"], "group", GROUP)],
+    topics: (replication) => [stateTopicSpec(CONFLUENT_TOPIC, 1, replication)],
+    rights: [
+      ...allowAcls(["Read", "Write", "DescribeConfigs"], "topic", CONFLUENT_TOPIC),
+      ...allowAcls(["Read"], "group", CONSUMER_GROUP),
+    ],
   },
 };
 
-export interface RegistryInput {
-  /** Every broker, `host:port` separated by commas. */
+export interface RegistryEnvInput {
+  /** All brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly protocol: SecurityProtocol;
   readonly compatibility: CompatibilityLevel;
-  /** Folder with the authority's certificate, where connections are encrypted by one that the stack has. */
+  /** The folder with the CA certificate, if connections are encrypted with the stack's CA. */
   readonly trusted: string | undefined;
 }
 
-/** Kafka's own client settings: key → value. */
-function clientSettings({ protocol, trusted }: RegistryInput): Record<string, string> {
+/** Returns the standard Kafka client settings for the connection. */
+function clientSettings({ protocol, trusted }: RegistryEnvInput): Record<string, string> {
   return {
     "security.protocol": protocol,
-    ...(protocol.startsWith("SASL_") ? { "sasl.mechanism": MECHANISM } : {}),
+    ...(protocol.startsWith("SASL_") ? { "sasl.mechanism": SCRAM_MECHANISM } : {}),
     ...(protocol.endsWith("SSL")
       ? {
           "ssl.endpoint.identification.algorithm": "https",
@@ -101,57 +110,58 @@ function clientSettings({ protocol, trusted }: RegistryInput): Record<string, st
   };
 }
 
-const variable = (prefix: string, key: string): string => `${prefix}_${key.replaceAll(/[.-]/g, "_").toUpperCase()}`;
-const prefixed = (prefix: string, settings: Readonly<Record<string, string>>): Record<string, string> =>
-  Object.fromEntries(Object.entries(settings).map(([key, value]) => [variable(prefix, key), value]));
+const toVariableName = (prefix: string, key: string): string =>
+  `${prefix}_${key.replaceAll(/[.-]/g, "_").toUpperCase()}`;
+const toVariables = (prefix: string, settings: Readonly<Record<string, string>>): Record<string, string> =>
+  Object.fromEntries(Object.entries(settings).map(([key, value]) => [toVariableName(prefix, key), value]));
 
-/** Variables by which a registry is set up, but for its login. */
-export function registryVariables(kind: RegistryKind, input: RegistryInput): Record<string, string> {
+/** Returns the environment variables that configure a registry, except for its credentials. */
+export function registryEnvVariables(kind: SchemaRegistryKind, input: RegistryEnvInput): Record<string, string> {
   if (kind === "apicurio") {
     return {
-      ...prefixed("APICURIO", {
+      ...toVariables("APICURIO", {
         "storage.kind": "kafkasql",
         "kafkasql.bootstrap.servers": input.brokers,
         "kafkasql.topic.auto-create": "false",
-        "kafkasql.consumer.group-prefix": `${GROUP}-`,
-        // It waits for as long several times at its start.
+        "kafkasql.consumer.group-prefix": `${CONSUMER_GROUP}-`,
+        // Apicurio waits for this timeout several times during startup.
         "kafkasql.consumer.poll.timeout": "1000",
-        // They are files of a pod, which go with it.
+        // Snapshots are files in the pod, so they would be lost with it.
         "kafkasql.snapshot.every.seconds": "off",
         "rules.global.compatibility": input.compatibility,
         "ccompat.max-subjects": "100000",
-        // Schemas of a backup come in at once, some files each.
+        // A backup's schemas are imported all at once, with several files per schema.
         "import.zip.max-entry-count": "1000000",
         "import.zip.max-total-size": String(2 ** 30),
       }),
-      ...prefixed("APICURIO_KAFKA_COMMON", clientSettings(input)),
-      // Behind the proxy of its pod.
+      ...toVariables("APICURIO_KAFKA_COMMON", clientSettings(input)),
+      // Listen on loopback only, behind the pod's proxy.
       QUARKUS_HTTP_HOST: "127.0.0.1",
-      QUARKUS_HTTP_PORT: String(REGISTRY_PORTS.own),
+      QUARKUS_HTTP_PORT: String(SCHEMA_REGISTRY_PORTS.own),
       QUARKUS_HTTP_ACCESS_LOG_ENABLED: "false",
-      // At each start every client tells all of its settings.
+      // Otherwise every Kafka client logs all of its settings at each start.
       QUARKUS_LOG_CATEGORY__ORG_APACHE_KAFKA__LEVEL: "WARN",
-      QUARKUS_MANAGEMENT_PORT: String(REGISTRY_PORTS.management),
+      QUARKUS_MANAGEMENT_PORT: String(SCHEMA_REGISTRY_PORTS.management),
     };
   }
-  // It takes those brokers alone whose protocol is the stated one.
+  // Confluent's registry only uses the brokers whose protocol matches the configured one.
   const brokers = input.brokers.split(",").map((broker) => `${input.protocol}://${broker}`);
-  return prefixed("SCHEMA_REGISTRY", {
-    listeners: `http://0.0.0.0:${REGISTRY_PORTS.own}`,
-    "schema.registry.group.id": GROUP,
+  return toVariables("SCHEMA_REGISTRY", {
+    listeners: `http://0.0.0.0:${SCHEMA_REGISTRY_PORTS.own}`,
+    "schema.registry.group.id": CONSUMER_GROUP,
     "schema.compatibility.level": input.compatibility,
     "leader.election.sticky": "true",
     "kafkastore.topic": CONFLUENT_TOPIC,
-    "kafkastore.group.id": GROUP,
+    "kafkastore.group.id": CONSUMER_GROUP,
     "kafkastore.bootstrap.servers": brokers.join(","),
-    // Its default of half a second is too short for brokers that roll.
+    // The default of half a second is too short during a rolling restart of the brokers.
     "kafkastore.timeout.ms": "10000",
     ...Object.fromEntries(Object.entries(clientSettings(input)).map(([key, value]) => [`kafkastore.${key}`, value])),
   });
 }
 
-/** Variable that takes the line by which a registry logs in. */
-export const LOGIN_VARIABLE: Readonly<Record<RegistryKind, string>> = {
+/** The environment variable that holds the JAAS config with which a registry authenticates. */
+export const REGISTRY_JAAS_VARIABLE: Readonly<Record<SchemaRegistryKind, string>> = {
   apicurio: "APICURIO_KAFKA_COMMON_SASL_JAAS_CONFIG",
   confluent: "SCHEMA_REGISTRY_KAFKASTORE_SASL_JAAS_CONFIG",
 };

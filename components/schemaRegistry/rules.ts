@@ -1,27 +1,27 @@
-/** Rules of declared schemas. */
+/** The rules that check the declared schemas. */
 
-import { nearest } from "../../kafka/values/nearest.ts";
-import type { PartRule } from "../shared/part.ts";
-import { ERROR, WARNING } from "../shared/rule.ts";
-import { schemaProblem } from "./avro.ts";
-import type { RegistryStack } from "./settings.ts";
+import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
+import { findAvroSchemaProblem } from "./avro.ts";
+import type { SchemaRegistrySettingsView } from "./settings.ts";
 
-const pathOf = (subject: string): string =>
+const schemaKeyPath = (subject: string): string =>
   `schemaRegistry.schemas${/^[A-Za-z_][\w-]*$/.test(subject) ? `.${subject}` : `[${JSON.stringify(subject)}]`}`;
 
-export const RULES: readonly PartRule<RegistryStack>[] = [
+export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySettingsView>[] = [
   {
     id: "schema-unreadable",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Each declared schema is valid Avro, in JSON.",
     check: ({ schemaRegistry: { enabled, schemas } }) =>
       Object.entries(schemas).flatMap(([subject, schema]) => {
-        const problem = enabled ? schemaProblem(schema) : undefined;
+        const problem = enabled ? findAvroSchemaProblem(schema) : undefined;
         if (problem === undefined) return [];
         return [
           {
-            path: pathOf(subject),
+            path: schemaKeyPath(subject),
             found: schema.length > 60 ? `${schema.slice(0, 60)}…` : schema,
             expected: `an Avro schema, or the path of its file from the folder of Pulumi.yaml: ${problem.why}`,
             remedy:
@@ -33,7 +33,7 @@ export const RULES: readonly PartRule<RegistryStack>[] = [
   },
   {
     id: "schema-without-topic",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "The subject of a declared schema names a declared topic, as producers look for <topic>-value and <topic>-key.",
@@ -42,10 +42,10 @@ export const RULES: readonly PartRule<RegistryStack>[] = [
       return Object.keys(schemas).flatMap((subject) => {
         const topic = /^(.+)-(?:key|value)$/.exec(subject)?.[1];
         if (!enabled || topic === undefined || names.includes(topic)) return [];
-        const [guess] = nearest(topic, names);
+        const [guess] = suggestSimilarWords(topic, names);
         return [
           {
-            path: pathOf(subject),
+            path: schemaKeyPath(subject),
             found: `${topic}, which is no declared topic`,
             expected: "the name of a topic and -value or -key",
             remedy:

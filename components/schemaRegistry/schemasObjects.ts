@@ -1,59 +1,63 @@
-/** The schemas: a Job registers the declared ones whenever one changes, and a CronJob says what somebody else has changed. */
+/**
+ * The objects that manage the declared schemas. A Job registers them whenever one changes, and a CronJob reports
+ * changes that others have made.
+ */
 
-import { BACKUP_USER, backupNames } from "../backup/part.ts";
-import { bucketAccess, bucketOf } from "../backup/place.ts";
+import { backupBucketAccess, backupBucketName } from "../backup/bucketAccess.ts";
+import { BACKUP_USER, backupObjectNames } from "../backup/part.ts";
 import { shortDigest } from "../shared/digest.ts";
-import { type AgentRun, agentPod } from "../shared/jobs/agentPod.ts";
-import { agentJobObject, jobSpec } from "../shared/jobs/contentJob.ts";
+import { type AgentInvocation, agentPodSpec } from "../shared/jobs/agentPod.ts";
+import { agentJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import type { PartInput } from "../shared/part.ts";
-import { REGISTRY_KEY, serviceUrl } from "../shared/services.ts";
-import { schemasRole } from "./job.ts";
-import { hasBackups, type RegistryStack, SCHEMAS } from "./part.ts";
+import type { ComponentContext } from "../shared/part.ts";
+import { REGISTRY_KEY_SECRET, serviceUrl } from "../shared/services.ts";
+import { reconcileSchemasCommand } from "./job/index.ts";
+import { areSchemasBackedUp, SCHEMAS_CONFIG_MAP, type SchemaRegistrySettingsView } from "./part.ts";
 
-const FILE = "schemas.json";
-const INPUTS = "/etc/kafka-platform/schemas";
+const SCHEMAS_FILE = "schemas.json";
+const SCHEMAS_FOLDER = "/etc/kafka-platform/schemas";
 const KEY_FOLDER = "/run/secrets/kafka-platform/key";
 const DEADLINE_SECONDS = 600;
 
-export function schemasObjects(context: PartInput<RegistryStack>): PlatformObject[] {
+export function schemasJobObjects(context: ComponentContext<SchemaRegistrySettingsView>): PlatformObject[] {
   const { stack, agent, brokers } = context;
   const { schemas, applicationsRegister, distribution } = stack.schemaRegistry;
   const { schedule } = stack.topics.drift;
   const labels = context.labels("kafka-agent");
-  const data = { [FILE]: `${JSON.stringify(schemas, null, 2)}\n` };
-  const order = {
-    schemas: `${INPUTS}/${FILE}`,
+  const data = { [SCHEMAS_FILE]: `${JSON.stringify(schemas, null, 2)}\n` };
+  const input = {
+    schemas: `${SCHEMAS_FOLDER}/${SCHEMAS_FILE}`,
     url: serviceUrl("schemaRegistry", stack.namespace),
     kind: distribution,
     alone: !applicationsRegister,
     key: applicationsRegister ? undefined : `${KEY_FOLDER}/key`,
   };
-  const run = (check: boolean): AgentRun => ({
-    ...schemasRole.order({ ...order, check }, (DEADLINE_SECONDS - 60) * 1000),
+  const run = (check: boolean): AgentInvocation => ({
+    ...reconcileSchemasCommand.withInput({ ...input, check }, (DEADLINE_SECONDS - 60) * 1000),
     brokers,
-    inputs: { [INPUTS]: [SCHEMAS] },
-    ...(applicationsRegister ? {} : { secrets: { [KEY_FOLDER]: REGISTRY_KEY } }),
+    inputs: { [SCHEMAS_FOLDER]: [SCHEMAS_CONFIG_MAP] },
+    ...(applicationsRegister ? {} : { secrets: { [KEY_FOLDER]: REGISTRY_KEY_SECRET } }),
   });
-  const isBackedUp = hasBackups(stack);
-  const asBackup = {
+  const isBackedUp = areSchemasBackedUp(stack);
+  const backupAgent = {
     ...agent,
     login: context.login(BACKUP_USER),
-    // AWS lends keys to this account alone.
-    ...(stack.backup.secret === null ? { serviceAccount: backupNames(stack.names.brokers).backup } : {}),
+    // Only this ServiceAccount can assume the IAM role.
+    ...(stack.backup.secret === null ? { serviceAccount: backupObjectNames(stack.names.brokers).backup } : {}),
   };
   return [
-    { kind: "ConfigMap", id: "files", name: SCHEMAS, labels, body: { data } },
+    { kind: "ConfigMap", id: "files", name: SCHEMAS_CONFIG_MAP, labels, body: { data } },
     agentJobObject({
       id: "register",
       labels,
-      name: SCHEMAS,
+      name: SCHEMAS_CONFIG_MAP,
       after: ["files"],
-      agent: isBackedUp ? asBackup : agent,
-      // A new registry begins with the schemas of the newest backup, and what is registered goes into one at once.
-      run: isBackedUp ? { ...run(false), ...bucketAccess(stack, bucketOf(stack)) } : run(false),
-      // Another registry begins without any.
+      agent: isBackedUp ? backupAgent : agent,
+      // With backups, a new registry is seeded from the newest backup, and newly registered schemas are backed up at
+      // once.
+      run: isBackedUp ? { ...run(false), ...backupBucketAccess(stack, backupBucketName(stack)) } : run(false),
+      // Run again when the distribution changes, because the other registry starts without any schemas.
       subject: [shortDigest(data), distribution],
       deadline: DEADLINE_SECONDS * 1000,
     }),
@@ -62,9 +66,11 @@ export function schemasObjects(context: PartInput<RegistryStack>): PlatformObjec
           {
             kind: "CronJob" as const,
             id: "drift" as const,
-            name: `${SCHEMAS}-drift`,
+            name: `${SCHEMAS_CONFIG_MAP}-drift`,
             labels,
-            body: { spec: cronJobSpec(schedule, jobSpec(labels, agentPod(agent, run(true)), DEADLINE_SECONDS)) },
+            body: {
+              spec: cronJobSpec(schedule, oneShotJobSpec(labels, agentPodSpec(agent, run(true)), DEADLINE_SECONDS)),
+            },
             after: ["register"],
           },
         ]

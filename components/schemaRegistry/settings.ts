@@ -1,25 +1,25 @@
-/** The part of the schema that describes the schema registry. */
+/** The `schemaRegistry` settings. */
 
 import * as z from "zod";
 import type { BackupSettings } from "../backup/settings.ts";
-import type { PartStack } from "../shared/part.ts";
-import type { StatedResources } from "../shared/pod.ts";
-import { REGISTRIES } from "../shared/services.ts";
-import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
-import { count, image, resources } from "../shared/settings/values.ts";
+import type { BaseSettings } from "../shared/part.ts";
+import type { ResourceSettings } from "../shared/pod.ts";
+import { SCHEMA_REGISTRY_KINDS } from "../shared/services.ts";
+import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
+import { countSchema, imageSchema, resourcesSchema } from "../shared/settings/values.ts";
 import { COMPATIBILITY_LEVELS } from "./distributions.ts";
 
-export const schemaRegistrySettings = section({
+export const schemaRegistrySettings = defineSettingsSection({
   key: "schemaRegistry",
   description: "Schema Registry",
-  schema: switchable({
-    distribution: z.enum(REGISTRIES).meta({
+  schema: schemaWithEnabledFlag({
+    distribution: z.enum(SCHEMA_REGISTRY_KINDS).meta({
       description:
         "Which registry runs; both have Confluent's API at the same names and ports. Confluent's has a licence of its own",
     }),
-    image: image.nullable().meta({ description: "Its image; null for the distribution's own" }),
-    replicas: count.optional().meta({ description: "Pods; default 2, or 1 with one broker" }),
-    resources,
+    image: imageSchema.nullable().meta({ description: "Its image; null for the distribution's own" }),
+    replicas: countSchema.optional().meta({ description: "Pods; default 2, or 1 with one broker" }),
+    resources: resourcesSchema,
     compatibility: z
       .enum(COMPATIBILITY_LEVELS)
       .meta({ description: "Compatibility level that a new version of a schema must meet" }),
@@ -33,7 +33,7 @@ export const schemaRegistrySettings = section({
           .union([z.string().min(1), z.record(z.string(), z.unknown())], {
             error: "expected a schema, or the path of its file",
           })
-          .transform((said) => (typeof said === "string" ? said : JSON.stringify(said))),
+          .transform((schema) => (typeof schema === "string" ? schema : JSON.stringify(schema))),
       )
       .meta({
         description:
@@ -47,7 +47,7 @@ export const schemaRegistrySettings = section({
       )
       .meta({ description: "Further names of its Service" }),
   }),
-  // Sizes of the preset voicecore, the only one that states any.
+  // The sizes come from the voicecore preset, which is the only preset that specifies any.
   defaults: {
     enabled: false,
     distribution: "apicurio",
@@ -58,15 +58,15 @@ export const schemaRegistrySettings = section({
     schemas: {},
     aliases: [],
   },
-  resolve: (own, { kafka }) => ({ ...own, replicas: own.replicas ?? (kafka.replicas === 1 ? 1 : 2) }),
+  resolve: (settings, { kafka }) => ({ ...settings, replicas: settings.replicas ?? (kafka.replicas === 1 ? 1 : 2) }),
 });
 
-export type RegistrySettings = SettingsOf<typeof schemaRegistrySettings>;
+export type SchemaRegistrySettings = SectionSettings<typeof schemaRegistrySettings>;
 
-export interface RegistryStack extends PartStack {
+export interface SchemaRegistrySettingsView extends BaseSettings {
   readonly backup: BackupSettings;
   readonly environment: string;
-  readonly agent: PartStack["agent"] & { readonly sidecarResources: StatedResources };
-  readonly schemaRegistry: RegistrySettings;
-  readonly topics: PartStack["topics"] & { readonly drift: { readonly schedule: string | null } };
+  readonly agent: BaseSettings["agent"] & { readonly sidecarResources: ResourceSettings };
+  readonly schemaRegistry: SchemaRegistrySettings;
+  readonly topics: BaseSettings["topics"] & { readonly drift: { readonly schedule: string | null } };
 }

@@ -1,36 +1,46 @@
-/** What an alert is made of. Its defaults stand beside it; a stack changes them by `monitoring.alerts`. */
+/**
+ * The types for defining alerts. Each definition holds its own defaults, which a stack can override in
+ * `monitoring.alerts`.
+ */
 
 export const ALERT_SEVERITIES = ["critical", "warning", "info"] as const;
 export type AlertSeverity = (typeof ALERT_SEVERITIES)[number];
 
-/** What a query is written with. */
-export interface Query<Stack = unknown> {
-  /** A metric of this stack alone, with further matchers: `kafka_brokers{namespace="kafka"}`. */
+/** The helpers and settings that an alert uses to build its PromQL expression. */
+export interface AlertQueryContext<View = unknown> {
+  /**
+   * Returns a selector for a metric that matches only this stack, plus any extra matchers:
+   * `kafka_brokers{namespace="kafka"}`.
+   */
   readonly of: (metric: string, ...matchers: readonly string[]) => string;
-  /** Seconds over which rates are taken: some scrapes, however far apart they are. */
+  /** The window for rates, in seconds. It always spans several scrapes, whatever the scrape interval is. */
   readonly range: number;
-  readonly stack: Stack;
+  readonly stack: View;
 }
 
-export interface Alert<Stack> {
-  /** What is wrong, with the labels of `expr` as Prometheus fills them in. */
+export interface AlertDefinition<View> {
+  /** Describes the problem. It may refer to labels of `expr`, which Prometheus fills in. */
   readonly summary: string;
-  /** Page and heading, relative to docs/runbooks. */
+  /** The runbook's page and heading, relative to docs/runbooks. */
   readonly runbook: string;
-  readonly threshold: number | ((stack: Stack) => number);
-  /** What the threshold counts, such as `percent`. */
+  readonly threshold: number | ((stack: View) => number);
+  /** The unit of the threshold, such as `percent`. */
   readonly unit: string;
-  /** Whether it fires below the threshold. Default: above it. */
+  /** Whether the alert fires below the threshold. By default it fires above it. */
   readonly below?: true;
   readonly for: string;
   readonly severity: AlertSeverity;
-  /** Whether a stack has what this is about. Default: each that has the alert's component. */
-  readonly when?: (stack: Stack) => boolean;
-  readonly expr: (query: Query<Stack>, threshold: number) => string;
+  /** Whether the alert applies to a stack. By default it applies to every stack that has the alert's component. */
+  readonly when?: (stack: View) => boolean;
+  readonly expr: (query: AlertQueryContext<View>, threshold: number) => string;
 }
 
-/** Running pods of an app. None is a number too, for Prometheus finds no series then. */
-export const running = ({ of }: Query, app: string): string => `(count(${of("up", `job="${app}"`)} == 1) or vector(0))`;
+/**
+ * Returns PromQL that counts an app's running pods. It falls back to 0, because Prometheus finds no series if no pod
+ * runs.
+ */
+export const runningPodsQuery = ({ of }: AlertQueryContext, app: string): string =>
+  `(count(${of("up", `job="${app}"`)} == 1) or vector(0))`;
 
-/** A recorded series: 1 for each job of which a pod has ever answered a scrape. */
-export const ANSWERED = "kafka_job_answered";
+/** The name of a recorded series that is 1 for each job in which at least one pod has ever answered a scrape. */
+export const JOB_EVER_SCRAPED_METRIC = "kafka_job_answered";

@@ -1,31 +1,35 @@
 /**
- * What an authorizer decided, as far as somebody asks for it later: every denial, and what was allowed that changes
- * topics, users, rights, quotas or groups. The rest of what it allows is a line for each request of each client.
+ * Configures the audit log, which records every denied request and every allowed change to topics, users, ACLs, quotas
+ * or groups. Other allowed requests are filtered out, because they would add a line for every client request.
  *
- * Brokers need it as controllers do: these see changes of topics, users and rights, but whoever deletes records or groups
- * asks a broker alone. It costs a broker some 2 µs for each decision, most of them in Kafka, which writes the line before
- * a filter can drop it.
+ * Both brokers and controllers need the audit log. Controllers see changes to topics, users and ACLs, but requests to
+ * delete records or groups only reach a broker. Each decision costs a broker about 2 µs, mostly because Kafka builds
+ * the line before a filter can drop it.
  */
 
-export const AUDIT = {
-  /** Logger of both authorizers: denials at INFO, what is allowed at DEBUG. */
+export const AUDIT_LOG = {
+  /** The logger that both authorizers use. They log denied requests at INFO and allowed requests at DEBUG. */
   logger: "kafka.authorizer.logger",
   id: "audit",
 } as const;
 
-/** How the names of such operations begin, so that ALTER is ALTER_CONFIGS too. */
-const CHANGES = ["CREATE", "DELETE", "ALTER"] as const;
+/** The name prefixes of the operations that change something. For example, ALTER also matches ALTER_CONFIGS. */
+const MUTATING_OPERATIONS = ["CREATE", "DELETE", "ALTER"] as const;
 const DENIED = "Denied";
-const allowed = (operation: string) => `Allowed operation = ${operation}`;
-/** As the authorizer for ZooKeeper spells it. */
-const allowedOnZookeeper = (operation: string) =>
+const allowedMessage = (operation: string) => `Allowed operation = ${operation}`;
+/** The text of `allowedMessage`, capitalized as the ZooKeeper authorizer logs it. */
+const zookeeperAllowedMessage = (operation: string) =>
   `Allowed Operation = ${operation.charAt(0)}${operation.slice(1).toLowerCase()}`;
 
 const FILTERS = {
   log4j: () => {
-    const decisions = [DENIED, ...CHANGES.map(allowed), ...CHANGES.map(allowedOnZookeeper)];
-    // They are asked in the order of their names as text.
-    const key = (index: number) => `log4j.appender.${AUDIT.id}.filter.${String(index + 1).padStart(2, "0")}`;
+    const decisions = [
+      DENIED,
+      ...MUTATING_OPERATIONS.map(allowedMessage),
+      ...MUTATING_OPERATIONS.map(zookeeperAllowedMessage),
+    ];
+    // Log4j applies filters in the alphabetical order of their names, so the numbers are zero-padded.
+    const key = (index: number) => `log4j.appender.${AUDIT_LOG.id}.filter.${String(index + 1).padStart(2, "0")}`;
     return [
       ...decisions.flatMap((decision, index) => [
         `${key(index)}=org.apache.log4j.varia.StringMatchFilter`,
@@ -35,10 +39,10 @@ const FILTERS = {
     ];
   },
   log4j2: () => {
-    const key = `appender.${AUDIT.id}.filter.decision`;
-    // It gives up at the first "is" that is followed by something else, as searching the rest would double the cost. Line
-    // breaks count as letters: a name with one must not hide the attempt that it was used for.
-    const decisions = [DENIED, ...CHANGES.map(allowed)].join("|");
+    const key = `appender.${AUDIT_LOG.id}.filter.decision`;
+    // The pattern stops at the first "is" that is not followed by a match, because searching the rest would double the
+    // cost. It also matches line breaks, so that a client cannot hide an attempt by putting a line break in a name.
+    const decisions = [DENIED, ...MUTATING_OPERATIONS.map(allowedMessage)].join("|");
     return [
       `${key}.type=RegexFilter`,
       `${key}.regex=(?s)Principal = [^ ]*+(?: (?!is )[^ ]*+)*+ is (?:${decisions}).*`,
@@ -48,9 +52,12 @@ const FILTERS = {
   },
 } as const;
 
-/** Lines that leave nothing else to the appender. */
-export const auditFilter = (format: keyof typeof FILTERS): string[] => FILTERS[format]();
+/** Returns the log4j properties that make the audit appender drop everything except denials and changes. */
+export const auditFilterLines = (format: keyof typeof FILTERS): string[] => FILTERS[format]();
 
-/** Clients choose the names that they ask for: what follows a line break in one must not look like another decision. */
-export const auditPattern = (format: keyof typeof FILTERS, pattern: string): string =>
+/**
+ * Returns a layout pattern that escapes line breaks (log4j 2 only). Clients choose resource names, so an unescaped line
+ * break would let them forge a log entry.
+ */
+export const auditLogPattern = (format: keyof typeof FILTERS, pattern: string): string =>
   format === "log4j2" ? pattern.replace("%m", "%enc{%m}{CRLF}") : pattern;

@@ -1,32 +1,42 @@
-/** How long nodes may take to come and go, and how many of them may be away at once. Times in milliseconds. */
+/**
+ * Defines how long Kafka nodes may take to start and stop, and how many may be down at once. All times are in
+ * milliseconds.
+ */
 
-import { majority } from "../../kafka/quorum.ts";
-import { HOUR, SECOND } from "../../kafka/values/units.ts";
+import { majoritySize } from "../../kafka/quorum.ts";
+import { HOUR_MS, SECOND_MS } from "../../kafka/values/units.ts";
 
-export type NodeKind = "ensemble" | "broker";
+export type NodeSetKind = "ensemble" | "broker";
 
-/** Ready in this time on empty volumes: the register's budgets, by kind. */
-export const READY_BUDGET: Readonly<Record<NodeKind, number>> = { ensemble: 180 * SECOND, broker: 300 * SECOND };
-/** Longest wait of one `up`; a roll that takes longer goes on by itself and the next `up` finds where it is. */
-const longestAwait = (replicas: number): number => Math.max(4, replicas / 3) * HOUR;
+/** The time within which each kind of node set must become ready when it starts on empty volumes. */
+export const READY_TIMEOUT_MS: Readonly<Record<NodeSetKind, number>> = {
+  ensemble: 180 * SECOND_MS,
+  broker: 300 * SECOND_MS,
+};
+/**
+ * The longest time that one deployment waits. A slower rolling restart continues on its own, and the next deployment
+ * picks it up.
+ */
+const maxAwaitMs = (replicas: number): number => Math.max(4, replicas / 3) * HOUR_MS;
 
-export interface NodeTimes {
-  readonly kind: NodeKind;
+export interface NodeSetTimings {
+  readonly kind: NodeSetKind;
   readonly replicas: number;
-  /** Time for a controlled stop. */
+  /** The time allowed for a controlled shutdown. */
   readonly terminationGrace: number;
-  /** Time to come up, log recovery included. */
+  /** The time allowed for startup, including log recovery. */
   readonly startupBudget: number;
 }
 
 /**
- * How long Pulumi waits for the nodes. Creating: pods start together on empty volumes, so the ready budget holds, twice
- * where starting is allowed as much, for image and volumes. Updating and deleting: one after the other.
+ * Returns how long Pulumi waits for a node set. On creation all pods start together on empty volumes, so the ready
+ * timeout applies. It is doubled to leave time for the image and the volumes, if the startup budget allows that.
+ * Updates and deletions handle one pod at a time.
  */
-export function awaitTimes(times: NodeTimes): { create: number; update: number; delete: number } {
+export function nodeSetTimeouts(times: NodeSetTimings): { create: number; update: number; delete: number } {
   const { kind, replicas, terminationGrace, startupBudget } = times;
-  const ready = READY_BUDGET[kind];
-  const bounded = (time: number) => Math.min(longestAwait(replicas), Math.max(ready, time));
+  const ready = READY_TIMEOUT_MS[kind];
+  const bounded = (time: number) => Math.min(maxAwaitMs(replicas), Math.max(ready, time));
   return {
     create: bounded(Math.min(startupBudget, 2 * ready)),
     update: bounded(replicas * (terminationGrace + startupBudget)),
@@ -34,23 +44,24 @@ export function awaitTimes(times: NodeTimes): { create: number; update: number; 
   };
 }
 
-/** Milliseconds as Pulumi's customTimeouts and Kubernetes' seconds fields take them, rounded up. */
-export function seconds(milliseconds: number): number {
-  return Math.ceil(milliseconds / SECOND);
+/** Converts milliseconds to whole seconds, rounding up, for Pulumi's `customTimeouts` and for Kubernetes fields. */
+export function toSecondsRoundedUp(milliseconds: number): number {
+  return Math.ceil(milliseconds / SECOND_MS);
 }
 
 /**
- * Whether a pod that is not Ready may be evicted although its set is short of Ready ones. Where there are others, it may be one that
- * is catching up; the only one would keep its node from ever being drained.
+ * Returns whether an unready pod may be evicted while its StatefulSet has too few ready pods. With several replicas it
+ * may not, because it could be catching up. A single replica may, because it would otherwise block draining its
+ * Kubernetes node forever.
  */
-export const evictionPolicy = (replicas: number): "AlwaysAllow" | "IfHealthyBudget" =>
+export const unhealthyPodEvictionPolicy = (replicas: number): "AlwaysAllow" | "IfHealthyBudget" =>
   replicas < 2 ? "AlwaysAllow" : "IfHealthyBudget";
 
 /**
- * Pods that must stay up in a voluntary disruption. Brokers: all but one. Ensembles: a majority. A single node has no
- * budget to keep: 1 would block every node drain for ever.
+ * Returns how many pods must stay up during a voluntary disruption: all but one for brokers, and a majority for an
+ * ensemble. For a single pod it returns 0, because 1 would block every node drain forever.
  */
-export function minAvailable(kind: NodeKind, replicas: number): number {
+export function minAvailablePods(kind: NodeSetKind, replicas: number): number {
   if (replicas < 2) return 0;
-  return kind === "broker" ? replicas - 1 : Math.min(majority(replicas), replicas - 1);
+  return kind === "broker" ? replicas - 1 : Math.min(majoritySize(replicas), replicas - 1);
 }

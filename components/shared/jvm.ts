@@ -1,82 +1,88 @@
-/** Environment of a Kafka node: the variables that Kafka's launch scripts read, in all versions and both images. */
+/**
+ * Builds the environment variables of a Kafka node. The launch scripts of all supported versions and of both images
+ * read them.
+ */
 
-import { NODE_PATHS } from "../../kafka/paths.ts";
-import type { Property } from "../../kafka/properties.ts";
-import { allowedUrls } from "../../kafka/security/tokens.ts";
-import { heapBytes } from "../../kafka/values/units.ts";
-import { type LoggingInput, loggingConfig, ROTATION } from "./logging.ts";
+import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
+import type { KafkaProperty } from "../../kafka/properties.ts";
+import { allowedOAuthUrlsFlag } from "../../kafka/security/tokens.ts";
+import { parseHeapBytes } from "../../kafka/values/units.ts";
+import { LOG_ROTATION, type NodeLoggingOptions, nodeLoggingConfig } from "./logging.ts";
 
-export interface JvmInput extends LoggingInput {
-  /** -Xms and -Xmx alike, e.g. `4g`. */
+export interface NodeJvmOptions extends NodeLoggingOptions {
+  /** The heap size for both -Xms and -Xmx, such as `4g`. */
   readonly heap: string;
-  /** Flags after the program's own, so that they win. */
+  /** Extra JVM flags. They come after the platform's flags, so they take precedence. */
   readonly jvmOptions: readonly string[];
-  /** Java agents, as the JVM takes them; default none. */
+  /** Java agents, as values for `-javaagent:`. Defaults to none. */
   readonly agents?: readonly string[];
-  /** Files with keys of tokens; default none. */
+  /** The files that hold the keys for verifying tokens. Defaults to none. */
   readonly tokenKeys?: readonly string[];
 }
 
-/** The collector as Kafka's operations guide tunes it; see kafka.apache.org, "Java version". */
-const G1 = ["-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20", "-XX:InitiatingHeapOccupancyPercent=35"];
-const METASPACE = ["-XX:MetaspaceSize=96m", "-XX:MinMetaspaceFreeRatio=50", "-XX:MaxMetaspaceFreeRatio=80"];
-/** A JVM that is told of two collectors does not start. */
-const ANOTHER_COLLECTOR = /^-XX:\+Use(?!G1)\w*GC$/;
-/** Regions of 16 MiB want a heap that has a good number of them; below this the JVM's own choice is better. */
-const LARGE_REGIONS_FROM = 4 * 2 ** 30;
+/** The garbage collector settings that Kafka's operations guide recommends. See "Java version" on kafka.apache.org. */
+const G1_FLAGS = ["-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20", "-XX:InitiatingHeapOccupancyPercent=35"];
+const METASPACE_FLAGS = ["-XX:MetaspaceSize=96m", "-XX:MinMetaspaceFreeRatio=50", "-XX:MaxMetaspaceFreeRatio=80"];
+/** Matches a flag that selects a collector other than G1. The JVM does not start if two collectors are selected. */
+const OTHER_COLLECTOR_FLAG = /^-XX:\+Use(?!G1)\w*GC$/;
+/** Regions of 16 MiB only help if the heap holds many of them. For smaller heaps the JVM's default is better. */
+const LARGE_REGIONS_MIN_HEAP_BYTES = 4 * 2 ** 30;
 
 /**
- * Seconds for which a JVM keeps an address. A pod comes back with another one, and by the JVM's own 30 its peers go on
- * calling the old one: partitions that it leads then acknowledge nothing.
+ * Limits the JVM's DNS cache to one second. A restarted pod gets a new address, and with the default of 30 seconds its
+ * peers would keep calling the old one. The partitions that it leads could not acknowledge writes during that time.
  */
-export const KEEP_ADDRESSES = "-Dsun.net.inetaddr.ttl=1";
+export const DNS_CACHE_TTL_FLAG = "-Dsun.net.inetaddr.ttl=1";
 
-/** Flags of a node, without the heap. A JVM out of memory ends, so that the pod restarts instead of limping on. */
-export function jvmFlags(input: JvmInput): string[] {
-  const { heap, jvmOptions, agents = [], tokenKeys = [], logVolume, paths = NODE_PATHS } = input;
-  const large = (heapBytes(heap) ?? 0) >= LARGE_REGIONS_FROM;
-  const g1 = [...G1, ...(large ? ["-XX:G1HeapRegionSize=16M"] : [])];
-  const rotation = `filecount=${ROTATION.kept},filesize=${ROTATION.mebibytes}M`;
+/**
+ * Returns a node's JVM flags, except for the heap size. The JVM exits when it runs out of memory, so that the pod
+ * restarts.
+ */
+export function jvmFlags(input: NodeJvmOptions): string[] {
+  const { heap, jvmOptions, agents = [], tokenKeys = [], logVolume, paths = KAFKA_NODE_PATHS } = input;
+  const large = (parseHeapBytes(heap) ?? 0) >= LARGE_REGIONS_MIN_HEAP_BYTES;
+  const g1 = [...G1_FLAGS, ...(large ? ["-XX:G1HeapRegionSize=16M"] : [])];
+  const rotation = `filecount=${LOG_ROTATION.kept},filesize=${LOG_ROTATION.mebibytes}M`;
   const gcLog = logVolume ? `file=${paths.logs}/gc.log:time,tags:${rotation}` : "stdout:time,tags";
   return [
     "-server",
-    ...(jvmOptions.some((option) => ANOTHER_COLLECTOR.test(option)) ? [] : g1),
-    ...METASPACE,
+    ...(jvmOptions.some((option) => OTHER_COLLECTOR_FLAG.test(option)) ? [] : g1),
+    ...METASPACE_FLAGS,
     "-XX:+ExplicitGCInvokesConcurrent",
     "-XX:+ExitOnOutOfMemoryError",
     `-XX:ErrorFile=${paths.logs}/hs_err_pid%p.log`,
     `-Xlog:gc:${gcLog}`,
     "-Djava.awt.headless=true",
     `-Djava.io.tmpdir=${paths.tmp}`,
-    KEEP_ADDRESSES,
+    DNS_CACHE_TTL_FLAG,
     ...agents.map((agent) => `-javaagent:${agent}`),
-    ...(tokenKeys.length > 0 ? [allowedUrls(tokenKeys)] : []),
+    ...(tokenKeys.length > 0 ? [allowedOAuthUrlsFlag(tokenKeys)] : []),
     ...jvmOptions,
   ];
 }
 
-/** Environment of the server's container, in a fixed order. */
-export function serverEnvironment(input: JvmInput): Property[] {
+/** Returns the environment variables of the Kafka container, in a fixed order. */
+export function kafkaServerEnvironment(input: NodeJvmOptions): KafkaProperty[] {
   return [
-    ["KAFKA_HEAP_OPTS", heapOptions(input.heap)],
+    ["KAFKA_HEAP_OPTS", jvmHeapFlags(input.heap)],
     ["KAFKA_JVM_PERFORMANCE_OPTS", jvmFlags(input).join(" ")],
-    ["KAFKA_LOG4J_OPTS", loggingConfig(input).option],
-    ["LOG_DIR", (input.paths ?? NODE_PATHS).logs],
-    // The launcher's own default adds -loggc, which writes files.
+    ["KAFKA_LOG4J_OPTS", nodeLoggingConfig(input).option],
+    ["LOG_DIR", (input.paths ?? KAFKA_NODE_PATHS).logs],
+    // This overrides the launcher's default, which adds -loggc and so writes log files.
     ["EXTRA_ARGS", "-name kafkaServer"],
   ];
 }
 
-/** Environment of the init container, whose formatter is a short-lived JVM. */
-export function initEnvironment(input: LoggingInput): Property[] {
+/** Returns the environment variables of the init container, which runs the storage formatter in a short-lived JVM. */
+export function initContainerEnvironment(input: NodeLoggingOptions): KafkaProperty[] {
   return [
     ["KAFKA_HEAP_OPTS", "-Xms64m -Xmx128m"],
-    ["KAFKA_LOG4J_OPTS", loggingConfig(input).option],
-    ["LOG_DIR", (input.paths ?? NODE_PATHS).logs],
+    ["KAFKA_LOG4J_OPTS", nodeLoggingConfig(input).option],
+    ["LOG_DIR", (input.paths ?? KAFKA_NODE_PATHS).logs],
   ];
 }
 
-/** -Xms and -Xmx alike: a heap that grows later fails later. */
-export function heapOptions(heap: string): string {
+/** Sets -Xms and -Xmx to the same size, so that a lack of memory shows at startup rather than when the heap grows. */
+export function jvmHeapFlags(heap: string): string {
   return `-Xms${heap} -Xmx${heap}`;
 }

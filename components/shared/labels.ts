@@ -1,52 +1,62 @@
-/** Labels of the platform's objects, and what selects its pods. */
+/** Defines the labels of the platform's objects and the selectors for its pods. */
 
-export interface Identity {
-  /** The system that the platform serves, e.g. a preset's name. */
+export interface SystemAndEnvironment {
+  /** The system that the platform serves, such as the name of a preset. */
   readonly system: string;
   readonly environment: string;
 }
 
-/** What objects belong to; the value of their `app` label, which clients, dashboards and runbooks select by. */
-export type App = "kafka" | "kafka-controller" | "kafka-agent" | "zookeeper";
+/** The values of the `app` label, which clients, dashboards and runbooks use in their selectors. */
+export type AppLabel = "kafka" | "kafka-controller" | "kafka-agent" | "zookeeper";
 
-/** ServiceAccount of the agent's Jobs. */
-export const AGENT_ACCOUNT = "kafka-agent";
+/** The ServiceAccount that the agent's Jobs run under. */
+export const AGENT_SERVICE_ACCOUNT = "kafka-agent";
 
-/** The name and the `app` label of the Deployment with which the preflight checks images. */
-export const IMAGE_CHECK = "kafka-image-check";
+/** The name and `app` label of the Deployment that the preflight uses to check images. */
+export const IMAGE_CHECK_APP = "kafka-image-check";
 
 export type Labels = Readonly<Record<string, string>>;
 
-const PLATFORM = { "app.kubernetes.io/part-of": "kafka-platform" } as const;
+const PART_OF_LABEL = { "app.kubernetes.io/part-of": "kafka-platform" } as const;
 
-/** Labels of one app's objects and pods; `extra` are the stack's own and never replace the program's. */
-export function labels(app: string, { system, environment }: Identity, extra: Labels = {}): Labels {
+/**
+ * Returns the labels for an app's objects and pods. `extra` holds the stack's custom labels, which never override the
+ * platform's.
+ */
+export function platformLabels(app: string, { system, environment }: SystemAndEnvironment, extra: Labels = {}): Labels {
   return {
     ...extra,
-    ...selector(app),
+    ...appSelector(app),
     "app.kubernetes.io/name": app,
-    ...PLATFORM,
+    ...PART_OF_LABEL,
     "app.kubernetes.io/managed-by": "pulumi",
     "kafka-platform/system": system,
     "kafka-platform/environment": environment,
   };
 }
 
-/** What a StatefulSet or Deployment finds its pods by, and what stands in their template: neither can change without a new set or a roll. */
-export function selector(app: string): Labels {
+/**
+ * Returns the selector and template labels of a StatefulSet or Deployment. Changing them would replace the workload or
+ * restart its pods.
+ */
+export function appSelector(app: string): Labels {
   return { app };
 }
 
 /**
- * What everything else finds them by. In a namespace that was there before the stack, somebody else's Kafka may have the same
- * `app`. System and environment stay out: with another value the pods that are still to roll would be selected no more.
+ * Returns the selector that all other objects use to find an app's pods. It adds the `part-of` label, because another
+ * Kafka in an existing namespace may use the same `app` label. It omits system and environment, because after a change
+ * to either it would no longer match the pods that have yet to restart.
  */
-export function ownPods(selected: Labels): Labels {
-  return { ...selected, ...PLATFORM };
+export function platformPodSelector(selected: Labels): Labels {
+  return { ...selected, ...PART_OF_LABEL };
 }
 
-/** What keeps the proxy of each mesh out of a pod: in that of a Job it would run on when the Job is done, which then never ends. */
-export const WITHOUT_MESH = {
+/**
+ * The labels and annotations that stop service meshes from injecting their proxy. In a Job's pod the proxy would keep
+ * running, so the Job would never finish.
+ */
+export const SERVICE_MESH_OPT_OUT = {
   labels: { "sidecar.istio.io/inject": "false", "kuma.io/sidecar-injection": "disabled" },
   annotations: { "linkerd.io/inject": "disabled", "consul.hashicorp.com/connect-inject": "false" },
 } as const;

@@ -1,58 +1,64 @@
 /**
- * What a Kafka node logs and where: the console, and rolling files where the stack has a volume for logs. The images' own
- * configs write several files, which a read-only root file system refuses and `kubectl logs` does not show.
+ * Builds the log4j configuration of a Kafka node. It logs to the console, and also to rolling files if the stack has a
+ * log volume. The images' own configurations write several files, which fails on a read-only root file system and hides
+ * them from `kubectl logs`.
  */
 
-import { NODE_PATHS, type NodePaths } from "../../kafka/paths.ts";
-import { TOKEN_LOGGER } from "../../kafka/security/tokens.ts";
-import { requireVersion } from "../../kafka/versions.ts";
-import { AUDIT, auditFilter, auditPattern } from "./auditLog.ts";
+import { KAFKA_NODE_PATHS, type KafkaNodePaths } from "../../kafka/paths.ts";
+import { TOKEN_VALIDATOR_HANDLER_CLASS } from "../../kafka/security/tokens.ts";
+import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { AUDIT_LOG, auditFilterLines, auditLogPattern } from "./auditLog.ts";
 
-export interface LoggingInput {
+export interface NodeLoggingOptions {
   readonly version: string;
-  /** Whether a volume of its own holds the logs. */
+  /** Whether the logs have a dedicated volume. */
   readonly logVolume: boolean;
-  /** Whether an authorizer decides, whose decisions are kept; default: everybody may do everything. */
+  /** Whether an authorizer is enabled, so that its decisions are logged. Defaults to false. */
   readonly audit?: boolean;
-  /** Whether clients log in by tokens; default they do not. */
+  /** Whether clients authenticate with tokens. Defaults to false. */
   readonly tokens?: boolean;
-  readonly paths?: NodePaths;
+  readonly paths?: KafkaNodePaths;
 }
 
-export interface LoggingConfig {
-  /** File name, which is the ConfigMap key too. */
+export interface NodeLoggingConfig {
+  /** The file name, which is also the key in the ConfigMap. */
   readonly file: string;
   readonly text: string;
-  /** Value of KAFKA_LOG4J_OPTS: the JVM option that points at the file, of which each pod has a copy. */
+  /** The value of KAFKA_LOG4J_OPTS, a JVM option that points to the pod's own copy of the file. */
   readonly option: string;
 }
 
-const PATTERN = "[%d] %p %m (%c)%n";
-/** Size of each file of logs, and how many are kept beside the one that is written. */
-export const ROTATION = { mebibytes: 100, kept: 10 } as const;
-/** These log a line a request or a line a partition at INFO; the rest of Kafka is quiet enough. */
-const QUIET: Readonly<Record<string, string>> = {
+const LAYOUT_PATTERN = "[%d] %p %m (%c)%n";
+/** The size limit of each log file, and the number of rotated files that are kept in addition to the current one. */
+export const LOG_ROTATION = { mebibytes: 100, kept: 10 } as const;
+/** These loggers write a line per request or per partition at INFO. The rest of Kafka is quiet enough. */
+const NOISY_LOGGERS: Readonly<Record<string, string>> = {
   request: "kafka.request.logger",
   channel: "kafka.network.RequestChannel$",
   state: "state.change.logger",
 };
 
-/** Bytes that a node's files of logs take once all are full: those of server and collector, and of an authorizer's decisions. */
-export const mostLogs = (audit: boolean): number =>
-  (audit ? 3 : 2) * (ROTATION.kept + 1) * ROTATION.mebibytes * 2 ** 20;
+/** Returns the disk space that a node's server, GC and audit logs take when all their files are full. */
+export const maxLogFileBytes = (audit: boolean): number =>
+  (audit ? 3 : 2) * (LOG_ROTATION.kept + 1) * LOG_ROTATION.mebibytes * 2 ** 20;
 
-/** The logging config of a node in the format of its version. Format: properties in both, as YAML needs further jars. */
-export function loggingConfig(input: LoggingInput): LoggingConfig {
-  const { version, logVolume, audit = false, tokens = false, paths = NODE_PATHS } = input;
-  const { logging } = requireVersion(version);
-  const [server, decisions] = ["server", AUDIT.id].map((name) => (logVolume ? `${paths.logs}/${name}.log` : undefined));
+/**
+ * Returns a node's logging configuration for log4j 1 or 2, depending on the Kafka version. Both use the properties
+ * format, because YAML needs extra jars.
+ */
+export function nodeLoggingConfig(input: NodeLoggingOptions): NodeLoggingConfig {
+  const { version, logVolume, audit = false, tokens = false, paths = KAFKA_NODE_PATHS } = input;
+  const { logging } = requireKafkaVersionInfo(version);
+  const [server, decisions] = ["server", AUDIT_LOG.id].map((name) =>
+    logVolume ? `${paths.logs}/${name}.log` : undefined,
+  );
   return logging === "log4j"
     ? {
         file: "log4j.properties",
-        text: text([
+        text: joinLines([
           `log4j.rootLogger=INFO, console${server ? ", file" : ""}`,
           ...log4jAppender("console"),
-          ...Object.values(QUIET).map((logger) => `log4j.logger.${logger}=WARN`),
+          ...Object.values(NOISY_LOGGERS).map((logger) => `log4j.logger.${logger}=WARN`),
           ...(server ? log4jAppender("file", server) : []),
           ...(audit ? log4jAudit(decisions) : []),
         ]),
@@ -60,12 +66,12 @@ export function loggingConfig(input: LoggingInput): LoggingConfig {
       }
     : {
         file: "log4j2.properties",
-        text: text([
+        text: joinLines([
           "status=warn",
           "rootLogger.level=info",
           "rootLogger.appenderRef.console.ref=console",
           ...log4j2Appender("console"),
-          ...Object.entries(QUIET).flatMap(([id, logger]) => [
+          ...Object.entries(NOISY_LOGGERS).flatMap(([id, logger]) => [
             `logger.${id}.name=${logger}`,
             `logger.${id}.level=warn`,
           ]),
@@ -77,37 +83,41 @@ export function loggingConfig(input: LoggingInput): LoggingConfig {
       };
 }
 
-const text = (lines: readonly string[]) => `${lines.join("\n")}\n`;
+const joinLines = (lines: readonly string[]) => `${lines.join("\n")}\n`;
 
-/** What only the audit appender gets it takes from nobody else: the same line twice would count as two actions. */
+/** Sends audit lines only to the audit appender, because a line that is logged twice would look like two actions. */
 function log4jAudit(file: string | undefined): string[] {
   return [
-    `log4j.logger.${AUDIT.logger}=DEBUG, ${AUDIT.id}`,
-    `log4j.additivity.${AUDIT.logger}=false`,
-    ...log4jAppender(AUDIT.id, file, auditPattern("log4j", PATTERN)),
-    ...auditFilter("log4j"),
+    `log4j.logger.${AUDIT_LOG.logger}=DEBUG, ${AUDIT_LOG.id}`,
+    `log4j.additivity.${AUDIT_LOG.logger}=false`,
+    ...log4jAppender(AUDIT_LOG.id, file, auditLogPattern("log4j", LAYOUT_PATTERN)),
+    ...auditFilterLines("log4j"),
   ];
 }
 
 function log4j2Audit(file: string | undefined): string[] {
   return [
-    `logger.${AUDIT.id}.name=${AUDIT.logger}`,
-    `logger.${AUDIT.id}.level=debug`,
-    `logger.${AUDIT.id}.additivity=false`,
-    `logger.${AUDIT.id}.appenderRef.${AUDIT.id}.ref=${AUDIT.id}`,
-    ...log4j2Appender(AUDIT.id, file, auditPattern("log4j2", PATTERN)),
-    ...auditFilter("log4j2"),
+    `logger.${AUDIT_LOG.id}.name=${AUDIT_LOG.logger}`,
+    `logger.${AUDIT_LOG.id}.level=debug`,
+    `logger.${AUDIT_LOG.id}.additivity=false`,
+    `logger.${AUDIT_LOG.id}.appenderRef.${AUDIT_LOG.id}.ref=${AUDIT_LOG.id}`,
+    ...log4j2Appender(AUDIT_LOG.id, file, auditLogPattern("log4j2", LAYOUT_PATTERN)),
+    ...auditFilterLines("log4j2"),
   ];
 }
 
 /**
- * Why a token was refused, without the token: while keys change, one that is refused here may be valid elsewhere. Exceptions repeat the
- * line, token and all, so they are left out. Console alone: what has one pattern there would take another file for itself.
+ * Logs why a token was rejected, but masks the token, because during a key rotation it may still be valid elsewhere.
+ * Exceptions are omitted because they repeat the token. These lines only go to the console, because a separate pattern
+ * would need a separate log file.
  */
 function log4j2Tokens(): string[] {
-  const pattern = PATTERN.replace("%m", "%replace{%m}{eyJ[-_A-Za-z0-9.]+}{(token)}").replace("%n", "%ex{none}%n");
+  const pattern = LAYOUT_PATTERN.replace("%m", "%replace{%m}{eyJ[-_A-Za-z0-9.]+}{(token)}").replace(
+    "%n",
+    "%ex{none}%n",
+  );
   return [
-    `logger.tokens.name=${TOKEN_LOGGER}`,
+    `logger.tokens.name=${TOKEN_VALIDATOR_HANDLER_CLASS}`,
     "logger.tokens.level=info",
     "logger.tokens.additivity=false",
     "logger.tokens.appenderRef.tokens.ref=tokens",
@@ -115,20 +125,24 @@ function log4j2Tokens(): string[] {
   ];
 }
 
-/** An appender to a rolling file, or to the console. */
-function log4jAppender(name: string, file?: string, pattern = PATTERN): string[] {
+/** Returns the properties of an appender that writes to a rolling file, or to the console if `file` is undefined. */
+function log4jAppender(name: string, file?: string, pattern = LAYOUT_PATTERN): string[] {
   const key = `log4j.appender.${name}`;
   return [
     `${key}=org.apache.log4j.${file ? "RollingFileAppender" : "ConsoleAppender"}`,
     ...(file
-      ? [`${key}.File=${file}`, `${key}.MaxFileSize=${ROTATION.mebibytes}MB`, `${key}.MaxBackupIndex=${ROTATION.kept}`]
+      ? [
+          `${key}.File=${file}`,
+          `${key}.MaxFileSize=${LOG_ROTATION.mebibytes}MB`,
+          `${key}.MaxBackupIndex=${LOG_ROTATION.kept}`,
+        ]
       : []),
     `${key}.layout=org.apache.log4j.PatternLayout`,
     `${key}.layout.ConversionPattern=${pattern}`,
   ];
 }
 
-function log4j2Appender(name: string, file?: string, pattern = PATTERN): string[] {
+function log4j2Appender(name: string, file?: string, pattern = LAYOUT_PATTERN): string[] {
   const key = `appender.${name}`;
   return [
     `${key}.type=${file ? "RollingFile" : "Console"}`,
@@ -140,9 +154,9 @@ function log4j2Appender(name: string, file?: string, pattern = PATTERN): string[
       ? [
           `${key}.policies.type=Policies`,
           `${key}.policies.size.type=SizeBasedTriggeringPolicy`,
-          `${key}.policies.size.size=${ROTATION.mebibytes}MB`,
+          `${key}.policies.size.size=${LOG_ROTATION.mebibytes}MB`,
           `${key}.strategy.type=DefaultRolloverStrategy`,
-          `${key}.strategy.max=${ROTATION.kept}`,
+          `${key}.strategy.max=${LOG_ROTATION.kept}`,
         ]
       : []),
   ];

@@ -1,11 +1,14 @@
-/** Objects of the platform as plain data: what an `up` registers, a rendering writes and rules look at is this one description. */
+/**
+ * Describes the platform's objects as plain data. Deployments, rendered manifests and rules all work from this one
+ * description.
+ */
 import type { types } from "@pulumi/kubernetes";
 import type { CustomResourceOptions } from "@pulumi/pulumi";
+import type { StringInput } from "./deferred.ts";
 import type { Labels } from "./labels.ts";
-import type { Text } from "./learned.ts";
 
-/** What each kind says beside its metadata. */
-export interface Bodies {
+/** The type of an object's body, for each supported kind. */
+export interface ObjectBodyByKind {
   ConfigMap: types.input.core.v1.ConfigMap;
   Secret: types.input.core.v1.Secret;
   Service: types.input.core.v1.Service;
@@ -22,97 +25,120 @@ export interface Bodies {
   ClusterRoleBinding: types.input.rbac.v1.ClusterRoleBinding;
   ResourceQuota: types.input.core.v1.ResourceQuota;
   LimitRange: types.input.core.v1.LimitRange;
-  /** An object of somebody else's kind, such as cert-manager's. */
+  /** An object of a third-party kind, such as a cert-manager Certificate. */
   CustomResource: { readonly apiVersion: string; readonly kind: string; readonly spec: object };
 }
-export type Kind = keyof Bodies;
+export type KubernetesKind = keyof ObjectBodyByKind;
 
-/** How an `up` treats an object, in Pulumi's words. */
-export type UpOptions = Pick<
+/** The Pulumi resource options that an object can set. */
+export type ObjectResourceOptions = Pick<
   CustomResourceOptions,
   "protect" | "ignoreChanges" | "customTimeouts" | "deleteBeforeReplace" | "retainOnDelete" | "aliases"
 >;
 
-interface Described<K extends Kind> {
+interface ObjectDescription<K extends KubernetesKind> {
   readonly kind: K;
-  /** Last part of the resource's name in the state, which is its identity. */
+  /** The last part of the resource name. It identifies the resource in the state. */
   readonly id: string;
   readonly name: string;
-  /** Default the platform's; objects of the cluster have none. */
-  readonly namespace?: Text;
+  /** Defaults to the platform's namespace. Cluster-scoped objects have no namespace. */
+  readonly namespace?: StringInput;
   readonly labels: Labels;
-  readonly annotations?: Readonly<Record<string, Text>>;
-  /** May hold values that only an `up` knows, see learned.ts. */
-  readonly body: Omit<Bodies[K], "metadata">;
-  /** Ids of what has to be there before; of something in a group `group/id`. */
+  readonly annotations?: Readonly<Record<string, StringInput>>;
+  /** The object without its metadata. It may contain deferred values (see components/shared/deferred.ts). */
+  readonly body: Omit<ObjectBodyByKind[K], "metadata">;
+  /**
+   * The ids of the objects that must be created first. For an object in another component spec, write `component/id`.
+   */
   readonly after?: readonly string[];
-  readonly options?: UpOptions;
+  readonly options?: ObjectResourceOptions;
 }
-export type ObjectOf<K extends Kind> = { [One in K]: Described<One> }[K];
+export type KubernetesObjectSpec<K extends KubernetesKind> = { [Each in K]: ObjectDescription<Each> }[K];
 
-/** Nobody chose it: drawn once, and kept in the state. Objects have it by `learned(id)`. */
-export interface Password {
+/** A password that is generated once and stored in the state. Objects refer to it with `deferred(id)`. */
+export interface GeneratedPasswordSpec {
   readonly kind: "Password";
   readonly id: string;
 }
 
-/** The id of a Kafka cluster: drawn once, and never again. */
-export interface DrawnId {
+/** The id of a Kafka cluster. It is generated once and never changes. */
+export interface GeneratedIdSpec {
   readonly kind: "RandomId";
   readonly id: string;
-  readonly options?: UpOptions;
+  readonly options?: ObjectResourceOptions;
 }
 
-/** Made, or used as it is there. Objects in it say so by `inNamespace(name)`. */
-export interface NamespaceObject {
+/** A namespace that is either created or used as it exists. Objects refer to it with `deferredNamespace(name)`. */
+export interface NamespaceSpec {
   readonly kind: "Namespace";
   readonly id: string;
   readonly name: string;
   readonly create: boolean;
   readonly labels: Labels;
-  readonly options?: UpOptions;
+  readonly options?: ObjectResourceOptions;
 }
 
-/** What somebody else puts into a Secret: read once it is there, and known by `learned(id)`. */
-export interface Issued {
+/**
+ * A value that something outside the program writes to a Secret. It is read once the Secret exists, and objects refer
+ * to it with `deferred(id)`.
+ */
+export interface IssuedSecretValueSpec {
   readonly kind: "Issued";
   readonly id: string;
   readonly secret: string;
   readonly key: string;
-  /** Id of what fills the Secret; empty where a person has made it. */
+  /** The id of the object that fills the Secret, or an empty string if a person creates the Secret. */
   readonly by: string;
-  /** Whether it stays a secret in the state, and has to be there. Default: it is for everybody. */
+  /** Whether the value is required and stored as a secret in the state. By default it is public. */
   readonly isSecret?: boolean;
 }
 
-/** Objects that belong together; type and name are part of their identity in the state. */
-export interface Group {
+/** The objects that make up one ComponentResource. Its type and name are part of their URNs. */
+export interface ComponentSpec {
   readonly kind: "Group";
-  /** Such as `KafkaVolumes`. */
+  /** The resource type, such as `KafkaVolumes`. */
   readonly type: string;
   readonly id: string;
   readonly objects: readonly PlatformObject[];
   readonly after?: readonly string[];
 }
-export type PlatformObject = ObjectOf<Kind> | Password | DrawnId | NamespaceObject | Issued | Group;
+export type PlatformObject =
+  | KubernetesObjectSpec<KubernetesKind>
+  | GeneratedPasswordSpec
+  | GeneratedIdSpec
+  | NamespaceSpec
+  | IssuedSecretValueSpec
+  | ComponentSpec;
 
-type Of<K> = Extract<PlatformObject, { readonly kind: K }>;
+type PlatformObjectOfKind<K> = Extract<PlatformObject, { readonly kind: K }>;
 
-/** What Kubernetes gets, in groups too. */
-export const kubernetesObjects = (objects: readonly PlatformObject[]): (ObjectOf<Kind> | NamespaceObject)[] =>
-  objects.flatMap((one) => {
-    if (one.kind === "Group") return kubernetesObjects(one.objects);
-    return one.kind === "Password" || one.kind === "RandomId" || one.kind === "Issued" ? [] : [one];
+/** Returns all objects that are sent to Kubernetes, including those in nested component specs. */
+export const listKubernetesObjects = (
+  objects: readonly PlatformObject[],
+): (KubernetesObjectSpec<KubernetesKind> | NamespaceSpec)[] =>
+  objects.flatMap((object) => {
+    if (object.kind === "Group") return listKubernetesObjects(object.objects);
+    return object.kind === "Password" || object.kind === "RandomId" || object.kind === "Issued" ? [] : [object];
   });
 
-/** Those of a kind, in groups too. */
-export const ofKind = <K extends Kind>(objects: readonly PlatformObject[], kind: K): Of<K>[] =>
-  objects.flatMap((one) =>
-    one.kind === "Group" ? ofKind(one.objects, kind) : one.kind === kind ? [one as Of<K>] : [],
+/** Returns all objects of one kind, including those in nested component specs. */
+export const filterByKind = <K extends KubernetesKind>(
+  objects: readonly PlatformObject[],
+  kind: K,
+): PlatformObjectOfKind<K>[] =>
+  objects.flatMap((object) =>
+    object.kind === "Group"
+      ? filterByKind(object.objects, kind)
+      : object.kind === kind
+        ? [object as PlatformObjectOfKind<K>]
+        : [],
   );
 
-/** What an object says of its pods, without a cast at each reader: Pulumi's types let every value be one that is still to come. */
-export interface Pods {
+/**
+ * A workload's pod settings as plain values. It saves each reader a cast, because Pulumi's types allow any value to be
+ * an Output.
+ */
+export interface WorkloadSummary {
   readonly name: string;
   readonly app: string;
   readonly replicas: number;
@@ -128,17 +154,17 @@ interface Claim {
   readonly spec: { readonly resources: { readonly requests: { readonly storage: string } } };
 }
 
-export const podsOf = (
+export const listWorkloads = (
   objects: readonly PlatformObject[],
   ...kinds: ("StatefulSet" | "Deployment" | "Job")[]
-): Pods[] =>
+): WorkloadSummary[] =>
   kinds.flatMap((kind) =>
-    ofKind(objects, kind).map(({ name, labels, body }) => {
+    filterByKind(objects, kind).map(({ name, labels, body }) => {
       const {
         replicas = 1,
         template,
         volumeClaimTemplates: claims = [],
-      } = body.spec as unknown as Omit<Pods, "replicas"> & {
+      } = body.spec as unknown as Omit<WorkloadSummary, "replicas"> & {
         readonly replicas?: number;
         readonly volumeClaimTemplates?: readonly Claim[];
       };
@@ -146,21 +172,21 @@ export const podsOf = (
     }),
   );
 
-/** Images of all containers, each once. */
-export const imagesOf = (objects: readonly PlatformObject[]): string[] => [
+/** Returns the container images of all workloads, without duplicates. */
+export const listContainerImages = (objects: readonly PlatformObject[]): string[] => [
   ...new Set(
-    podsOf(objects, "StatefulSet", "Deployment", "Job").flatMap(({ template }) =>
+    listWorkloads(objects, "StatefulSet", "Deployment", "Job").flatMap(({ template }) =>
       template.spec.containers.map(({ image }) => image),
     ),
   ),
 ];
 
-export const group = (
+export const componentSpec = (
   type: string,
   id: string,
   objects: readonly PlatformObject[],
   after: readonly string[] = [],
-): Group => ({
+): ComponentSpec => ({
   kind: "Group",
   type,
   id,
@@ -168,4 +194,4 @@ export const group = (
   after,
 });
 
-export const idsOf = (objects: readonly PlatformObject[]): string[] => objects.map(({ id }) => id);
+export const objectIds = (objects: readonly PlatformObject[]): string[] => objects.map(({ id }) => id);

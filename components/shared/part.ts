@@ -1,20 +1,26 @@
-/** What an optional component (a part) is: a folder of its own, and a line in components/index.ts. */
+/**
+ * Defines the interface of an optional component. Each such component has its own folder and one entry in
+ * components/index.ts.
+ */
 import type * as pulumi from "@pulumi/pulumi";
 import type { Acl } from "../../kafka/access/acl.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
-import type { Distribution } from "../../kafka/versions.ts";
-import type { Alert } from "./alert.ts";
+import type { KafkaDistribution } from "../../kafka/versions.ts";
+import type { AlertDefinition } from "./alert.ts";
+import type { StringInput } from "./deferred.ts";
 import type { AgentRuntime } from "./jobs/agentPod.ts";
 import type { Labels } from "./labels.ts";
-import type { Text } from "./learned.ts";
 import type { PlatformObject } from "./objects.ts";
-import type { ContainerResources, Scheduling, StatedResources } from "./pod.ts";
-import type { PortsInput } from "./ports.ts";
-import type { RuleOn } from "./rule.ts";
-import type { Section } from "./settings/section.ts";
+import type { ContainerResources, ResourceSettings, SchedulingSettings } from "./pod.ts";
+import type { PortsSettingsView } from "./ports.ts";
+import type { RuleDefinition } from "./rule.ts";
+import type { SettingsSection } from "./settings/section.ts";
 
-/** What a part sees of its stack; the settings fit. A part adds what it needs, its own settings among it. */
-export interface PartStack extends PortsInput {
+/**
+ * The settings that every component can read. The full `Settings` satisfies this type. A component extends it with
+ * whatever else it needs, including its own section.
+ */
+export interface BaseSettings extends PortsSettingsView {
   readonly namespace: { readonly name: string; readonly clusterDomain: string };
   readonly names: {
     readonly brokers: string;
@@ -30,103 +36,132 @@ export interface PartStack extends PortsInput {
     readonly minInSyncReplicas: number;
     readonly version: string;
     readonly image: string;
-    readonly distribution: Distribution;
+    readonly distribution: KafkaDistribution;
   };
   readonly topics: { readonly items: readonly TopicSpec[] };
-  readonly agent: { readonly image: string; readonly resources: StatedResources };
-  readonly scheduling: Scheduling;
+  readonly agent: { readonly image: string; readonly resources: ResourceSettings };
+  readonly scheduling: SchedulingSettings;
   readonly deletionProtection: boolean;
-  readonly security: PortsInput["security"] & { readonly networkPolicies: boolean };
-}
-
-/** A rule of a part's own settings, checked whether the part is on or not. `own` is what the stack's own file has at a path. */
-export type PartRule<Stack> = RuleOn<Stack, { readonly own: (path: readonly string[]) => unknown }>;
-
-/** A port of a part. `from`: `clients`, `prometheus`, `outside`, or pods by their label `app`. */
-export interface PartPort {
-  readonly port: number;
-  readonly from: readonly string[];
-  /** What would no longer work without it. */
-  readonly why: string;
-}
-
-/** Pods of a component beside the brokers, by their label `app`. */
-export interface PartPods {
-  readonly app: string;
-  /** Whether they may connect to the brokers. Default true. */
-  readonly usesBrokers?: boolean;
-  readonly ports: readonly PartPort[];
-}
-
-/** What a part's objects follow from: all that is known before an `up`. */
-export interface PartInput<Stack extends PartStack = PartStack> {
-  readonly stack: Stack;
-  readonly imagePullSecrets: readonly string[];
-  /** Labels of its objects and pods, by the value of their label `app`. */
-  readonly labels: (app: string) => Labels;
-  /** Requests and limits as a container gets them. */
-  readonly resources: (stated: StatedResources) => ContainerResources;
-  /** Where its pods connect: every broker, `host:port` separated by commas. */
-  readonly brokers: string;
-  /** Secret by which a user of {@link Part.users} logs in, as loginFiles.ts fills it; undefined where nobody logs in. */
-  readonly login: (user: string) => string | undefined;
-  /** ConfigMaps with the declared topics and users, one key each. */
-  readonly declared: { readonly topics: readonly string[]; readonly users: readonly string[] };
-  /** What a pod needs to run a role of the agent; without a login. */
-  readonly agent: AgentRuntime;
-  /** Secret of the platform's admin, as `login` of the agent; undefined without authentication. Prefer a user with fewer ACLs. */
-  readonly adminLogin?: string | undefined;
-  /** Program that fetches plugins of Kafka Connect. */
-  readonly fetcher: string;
-}
-
-/** The same with what only an `up` knows: what the class of a part takes. */
-export interface PartContext<Stack extends PartStack = PartStack> extends PartInput<Stack> {
-  readonly namespace: pulumi.Output<string>;
-  /** `cluster.id` of the stack's Kafka cluster. */
-  readonly clusterId: pulumi.Output<string>;
-  /** Its provider, and what must be there before its pods: topics, users and rights. */
-  readonly options: pulumi.ComponentResourceOptions;
-}
-
-export interface Part<Stack = PartStack> {
-  /** Its heading in docs/rules.md. */
-  readonly title: string;
-  /** Type and name of its ComponentResource. They are its identity in the state and never change. */
-  readonly resource: { readonly type: string; readonly id: string };
-  /** Its key of the stack file. */
-  readonly settings?: Section;
-  /** Whether the stack has it. */
-  isOn(stack: Stack): boolean;
-  readonly rules?: readonly PartRule<Stack>[];
-  /** By the name that people on call see. */
-  readonly alerts?: Readonly<Record<string, Alert<Stack>>>;
-  /** Outputs of the stack, such as its address. */
-  outputs?(stack: Stack): Readonly<Record<string, Text>>;
-  /** Its pods and who connects to them; none while it waits for a setting that only a person can name. */
-  pods(stack: Stack): readonly PartPods[];
-  /** Kafka users that its pods log in as, with their rights; `platform-backup` logs in as `kafka-platform-backup`. */
-  users?(stack: Stack): Readonly<Record<string, readonly Acl[]>>;
-  /** All that {@link Part.users} may ever name: while it does not, they can neither log in nor do anything. */
-  readonly logins?: readonly string[];
-  /** The same for users that only some stacks can have had. */
-  furtherLogins?(stack: Stack): readonly string[];
-  /** Topics that it keeps something in: they are there, with all replicas, before its first start. */
-  topics?(stack: Stack): readonly TopicSpec[];
-}
-
-/** A line of components/index.ts. */
-export interface PartWithObjects<Stack extends PartStack = PartStack> extends Part<Stack> {
-  objects(input: PartInput<Stack>): PlatformObject[];
+  readonly security: PortsSettingsView["security"] & { readonly networkPolicies: boolean };
 }
 
 /**
- * Whether a stack of any type has the part. A program that uses classes alone describes its stack by hand, and may leave out the keys
- * of parts; that `Settings` fits each part is checked in components/parts.ts.
+ * A rule for a component's own settings. It is checked even if the component is disabled. `own` returns the value that
+ * the stack file itself has at a path.
  */
-export const isOn = (part: Part<never>, stack: PartStack): boolean =>
-  (part.settings === undefined || part.settings.key in stack) && part.isOn(stack as never);
+export type ComponentRule<View> = RuleDefinition<View, { readonly own: (path: readonly string[]) => unknown }>;
 
-/** Pods of those parts that are on. */
-export const podsOf = (parts: readonly Part<never>[], stack: PartStack): PartPods[] =>
-  parts.flatMap((part) => (isOn(part, stack) ? part.pods(stack as never) : []));
+/**
+ * A port that a component listens on. `from` lists who may connect: `clients`, `prometheus`, `outside`, or the `app`
+ * label of other pods.
+ */
+export interface ComponentPort {
+  readonly port: number;
+  readonly from: readonly string[];
+  /** Names the feature that would stop working without this port. */
+  readonly why: string;
+}
+
+/** The pods of an optional component, identified by their `app` label. */
+export interface ComponentPods {
+  readonly app: string;
+  /** Whether the pods may connect to the brokers. Defaults to true. */
+  readonly usesBrokers?: boolean;
+  readonly ports: readonly ComponentPort[];
+}
+
+/** The input from which a component builds its objects. All of it is known before the deployment starts. */
+export interface ComponentContext<View extends BaseSettings = BaseSettings> {
+  readonly stack: View;
+  readonly imagePullSecrets: readonly string[];
+  /** Returns the labels for the component's objects and pods, given the value of their `app` label. */
+  readonly labels: (app: string) => Labels;
+  /** Completes the configured requests and limits for use in a container. */
+  readonly resources: (settings: ResourceSettings) => ContainerResources;
+  /** The addresses of all brokers, as a comma-separated list of `host:port`. */
+  readonly brokers: string;
+  /**
+   * Returns the Secret with the credentials of a user from {@link ComponentDefinition.users}, or undefined if
+   * authentication is off.
+   */
+  readonly login: (user: string) => string | undefined;
+  /** The ConfigMaps that list the declared topics and users, with one key for each topic or user. */
+  readonly declared: { readonly topics: readonly string[]; readonly users: readonly string[] };
+  /** The image, program and account that a pod needs to run an agent command. It includes no credentials. */
+  readonly agent: AgentRuntime;
+  /**
+   * The Secret with the platform admin's credentials, for use as the agent's `login`. It is undefined if authentication
+   * is off. Prefer a user with fewer ACLs.
+   */
+  readonly adminLogin?: string | undefined;
+  /** The program that downloads Kafka Connect plugins. */
+  readonly fetcher: string;
+}
+
+/**
+ * The arguments of a component's class: the component context plus the values that are only known during a deployment.
+ */
+export interface ComponentClassArgs<View extends BaseSettings = BaseSettings> extends ComponentContext<View> {
+  readonly namespace: pulumi.Output<string>;
+  /** The `cluster.id` of the stack's Kafka cluster. */
+  readonly clusterId: pulumi.Output<string>;
+  /** The provider, and the topics, users and ACLs that must exist before the component's pods start. */
+  readonly options: pulumi.ComponentResourceOptions;
+}
+
+export interface ComponentDefinition<View = BaseSettings> {
+  /** The component's heading in docs/rules.md. */
+  readonly title: string;
+  /** The type and name of the ComponentResource. They identify it in the state, so they must never change. */
+  readonly resource: { readonly type: string; readonly id: string };
+  /** The component's section of the stack file. */
+  readonly settings?: SettingsSection;
+  /** Returns whether the component is enabled in the stack. */
+  isOn(stack: View): boolean;
+  readonly rules?: readonly ComponentRule<View>[];
+  /** The component's alerts, by the name that on-call engineers see. */
+  readonly alerts?: Readonly<Record<string, AlertDefinition<View>>>;
+  /** Returns the stack outputs that the component adds, such as its address. */
+  outputs?(stack: View): Readonly<Record<string, StringInput>>;
+  /**
+   * Returns the component's pods and who connects to them. The list is empty while the component waits for a setting
+   * that only a person can provide.
+   */
+  pods(stack: View): readonly ComponentPods[];
+  /**
+   * Returns the Kafka users that the pods authenticate as, with their ACLs. The user `platform-backup` authenticates as
+   * `kafka-platform-backup`.
+   */
+  users?(stack: View): Readonly<Record<string, readonly Acl[]>>;
+  /**
+   * Every name that {@link ComponentDefinition.users} can ever return. While a name is not returned, it has neither
+   * credentials nor ACLs.
+   */
+  readonly logins?: readonly string[];
+  /** Like `logins`, but for users that can only have existed in some stacks. */
+  furtherLogins?(stack: View): readonly string[];
+  /**
+   * Returns the topics that the component stores data in. They are created, with all replicas, before it first starts.
+   */
+  topics?(stack: View): readonly TopicSpec[];
+}
+
+/** An entry of the table in components/index.ts. */
+export interface DeployableComponent<View extends BaseSettings = BaseSettings> extends ComponentDefinition<View> {
+  objects(input: ComponentContext<View>): PlatformObject[];
+}
+
+/**
+ * Returns whether a component is enabled, for settings of any type. A program that only uses the classes writes its
+ * settings by hand and may omit the sections of optional components. components/optionalComponents.ts checks that `Settings`
+ * satisfies every component.
+ */
+export const isComponentEnabled = (component: ComponentDefinition<never>, stack: BaseSettings): boolean =>
+  (component.settings === undefined || component.settings.key in stack) && component.isOn(stack as never);
+
+/** Returns the pods of the given components that are enabled. */
+export const listComponentPods = (
+  components: readonly ComponentDefinition<never>[],
+  stack: BaseSettings,
+): ComponentPods[] =>
+  components.flatMap((component) => (isComponentEnabled(component, stack) ? component.pods(stack as never) : []));

@@ -1,13 +1,21 @@
-/** Passwords that nobody chose: drawn once, kept in the state as secrets, and drawn anew only under a new name. */
+/**
+ * Generates passwords. Each is generated once and stored as a secret in the state, and only a new name produces a new
+ * password.
+ */
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { inUse } from "./drawn.ts";
+import { restoredOrGeneratedValue } from "./generatedValues.ts";
 
-/** 32 letters and digits are 190 bits; no other characters, so that no file format and no shell has to escape one. */
-const LENGTH = 32;
+/**
+ * 32 letters and digits give 190 bits. Other characters are excluded, so that no file format or shell needs escaping.
+ */
+const PASSWORD_LENGTH = 32;
 
-/** @param prefix of the resource's name alone: the password is remembered by `name` */
-export function password(name: string, parent: pulumi.Resource, prefix = ""): pulumi.Output<string> {
-  const { result } = new random.RandomPassword(prefix + name, { length: LENGTH, special: false }, { parent });
-  return pulumi.secret(inUse(name, result, parent));
+/**
+ * Registers a random password and returns its value.
+ * @param prefix applies only to the resource name, because a previous password is looked up by `name`
+ */
+export function generatePassword(name: string, parent: pulumi.Resource, prefix = ""): pulumi.Output<string> {
+  const { result } = new random.RandomPassword(prefix + name, { length: PASSWORD_LENGTH, special: false }, { parent });
+  return pulumi.secret(restoredOrGeneratedValue(name, result, parent));
 }

@@ -1,58 +1,63 @@
-/** What every pod of the platform has in common: it is not root, cannot write to its image and knows no API token. */
+/**
+ * Defines what all platform pods have in common. They run as non-root, with a read-only root file system and no API
+ * token.
+ */
 import type { types } from "@pulumi/kubernetes";
 
 type PodSpec = types.input.core.v1.PodSpec;
 type Container = types.input.core.v1.Container;
 type Volume = types.input.core.v1.Volume;
 
-/** Requests and limits as a stack states them. */
-export interface StatedResources {
+/** Requests and limits as they are written in the stack file. */
+export interface ResourceSettings {
   readonly requests: { readonly cpu: string; readonly memory: string };
   readonly limits: { readonly cpu?: string | undefined; readonly memory?: string | undefined };
 }
 
-/** Requests and limits of a container; without a CPU limit the container may use what its node has to spare. */
+/**
+ * A container's requests and limits. Without a CPU limit, the container may use any spare CPU on its Kubernetes node.
+ */
 export interface ContainerResources {
   readonly requests: { readonly cpu: string; readonly memory: string; readonly "ephemeral-storage": string };
   readonly limits: { readonly cpu?: string; readonly memory: string };
 }
 
 /**
- * What a container writes beside its volumes: its log, which the kubelet keeps five files of 10 MiB of by default, and scratch
- * files. Where a node's disk runs full, pods that use more than they asked for are evicted first. There is no limit, which
- * would evict a broker on a sound node.
+ * The storage that a container requests outside its volumes. It covers temporary files and the log, of which the
+ * kubelet keeps five 10 MiB files by default. When a node's disk fills up, pods that exceed their request are evicted
+ * first. There is no limit, because a limit could evict a broker from a healthy node.
  */
 const EPHEMERAL_STORAGE = "128Mi";
 
 /**
- * Complete requests and limits. Memory is reserved whole where no limit is stated. A CPU limit stays out where none is
- * stated, because throttling breaks replication's timing; `ceiling` replaces it where a LimitRange would otherwise set its
- * default.
+ * Completes the configured requests and limits. The memory limit defaults to the request. There is no CPU limit by
+ * default, because throttling disturbs the timing of replication. Pass `ceiling` if a LimitRange would otherwise apply
+ * its default limit.
  */
 export function containerResources(
-  stated: StatedResources,
+  settings: ResourceSettings,
   ceiling?: { readonly cpu?: string | undefined },
 ): ContainerResources {
-  const cpu = stated.limits.cpu ?? ceiling?.cpu;
+  const cpu = settings.limits.cpu ?? ceiling?.cpu;
   return {
-    requests: { ...stated.requests, "ephemeral-storage": EPHEMERAL_STORAGE },
-    limits: { ...(cpu === undefined ? {} : { cpu }), memory: stated.limits.memory ?? stated.requests.memory },
+    requests: { ...settings.requests, "ephemeral-storage": EPHEMERAL_STORAGE },
+    limits: { ...(cpu === undefined ? {} : { cpu }), memory: settings.limits.memory ?? settings.requests.memory },
   };
 }
 
-/** Where pods of one role may run. */
-export interface Scheduling {
-  /** Whether two pods of a role may share a host. */
+/** The settings that decide where the pods of one workload may run. */
+export interface SchedulingSettings {
+  /** Whether pods of the same workload must run on different Kubernetes nodes. */
   readonly antiAffinity: "required" | "preferred" | "none";
-  /** Pods of a role spread evenly over zones. */
+  /** Whether pods of the same workload must be spread evenly across zones. */
   readonly zoneSpread: "required" | "preferred" | "none";
   readonly nodeSelector: Readonly<Record<string, string>>;
   readonly tolerations: readonly Toleration[];
   readonly priorityClass: string | null;
 }
 
-/** Which nodes pods may run on. */
-export type NodeChoice = Pick<Scheduling, "nodeSelector" | "tolerations">;
+/** The settings that select which Kubernetes nodes pods may run on. */
+export type NodeSelection = Pick<SchedulingSettings, "nodeSelector" | "tolerations">;
 
 export interface Toleration {
   readonly key?: string | undefined;
@@ -63,78 +68,89 @@ export interface Toleration {
 }
 
 /**
- * How the pods of a StatefulSet are replaced. Without `partition` a pod that is lost in the middle of a roll comes back as it was
- * before the change, beside the ConfigMap of after it: with files that it does not mount it never starts.
+ * The update strategy of StatefulSets. Without `partition`, a pod that is lost during a rolling restart comes back with
+ * the old template but the new ConfigMap. It then never starts, because the ConfigMap refers to files that the pod does
+ * not mount.
  */
-export const ROLLING_UPDATE = { type: "RollingUpdate", rollingUpdate: { partition: 0 } } as const;
+export const ROLLING_UPDATE_STRATEGY = { type: "RollingUpdate", rollingUpdate: { partition: 0 } } as const;
 
-/** User and group of the official Kafka images (`appuser`) and of the Node images (`node`). */
+/** The user and group id in the official Kafka images (`appuser`) and in the Node.js images (`node`). */
 const UID = 1000;
 
-/** Pod-level settings that Pod Security's `restricted` standard asks for, and what keeps Kafka images from misreading their environment. */
-export const hardenedPod = {
+/**
+ * The pod settings that the `restricted` Pod Security Standard requires, plus a setting that stops Kafka images from
+ * misreading their environment.
+ */
+export const HARDENED_POD_SPEC = {
   automountServiceAccountToken: false,
-  // A Service named `kafka` would put KAFKA_PORT=tcp://… into the environment, which images read as configuration.
+  // A Service named `kafka` would add KAFKA_PORT=tcp://… to the environment, which the images read as configuration.
   enableServiceLinks: false,
   securityContext: {
     runAsNonRoot: true,
     runAsUser: UID,
     runAsGroup: UID,
     fsGroup: UID,
-    // `Always` would re-own every file of a large volume at each start.
+    // `Always` would change the owner of every file on a large volume at each start.
     fsGroupChangePolicy: "OnRootMismatch",
     seccompProfile: { type: "RuntimeDefault" },
   },
 } satisfies Partial<PodSpec>;
 
-/** Container-level settings of the same standard, plus a read-only root file system. */
-export const hardenedContainer = {
+/** The container settings that the `restricted` Pod Security Standard requires, plus a read-only root file system. */
+export const HARDENED_CONTAINER_SPEC = {
   securityContext: {
     allowPrivilegeEscalation: false,
     readOnlyRootFilesystem: true,
     capabilities: { drop: ["ALL"] },
   },
-  // The last log lines of a failed container become its message, which Pulumi prints.
+  // The last log lines of a failed container become its termination message, which Pulumi prints.
   terminationMessagePolicy: "FallbackToLogsOnError",
 } satisfies Partial<Container>;
 
-/** A scratch volume that lives as long as its pod. */
-export function scratch(name: string, sizeLimit?: string): Volume {
+/** Returns a temporary volume that is deleted with its pod. */
+export function emptyDirVolume(name: string, sizeLimit?: string): Volume {
   return { name, emptyDir: sizeLimit === undefined ? {} : { sizeLimit } };
 }
 
-const HOST = "kubernetes.io/hostname";
-const ZONE = "topology.kubernetes.io/zone";
+const HOSTNAME_LABEL = "kubernetes.io/hostname";
+const ZONE_LABEL = "topology.kubernetes.io/zone";
 
-/** Labels that say what a node's programs must be made for. */
-const KINDS_OF_NODE = ["kubernetes.io/os", "kubernetes.io/arch"].flatMap((label) => [label, `beta.${label}`]);
-/** Where nothing is said: nodes of Windows take such pods too, and never start them. */
-const LINUX = { "kubernetes.io/os": "linux" };
+/** The labels that give the operating system and CPU architecture of a Kubernetes node. */
+const OS_AND_ARCH_LABELS = ["kubernetes.io/os", "kubernetes.io/arch"].flatMap((label) => [label, `beta.${label}`]);
+/** The default node selector. Without it, pods could be scheduled on Windows nodes, where they never start. */
+const LINUX_SELECTOR = { "kubernetes.io/os": "linux" };
 
 /**
- * Node choice of pods that hold nothing, such as those of Jobs: wherever the platform's images run and its tolerations reach. The
- * rest of `nodeSelector` is not for them, as nodes that are sized for brokers may have no room beside one.
+ * Returns the placement for stateless pods, such as those of Jobs. They may run on any Kubernetes node that the
+ * platform tolerates and that can run its images. The rest of `nodeSelector` is ignored, because nodes that are sized
+ * for a broker may have no room for other pods.
  */
-export function anywhere({ nodeSelector, tolerations }: NodeChoice): Partial<PodSpec> {
-  const kinds = Object.entries(nodeSelector).filter(([label]) => KINDS_OF_NODE.includes(label));
+export function statelessPodPlacement({ nodeSelector, tolerations }: NodeSelection): Partial<PodSpec> {
+  const osAndArch = Object.entries(nodeSelector).filter(([label]) => OS_AND_ARCH_LABELS.includes(label));
   return {
-    nodeSelector: { ...LINUX, ...Object.fromEntries(kinds) },
-    ...(tolerations.length > 0 ? { tolerations: tolerations.map(stated) } : {}),
+    nodeSelector: { ...LINUX_SELECTOR, ...Object.fromEntries(osAndArch) },
+    ...(tolerations.length > 0 ? { tolerations: tolerations.map(omitUndefined) } : {}),
   };
 }
 
-/** Spread as brokers are, where there is room for it: what holds no records waits for no node of its own. */
-export const besideNodes = (scheduling: Scheduling): Scheduling => ({
+/**
+ * Returns the brokers' scheduling settings with spreading only preferred, so that pods without data never wait for a
+ * Kubernetes node of their own.
+ */
+export const withPreferredSpreading = (scheduling: SchedulingSettings): SchedulingSettings => ({
   ...scheduling,
   antiAffinity: "preferred",
   zoneSpread: "preferred",
   priorityClass: null,
 });
 
-/** Affinity, spread and node choice of the pods that `selector` selects. */
-export function placement(scheduling: Scheduling, selector: Readonly<Record<string, string>>): Partial<PodSpec> {
+/** Returns the anti-affinity, zone spread and node selection for the pods that match `selector`. */
+export function podPlacement(
+  scheduling: SchedulingSettings,
+  selector: Readonly<Record<string, string>>,
+): Partial<PodSpec> {
   const { antiAffinity, zoneSpread, nodeSelector, tolerations, priorityClass } = scheduling;
-  const sameHost = { labelSelector: { matchLabels: selector }, topologyKey: HOST };
+  const sameHost = { labelSelector: { matchLabels: selector }, topologyKey: HOSTNAME_LABEL };
   return {
     ...(antiAffinity === "required"
       ? { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [sameHost] } } }
@@ -154,22 +170,22 @@ export function placement(scheduling: Scheduling, selector: Readonly<Record<stri
           topologySpreadConstraints: [
             {
               maxSkew: 1,
-              topologyKey: ZONE,
+              topologyKey: ZONE_LABEL,
               whenUnsatisfiable: zoneSpread === "required" ? "DoNotSchedule" : "ScheduleAnyway",
               labelSelector: { matchLabels: selector },
-              // A zone whose nodes are all tainted for us would otherwise count as an empty one, for ever.
+              // Otherwise a zone in which all nodes have taints that we do not tolerate would count as empty forever.
               nodeTaintsPolicy: "Honor",
             },
           ],
         }),
     ...(Object.keys(nodeSelector).length > 0 ? { nodeSelector } : {}),
-    ...(tolerations.length > 0 ? { tolerations: tolerations.map(stated) } : {}),
+    ...(tolerations.length > 0 ? { tolerations: tolerations.map(omitUndefined) } : {}),
     ...(priorityClass === null ? {} : { priorityClassName: priorityClass }),
   };
 }
 
-/** Without keys that are undefined: Kubernetes' types know absent fields only. */
-function stated<T extends object>(value: T): { [K in keyof T]: Exclude<T[K], undefined> } {
+/** Removes keys whose value is undefined, because the Kubernetes types only allow fields to be absent. */
+function omitUndefined<T extends object>(value: T): { [K in keyof T]: Exclude<T[K], undefined> } {
   const entries = Object.entries(value).filter(([, field]) => field !== undefined);
   return Object.fromEntries(entries) as { [K in keyof T]: Exclude<T[K], undefined> };
 }

@@ -1,8 +1,8 @@
-/** The namespace that pods run in, and what lies there for all of them. */
+/** Describes the namespace that pods run in, and the Secrets that they share there. */
 import type * as pulumi from "@pulumi/pulumi";
 
-export interface PodNamespace {
+export interface PodNamespaceArgs {
   readonly namespace: pulumi.Input<string>;
-  /** Secrets by which pods pull their images. Default none. */
+  /** The Secrets that pods use to pull their images. Defaults to none. */
   readonly imagePullSecrets?: readonly string[] | undefined;
 }

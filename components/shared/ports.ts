@@ -1,33 +1,42 @@
-/** The settings that decide which pods a stack has and which ports they open. */
-import type { CoordinationInput } from "../../kafka/coordination.ts";
-import type { MetricsInput } from "../../kafka/metrics.ts";
-import type { QuorumInput } from "../../kafka/quorum.ts";
-import type { SecurityInput } from "../../kafka/security/modes.ts";
+/** Declares the settings that determine which pods a stack has and which ports they open. */
+import type { CoordinationSettingsView } from "../../kafka/coordination.ts";
+import type { MetricsSettingsView } from "../../kafka/metrics.ts";
+import type { QuorumSettingsView } from "../../kafka/quorum.ts";
+import type { SecuritySettingsView } from "../../kafka/security/modes.ts";
 
-export type ExternalType = "loadBalancer" | "nodePort" | "gateway";
+export type ExternalAccessType = "loadBalancer" | "nodePort" | "gateway";
 
-/** Settings of the access; {@link Settings}.externalAccess fits. */
-export interface ExternalAccess {
+/** The `externalAccess` section of the settings. */
+export interface ExternalAccessSettings {
   readonly enabled: boolean;
-  readonly type: ExternalType;
-  /** Port of the listener in each pod, and of load balancers. */
+  readonly type: ExternalAccessType;
+  /** The port of the external listener in each pod. Load balancers use it too by default. */
   readonly port: number;
-  /** Port of load balancers, and of what stands before them; null for that of the listener. */
+  /** The port of the load balancers and of any proxy in front of them. If it is null, they use the listener's port. */
   readonly advertisedPort: number | null;
-  /** Port of a second listener on the same hosts, for the MirrorMaker of a standby cluster. Default none. */
+  /**
+   * The port of a second listener on the same hosts, for the MirrorMaker of a standby cluster. By default there is
+   * none.
+   */
   readonly mirrorPort?: number | null;
-  /** Whether the listener for clients refuses connections. Default false. */
+  /** Whether the external client listener rejects connections. Defaults to false. */
   readonly closed?: boolean;
-  /** Addresses of load balancers by ordinal, which brokers advertise where they have no names. */
+  /** The load balancer addresses, by broker ordinal. Brokers advertise them if they have no host names. */
   readonly addresses: { readonly brokers: readonly string[] };
-  /** Host that a broker advertises; `{id}` stands for its node id. Null where access is off, or goes by addresses. */
+  /**
+   * The host name that a broker advertises, where `{id}` stands for its node id. It is null if external access is off
+   * or uses addresses.
+   */
   readonly hostTemplate: string | null;
-  /** Ports of the nodes: of the bootstrap Service, and of broker 0, from which the others count. */
+  /** The node ports of the bootstrap Service and of broker 0. The other brokers use the ports that follow. */
   readonly nodePorts: { readonly bootstrap: number | null; readonly first: number | null };
 }
 
-/** {@link Settings} fits. */
-export interface PortsInput extends SecurityInput, Pick<MetricsInput, "monitoring">, Pick<QuorumInput, "controllers"> {
-  readonly coordination: CoordinationInput & QuorumInput["coordination"];
-  readonly externalAccess: ExternalAccess;
+/** The subset of {@link Settings} that determines the ports. */
+export interface PortsSettingsView
+  extends SecuritySettingsView,
+    Pick<MetricsSettingsView, "monitoring">,
+    Pick<QuorumSettingsView, "controllers"> {
+  readonly coordination: CoordinationSettingsView & QuorumSettingsView["coordination"];
+  readonly externalAccess: ExternalAccessSettings;
 }

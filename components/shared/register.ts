@@ -1,22 +1,22 @@
-/** Hands described objects to the engine, as children of a component. */
+/** Registers object descriptions with the Pulumi engine, as children of a component. */
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { inUse } from "./drawn.ts";
-import { Learned, NAMESPACE, type Text } from "./learned.ts";
+import { DeferredValue, NAMESPACE_KEY, type StringInput } from "./deferred.ts";
+import { restoredOrGeneratedValue } from "./generatedValues.ts";
 import {
-  type Group,
-  type Issued,
-  idsOf,
-  type Kind,
-  type NamespaceObject,
-  type ObjectOf,
+  type ComponentSpec,
+  type IssuedSecretValueSpec,
+  type KubernetesKind,
+  type KubernetesObjectSpec,
+  type NamespaceSpec,
+  objectIds,
   type PlatformObject,
 } from "./objects.ts";
-import { password } from "./passwords.ts";
+import { generatePassword } from "./passwords.ts";
 
-/** What a class takes is what {@link PlatformObject} says of its kind. */
-const CLASSES = {
+/** The Pulumi class for each kind. Each class accepts the body that {@link PlatformObject} declares for its kind. */
+const RESOURCE_CLASS_BY_KIND = {
   ConfigMap: k8s.core.v1.ConfigMap,
   Secret: k8s.core.v1.Secret,
   Service: k8s.core.v1.Service,
@@ -34,89 +34,120 @@ const CLASSES = {
   ResourceQuota: k8s.core.v1.ResourceQuota,
   LimitRange: k8s.core.v1.LimitRange,
   CustomResource: k8s.apiextensions.CustomResource,
-} satisfies Record<Kind, unknown>;
-type Make = new (name: string, args: object, opts: pulumi.CustomResourceOptions) => pulumi.Resource;
+} satisfies Record<KubernetesKind, unknown>;
+type ResourceConstructor = new (name: string, args: object, opts: pulumi.CustomResourceOptions) => pulumi.Resource;
 
-/** Values that objects name, by the names of the resources that have them: one map for a whole program. */
-export type Values = Map<string, Text>;
+/**
+ * The values that deferred values resolve to, by the name of the resource that provides them. A program shares one such
+ * map.
+ */
+export type DeferredValueMap = Map<string, StringInput>;
 
-export interface Registered {
-  /** What has an id; in a group `group/id`. */
+export interface RegisteredResources {
+  /** Returns the resource with the given id. For an object in a nested component, write `component/id`. */
   readonly resource: (path: string) => pulumi.Resource;
-  readonly one: <K extends Kind>(kind: K, id: string) => InstanceType<(typeof CLASSES)[K]>;
-  /** Text as an `up` has it. */
-  readonly text: (text: Text) => pulumi.Output<string>;
+  readonly one: <K extends KubernetesKind>(kind: K, id: string) => InstanceType<(typeof RESOURCE_CLASS_BY_KIND)[K]>;
+  /** Resolves a string that may contain deferred values. */
+  readonly text: (text: StringInput) => pulumi.Output<string>;
 }
 
 /**
- * @param objects each after those that it names
- * @param prefix of each resource name, see scope.ts
+ * Registers objects as children of `parent`.
+ * @param objects must be ordered so that each object comes after the objects that it refers to
+ * @param prefix is prepended to each resource name (see components/shared/scope.ts)
  */
-export function register(
+export function registerObjects(
   parent: pulumi.Resource,
   name: string,
-  namespace: Text,
+  namespace: StringInput,
   objects: readonly PlatformObject[],
-  values: Values = new Map(),
+  values: DeferredValueMap = new Map(),
   prefix = "",
-): Registered {
-  const made = new Map<string, pulumi.Resource>();
-  const find = (of: string) => values.get(`${name}-${of}`) ?? (of === NAMESPACE ? namespace : values.get(of));
+): RegisteredResources {
+  const resources = new Map<string, pulumi.Resource>();
+  const find = (key: string) => values.get(`${name}-${key}`) ?? (key === NAMESPACE_KEY ? namespace : values.get(key));
   for (const object of objects) {
     const { id } = object;
     const child = `${name}-${id}`;
-    if (object.kind === "Password") values.set(child, password(child, parent, prefix));
+    if (object.kind === "Password") values.set(child, generatePassword(child, parent, prefix));
     else if (object.kind === "RandomId") {
       const { b64Url } = new random.RandomId(prefix + child, { byteLength: 16 }, { parent, ...object.options });
-      values.set(child, inUse(child, b64Url, parent));
+      values.set(child, restoredOrGeneratedValue(child, b64Url, parent));
     } else if (object.kind === "Issued") {
-      values.set(child, issued(prefix + child, object, filledIn(namespace, find) as Text, made.get(object.by), parent));
+      values.set(
+        child,
+        readIssuedValue(
+          prefix + child,
+          object,
+          resolveDeferred(namespace, find) as StringInput,
+          resources.get(object.by),
+          parent,
+        ),
+      );
     } else if (object.kind === "Namespace") {
-      const resource = namespaceOf(prefix + child, object, parent);
-      made.set(id, resource);
+      const resource = registerNamespace(prefix + child, object, parent);
+      resources.set(id, resource);
       values.set(`namespace ${object.name}`, resource.metadata.name);
     } else {
-      const dependsOn = (object.after ?? []).flatMap((one) => made.get(one) ?? []);
+      const dependsOn = (object.after ?? []).flatMap((dependency) => resources.get(dependency) ?? []);
       const opts = { parent, ...(dependsOn.length > 0 ? { dependsOn } : {}) };
-      made.set(id, object.kind === "Group" ? group(child, object, opts) : resourceOf(child, object, opts));
+      resources.set(
+        id,
+        object.kind === "Group" ? registerComponent(child, object, opts) : registerResource(child, object, opts),
+      );
     }
   }
-  return { ...lookUp(made, `${name}-`), text: (text) => pulumi.output(filledIn(text, find) as Text) };
+  return {
+    ...resourceLookup(resources, `${name}-`),
+    text: (text) => pulumi.output(resolveDeferred(text, find) as StringInput),
+  };
 
-  function group(child: string, { type, objects: own }: Group, opts: pulumi.ComponentResourceOptions) {
-    return new Component(type, child, { namespace, values, prefix }, own, opts);
+  function registerComponent(
+    child: string,
+    { type, objects: children }: ComponentSpec,
+    opts: pulumi.ComponentResourceOptions,
+  ) {
+    return new GenericComponent(type, child, { namespace, values, prefix }, children, opts);
   }
-  function resourceOf(child: string, object: ObjectOf<Kind>, opts: pulumi.CustomResourceOptions) {
-    const { kind, name: called, labels, annotations, body, options } = object;
-    const place = kind.startsWith("Cluster") ? {} : { namespace: object.namespace ?? namespace };
-    const metadata = { ...place, name: called, labels, ...(annotations ? { annotations } : {}) };
-    const args = filledIn({ metadata, ...body }, find) as object;
-    return new (CLASSES[kind] as unknown as Make)(prefix + child, args, { ...opts, ...options });
+  function registerResource(
+    child: string,
+    object: KubernetesObjectSpec<KubernetesKind>,
+    opts: pulumi.CustomResourceOptions,
+  ) {
+    const { kind, name: objectName, labels, annotations, body, options } = object;
+    const namespaceField = kind.startsWith("Cluster") ? {} : { namespace: object.namespace ?? namespace };
+    const metadata = { ...namespaceField, name: objectName, labels, ...(annotations ? { annotations } : {}) };
+    const args = resolveDeferred({ metadata, ...body }, find) as object;
+    return new (RESOURCE_CLASS_BY_KIND[kind] as unknown as ResourceConstructor)(prefix + child, args, {
+      ...opts,
+      ...options,
+    });
   }
 }
 
-function namespaceOf(child: string, { name, create, labels, options }: NamespaceObject, parent: pulumi.Resource) {
+function registerNamespace(child: string, { name, create, labels, options }: NamespaceSpec, parent: pulumi.Resource) {
   return create
     ? new k8s.core.v1.Namespace(child, { metadata: { name, labels } }, { parent, ...options })
     : k8s.core.v1.Namespace.get(child, name, { parent });
 }
 
-function issued(
+function readIssuedValue(
   child: string,
-  { secret, key, isSecret = false }: Issued,
-  namespace: Text,
-  by: pulumi.Resource | undefined,
+  { secret, key, isSecret = false }: IssuedSecretValueSpec,
+  namespace: StringInput,
+  issuer: pulumi.Resource | undefined,
   parent: pulumi.Resource,
 ): pulumi.Output<string> {
-  // By the id, which a preview does not know before the certificate is there: until then there is no Secret to read.
-  const id = by instanceof pulumi.CustomResource ? by.id : "";
-  const place = pulumi.all([id, namespace]).apply(([, of]) => `${of}/${secret}`);
-  // `kubectl apply` repeats the data in an annotation.
+  // Depend on the issuer's id, which is unknown in a preview until the certificate exists. Before that there is no
+  // Secret to read.
+  const id = issuer instanceof pulumi.CustomResource ? issuer.id : "";
+  const secretId = pulumi.all([id, namespace]).apply(([, namespaceName]) => `${namespaceName}/${secret}`);
+  // Hide the metadata too, because `kubectl apply` copies the data into an annotation.
   const hidden = isSecret ? { additionalSecretOutputs: ["metadata"] } : {};
-  const { data } = k8s.core.v1.Secret.get(child, place, { parent, ...hidden });
-  // Where nothing is read, as in a rendering, there are no data either.
-  const known: pulumi.Output<Readonly<Record<string, string>> | undefined> = data;
-  const value = known.apply((keys) => {
+  const { data } = k8s.core.v1.Secret.get(child, secretId, { parent, ...hidden });
+  // The data is undefined if nothing is read from a cluster, as when manifests are only rendered.
+  const secretData: pulumi.Output<Readonly<Record<string, string>> | undefined> = data;
+  const value = secretData.apply((keys) => {
     if (isSecret && keys && !keys[key])
       throw new Error(
         `Secret ${secret}: found the keys ${Object.keys(keys).join(", ")}; expected ${key}: add it there`,
@@ -126,59 +157,69 @@ function issued(
   return isSecret ? pulumi.secret(value) : pulumi.unsecret(value);
 }
 
-/** Takes over the keys of a Secret that may be there already. It belongs to no component, so that its name in the state is its own. */
-export const secretPatch = (
+/**
+ * Patches the keys of a Secret that may already exist. The patch belongs to no component, so its name in the state
+ * depends on no other resource.
+ */
+export const createSecretPatch = (
   name: string,
   args: k8s.core.v1.SecretPatchArgs,
   opts: pulumi.CustomResourceOptions,
 ): k8s.core.v1.SecretPatch => new k8s.core.v1.SecretPatch(name, args, opts);
 
-export interface RegisterOptions {
-  readonly namespace: Text;
-  /** Of each resource name, see scope.ts. */
+export interface RegisterComponentsOptions {
+  readonly namespace: StringInput;
+  /** The prefix of each resource name (see components/shared/scope.ts). */
   readonly prefix: string;
-  /** Of each group. */
+  /** The resource options that every component gets. */
   readonly options: pulumi.ComponentResourceOptions;
-  /** What groups come after that is none. */
+  /** Other resources that components can depend on, by id. */
   readonly others: Readonly<Record<string, pulumi.Resource>>;
 }
 
-/** Hands all groups of a program to the engine, each after those that it names, as far as they are there. */
-export function registerGroups(
-  groups: readonly Group[],
-  { namespace, prefix, options, others }: RegisterOptions,
-): Registered {
-  const values: Values = new Map();
-  const made = new Map<string, pulumi.Resource>(Object.entries(others));
-  const found = lookUp(made, "");
-  for (const { type, id, objects, after = [] } of groups) {
-    const dependsOn = after.filter((path) => made.has(path.split("/")[0] ?? "")).map(found.resource);
-    made.set(id, new Component(type, id, { namespace, values, prefix }, objects, { ...options, dependsOn }));
+/** Registers all components of a program. Each component depends on those of the ids in its `after` list that exist. */
+export function registerComponents(
+  specs: readonly ComponentSpec[],
+  { namespace, prefix, options, others }: RegisterComponentsOptions,
+): RegisteredResources {
+  const values: DeferredValueMap = new Map();
+  const resources = new Map<string, pulumi.Resource>(Object.entries(others));
+  const found = resourceLookup(resources, "");
+  for (const { type, id, objects, after = [] } of specs) {
+    const dependsOn = after.filter((path) => resources.has(path.split("/")[0] ?? "")).map(found.resource);
+    resources.set(
+      id,
+      new GenericComponent(type, id, { namespace, values, prefix }, objects, { ...options, dependsOn }),
+    );
   }
-  const find = (of: string) => values.get(of);
-  return { ...found, text: (text) => pulumi.output(filledIn(text, find) as Text) };
+  const find = (key: string) => values.get(key);
+  return { ...found, text: (text) => pulumi.output(resolveDeferred(text, find) as StringInput) };
 }
 
-function lookUp(made: ReadonlyMap<string, pulumi.Resource>, name: string): Omit<Registered, "text"> {
+function resourceLookup(
+  resources: ReadonlyMap<string, pulumi.Resource>,
+  name: string,
+): Omit<RegisteredResources, "text"> {
   const resource = (path: string): pulumi.Resource => {
     const [id = "", ...within] = path.split("/");
-    const found = made.get(id);
+    const found = resources.get(id);
     if (found === undefined) throw new Error(`${name}${path}: expected something of that id before`);
-    return found instanceof Component && within.length > 0 ? found.made.resource(within.join("/")) : found;
+    return found instanceof GenericComponent && within.length > 0 ? found.made.resource(within.join("/")) : found;
   };
-  const one = <K extends Kind>(kind: K, path: string): InstanceType<(typeof CLASSES)[K]> => {
+  const one = <K extends KubernetesKind>(kind: K, path: string): InstanceType<(typeof RESOURCE_CLASS_BY_KIND)[K]> => {
     const found = resource(path);
-    if (!(found instanceof CLASSES[kind])) throw new Error(`${name}${path}: expected a ${kind} of that id`);
-    return found as InstanceType<(typeof CLASSES)[K]>;
+    if (!(found instanceof RESOURCE_CLASS_BY_KIND[kind]))
+      throw new Error(`${name}${path}: expected a ${kind} of that id`);
+    return found as InstanceType<(typeof RESOURCE_CLASS_BY_KIND)[K]>;
   };
   return { resource, one };
 }
 
-/** A component without a class of its own. */
-export class Component extends pulumi.ComponentResource {
-  public readonly made: Registered;
+/** The ComponentResource for any component that has no class of its own. */
+export class GenericComponent extends pulumi.ComponentResource {
+  public readonly made: RegisteredResources;
 
-  /** @param type such as `KafkaVolumes`: part of the identity of what it holds */
+  /** @param type the resource type, such as `KafkaVolumes`, which is part of the URN of every child */
   constructor(
     type: string,
     name: string,
@@ -186,29 +227,31 @@ export class Component extends pulumi.ComponentResource {
       namespace,
       values,
       prefix = "",
-    }: { readonly namespace: Text; readonly values?: Values; readonly prefix?: string },
+    }: { readonly namespace: StringInput; readonly values?: DeferredValueMap; readonly prefix?: string },
     objects: readonly PlatformObject[],
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super(`kafka:index:${type}`, prefix + name, {}, opts);
-    this.made = register(this, name, namespace, objects, values, prefix);
-    this.registerOutputs({ objects: idsOf(objects) });
+    this.made = registerObjects(this, name, namespace, objects, values, prefix);
+    this.registerOutputs({ objects: objectIds(objects) });
   }
 }
 
-/** The same with what an `up` has learned in its place. */
-function filledIn(value: unknown, find: (name: string) => Text | undefined): unknown {
-  if (value instanceof Learned) {
+/** Returns a deep copy of `value` in which each deferred value is replaced by a Pulumi Output. */
+function resolveDeferred(value: unknown, find: (name: string) => StringInput | undefined): unknown {
+  if (value instanceof DeferredValue) {
     const { from, make } = value;
-    const known = (typeof from === "string" ? [find(from) ?? unknown(from)] : from).map((one) => filledIn(one, find));
-    return pulumi.all(known).apply((texts) => make(...(texts as string[])));
+    const inputs = (typeof from === "string" ? [find(from) ?? throwUnknownValue(from)] : from).map((input) =>
+      resolveDeferred(input, find),
+    );
+    return pulumi.all(inputs).apply((texts) => make(...(texts as string[])));
   }
   if (pulumi.Output.isInstance(value) || value instanceof Promise) return value;
-  if (Array.isArray(value)) return value.map((item) => filledIn(item, find));
+  if (Array.isArray(value)) return value.map((item) => resolveDeferred(item, find));
   if (typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, filledIn(item, find)]));
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, resolveDeferred(item, find)]));
 }
 
-function unknown(name: string): never {
+function throwUnknownValue(name: string): never {
   throw new Error(`${name}: expected a value that something registered before has`);
 }

@@ -1,21 +1,24 @@
-/** What a rule is: data with one pure check. The summary is its documentation. */
-import type { Finding, Severity } from "./settings/problem.ts";
+/**
+ * Defines the shape of a rule, which is plain data with one pure check function. The summary serves as its
+ * documentation.
+ */
+import type { ProblemSeverity, RuleFinding } from "./settings/problem.ts";
 
-export interface RuleOn<Stack, Context> {
-  /** In kebab case; `allowUnsafe` names it. */
+export interface RuleDefinition<View, Context> {
+  /** The rule's name in kebab case, as `allowUnsafe` refers to it. */
   readonly id: string;
-  /** By profile; `off` where the rule does not apply. */
-  readonly severity: Readonly<Record<"development" | "production", Severity | "off">>;
-  /** Whether `allowUnsafe` may override it; false where the stack could not work. */
+  /** The severity in each profile, or `off` if the rule does not apply there. */
+  readonly severity: Readonly<Record<"development" | "production", ProblemSeverity | "off">>;
+  /** Whether `allowUnsafe` can override the rule. It is false if a stack that breaks the rule cannot work. */
   readonly overridable: boolean;
-  /** What the rule demands and why, in one sentence. */
+  /** One sentence that states what the rule requires and why. */
   readonly summary: string;
-  check(stack: Stack, context: Context): readonly Finding[];
+  check(stack: View, context: Context): readonly RuleFinding[];
 }
 
-export const ERROR = { development: "error", production: "error" } as const;
-export const WARNING = { development: "warning", production: "warning" } as const;
-/** A warning that production does not accept. */
-export const STRICT = { development: "warning", production: "error" } as const;
-export const PRODUCTION_ERROR = { development: "off", production: "error" } as const;
-export const PRODUCTION_WARNING = { development: "off", production: "warning" } as const;
+export const ALWAYS_ERROR = { development: "error", production: "error" } as const;
+export const ALWAYS_WARNING = { development: "warning", production: "warning" } as const;
+/** A warning in the development profile and an error in the production profile. */
+export const WARN_IN_DEV_ERROR_IN_PROD = { development: "warning", production: "error" } as const;
+export const PRODUCTION_ONLY_ERROR = { development: "off", production: "error" } as const;
+export const PRODUCTION_ONLY_WARNING = { development: "off", production: "warning" } as const;

@@ -1,12 +1,17 @@
-/** Where the resources of a platform stand in a Pulumi program. */
+/** Describes where a platform's resources are placed in the resource tree of a Pulumi program. */
 import type * as pulumi from "@pulumi/pulumi";
 
-export interface Scope {
-  /** Begins each resource name: a URN has the types of a resource's parents, but not their names. */
+export interface ResourceScope {
+  /**
+   * The prefix of each resource name. It is needed because a URN includes the types of a resource's parents, but not
+   * their names.
+   */
   readonly prefix: string;
-  /** Options of the resources at the platform's top. */
+  /** The options of the platform's top-level resources. */
   readonly options: Pick<pulumi.ResourceOptions, "parent" | "protect">;
 }
 
-/** A platform without a name stands directly below the stack, as in every release. */
-export const IN_STACK: Scope = { prefix: "", options: {} };
+/**
+ * The scope of an unnamed platform. Its resources are direct children of the stack, as they have been in every release.
+ */
+export const ROOT_RESOURCE_SCOPE: ResourceScope = { prefix: "", options: {} };

@@ -1,8 +1,11 @@
-/** Services that other components connect to or refer to. A component that no other one needs keeps its `{ app, port }` in its own folder. */
-import { type NamespaceAddress, serviceHost } from "../../kafka/listeners.ts";
+/**
+ * Lists the Services that other components connect to or refer to. If no other component needs a Service, its `{ app,
+ * port }` stays in its own folder.
+ */
+import { type NamespaceDnsSettings, serviceHostname } from "../../kafka/listeners.ts";
 
-/** Name of the Service, which is the value of the pods' label `app` too, and its port. */
-export const SERVICES = {
+/** The name and port of each Service. The name is also the `app` label of its pods. */
+export const SHARED_SERVICES = {
   schemaRegistry: { app: "schema-registry", port: 8081 },
   connect: { app: "kafka-connect", port: 8083 },
   mirrorMaker: { app: "kafka-mirror-maker", port: 8083 },
@@ -10,21 +13,24 @@ export const SERVICES = {
   ui: { app: "kafka-ui", port: 8080 },
 } as const;
 
-/** Distributions of the schema registry. */
-export const REGISTRIES = ["apicurio", "confluent"] as const;
-export type RegistryKind = (typeof REGISTRIES)[number];
-/** Secret with the key that the registry's proxy requires of requests that change something. */
-export const REGISTRY_KEY = `${SERVICES.schemaRegistry.app}-key`;
+/** The supported schema registry distributions. */
+export const SCHEMA_REGISTRY_KINDS = ["apicurio", "confluent"] as const;
+export type SchemaRegistryKind = (typeof SCHEMA_REGISTRY_KINDS)[number];
+/** The Secret with the key that the registry's proxy requires for write requests. */
+export const REGISTRY_KEY_SECRET = `${SHARED_SERVICES.schemaRegistry.app}-key`;
 export const REGISTRY_KEY_FILE = "key";
 
-/** Where pods of the cluster find it. */
-export const serviceUrl = (service: keyof typeof SERVICES, namespace: NamespaceAddress): string =>
-  `http://${serviceHost(SERVICES[service].app, namespace)}:${SERVICES[service].port}`;
+/** Returns the in-cluster URL of a Service. */
+export const serviceUrl = (service: keyof typeof SHARED_SERVICES, namespace: NamespaceDnsSettings): string =>
+  `http://${serviceHostname(SHARED_SERVICES[service].app, namespace)}:${SHARED_SERVICES[service].port}`;
 
-type Switches = Readonly<Record<Exclude<keyof typeof SERVICES, "ui" | "mirrorMaker">, { readonly enabled: boolean }>>;
+type EnabledFlags = Readonly<
+  Record<Exclude<keyof typeof SHARED_SERVICES, "ui" | "mirrorMaker">, { readonly enabled: boolean }>
+>;
 
-/** Addresses of what else the stack has; undefined for what is off. */
-export function servicesOn(stack: Switches & { readonly namespace: NamespaceAddress }) {
-  const url = (service: keyof Switches) => (stack[service].enabled ? serviceUrl(service, stack.namespace) : undefined);
+/** Returns the URLs of the schema registry, Kafka Connect and ksqlDB. The URL of a disabled component is undefined. */
+export function enabledServiceUrls(stack: EnabledFlags & { readonly namespace: NamespaceDnsSettings }) {
+  const url = (service: keyof EnabledFlags) =>
+    stack[service].enabled ? serviceUrl(service, stack.namespace) : undefined;
   return { schemaRegistry: url("schemaRegistry"), connect: url("connect"), ksqldb: url("ksqldb") };
 }

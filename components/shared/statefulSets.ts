@@ -1,56 +1,71 @@
-/** What the StatefulSets of brokers, controllers, ZooKeeper and ksqlDB have in common: volumes, configuration, protection. */
+/**
+ * Builds what the StatefulSets of brokers, controllers, ZooKeeper and ksqlDB have in common: volumes, configuration and
+ * deletion protection.
+ */
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { awaitTimes, type NodeTimes, seconds } from "./availability.ts";
+import { type NodeSetTimings, nodeSetTimeouts, toSecondsRoundedUp } from "./availability.ts";
 import type { Labels } from "./labels.ts";
 
-export interface NodeStorage {
-  /** StorageClass; null for the cluster's default. */
+export interface NodeStorageSettings {
+  /** The StorageClass, or null to use the cluster's default. */
   readonly class: string | null;
   readonly data: string;
-  /** A second volume for application, GC and audit logs; null for scratch space. */
+  /**
+   * The size of a second volume for application, GC and audit logs. If it is null, the logs go to temporary storage.
+   */
   readonly logs?: string | null;
 }
 
 /**
- * Options of a StatefulSet that holds data.
- * @param deletionProtection refuse to delete or replace it
+ * Returns the Pulumi resource options for a StatefulSet that holds data.
+ * @param deletionProtection whether Pulumi must refuse to delete or replace the StatefulSet
  */
-export function nodeSetOptions(args: NodeTimes, deletionProtection: boolean): pulumi.CustomResourceOptions {
-  const times = awaitTimes(args);
+export function statefulSetResourceOptions(
+  args: NodeSetTimings,
+  deletionProtection: boolean,
+): pulumi.CustomResourceOptions {
+  const times = nodeSetTimeouts(args);
   return {
     protect: deletionProtection,
-    // Claim templates cannot change in place, and replacing the set would stop every node at once: growing volumes is a
-    // step of its own.
+    // Claim templates cannot be changed in place, and replacing the StatefulSet would stop every node at once. Volumes
+    // are therefore expanded in a separate step.
     ignoreChanges: ["spec.volumeClaimTemplates"],
     customTimeouts: {
-      create: `${seconds(times.create)}s`,
-      update: `${seconds(times.update)}s`,
-      delete: `${seconds(times.delete)}s`,
+      create: `${toSecondsRoundedUp(times.create)}s`,
+      update: `${toSecondsRoundedUp(times.update)}s`,
+      delete: `${toSecondsRoundedUp(times.delete)}s`,
     },
   };
 }
 
 /**
- * How a deletion of the StatefulSet treats its pods. Under protection they are left running, so that a set which must be
- * made anew (new claim templates) takes its own pods over; it counts only if it is on the old object already. Without
- * protection they go too, or `destroy` would leave them behind. Never `foreground`: some networks cut a pod off before it
- * has shut down (Strimzi proposal 139).
+ * Returns the annotation that decides what happens to the pods when their StatefulSet is deleted. With deletion
+ * protection they keep running, so that a StatefulSet that is recreated for new claim templates can adopt them. This
+ * only works if the old object already has the annotation. Without protection the pods are deleted, because `destroy`
+ * would otherwise leave them behind. `foreground` is never used, because some networks disconnect a pod before it has
+ * shut down (Strimzi proposal 139).
  */
-export const deletionPropagation = (deletionProtection: boolean): Record<string, string> => ({
+export const deletionPolicyAnnotation = (deletionProtection: boolean): Record<string, string> => ({
   "pulumi.com/deletionPropagationPolicy": deletionProtection ? "orphan" : "background",
 });
 
-/** The sizes that the settings ask for, so that an edit of them shows in the plan although claim templates are left alone. */
-export const volumeSizes = (storage: NodeStorage): Record<string, string> => ({
-  "kafka-platform/volumes": volumes(storage)
+/**
+ * Returns an annotation with the configured volume sizes, so that a change shows up in the plan even though claim
+ * templates are ignored.
+ */
+export const volumeSizesAnnotation = (storage: NodeStorageSettings): Record<string, string> => ({
+  "kafka-platform/volumes": listVolumeSizes(storage)
     .map(([name, size]) => `${name}=${size}`)
     .join(","),
 });
 
-/** Claim templates of a set's volumes. */
-export function claims(storage: NodeStorage, labels: Labels): types.input.core.v1.PersistentVolumeClaim[] {
-  return volumes(storage).map(([name, size]) => ({
+/** Returns the claim templates for a StatefulSet's data and log volumes. */
+export function volumeClaimTemplates(
+  storage: NodeStorageSettings,
+  labels: Labels,
+): types.input.core.v1.PersistentVolumeClaim[] {
+  return listVolumeSizes(storage).map(([name, size]) => ({
     metadata: { name, labels },
     spec: {
       accessModes: ["ReadWriteOnce"],
@@ -60,18 +75,21 @@ export function claims(storage: NodeStorage, labels: Labels): types.input.core.v
   }));
 }
 
-export function volumes(storage: NodeStorage): (readonly [name: string, size: string])[] {
+export function listVolumeSizes(storage: NodeStorageSettings): (readonly [name: string, size: string])[] {
   return [["data", storage.data], ...(storage.logs ? [["logs", storage.logs] as const] : [])];
 }
 
-/** Name of the ConfigMap that belongs to a set of nodes. */
-export const configName = (set: string): string => `${set}-config`;
+/** Returns the name of the ConfigMap with a node set's configuration. */
+export const nodeSetConfigMapName = (statefulSet: string): string => `${statefulSet}-config`;
 
-/** Name of the ConfigMap that lists the pods which have voted, by that of the brokers' set. */
-export const votersName = (brokers: string): string => `${brokers}-voters`;
+/**
+ * Returns the name of the ConfigMap that lists the pods that have been voters, given the name of the brokers'
+ * StatefulSet.
+ */
+export const votersConfigMapName = (brokers: string): string => `${brokers}-voters`;
 
-/** A pod's own ConfigMap and, where it is there, that of the voters, in one folder. */
-export const configVolume = (config: string, voters: string) => ({
+/** Returns a volume that combines a pod's ConfigMap with the voters' ConfigMap, if that exists. */
+export const nodeConfigVolume = (config: string, voters: string) => ({
   name: "config",
   projected: { sources: [{ configMap: { name: config } }, { configMap: { name: voters, optional: true } }] },
 });

@@ -1,47 +1,66 @@
-/** What teams and the stack file say of their topics, in ConfigMaps: for those who look for one. */
+/**
+ * Builds the catalogue ConfigMaps, which publish the topic descriptions from teams and from the stack file so that
+ * people can find topics.
+ */
 import type * as pulumi from "@pulumi/pulumi";
 import type { TopicNotes } from "../../kafka/topicSettings.ts";
-import { TAKEN_BACK } from "../clients/teamLogins.ts";
+import { FORCE_FIELD_OWNERSHIP } from "../clients/teamLogins.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { shardTopics } from "../shared/shards.ts";
-import { type Catalogue, catalogueFile, catalogueName, type StackCatalogue } from "./request/catalogue.ts";
+import { shardConfigMapFiles } from "../shared/shards.ts";
+import {
+  catalogueConfigMapName,
+  catalogueFileName,
+  type StackCatalogue,
+  type TeamCatalogue,
+} from "./request/catalogue.ts";
 
 export interface KafkaCataloguesArgs {
   readonly namespace: pulumi.Input<string>;
   readonly labels: Labels;
-  /** Their names begin with it. */
+  /** The prefix of the ConfigMap names. */
   readonly prefix: string;
-  readonly catalogues: readonly Catalogue[];
-  /** Teams whose catalogue the program writes that answers their requests. */
+  readonly catalogues: readonly TeamCatalogue[];
+  /** The self-service teams. The request server writes their catalogues at run time. */
   readonly asking: readonly string[];
-  /** Topics of the stack file, of which those with a purpose or a contact count. Default none. */
-  readonly topics?: Topics;
+  /** The topics of the stack file. Only topics with a purpose or a contact are listed. Defaults to none. */
+  readonly topics?: DescribedTopics;
 }
 
-type Topics = readonly (TopicNotes & { readonly name: string })[];
+type DescribedTopics = readonly (TopicNotes & { readonly name: string })[];
 
-/** As many as their size asks for; none where no topic is described. */
-function stackCatalogues(prefix: string, topics: Topics) {
+/**
+ * Splits the stack file's topic descriptions into as many ConfigMaps as their size requires. Returns none if no topic
+ * is described.
+ */
+function stackCatalogueShards(prefix: string, topics: DescribedTopics) {
   const texts = topics.flatMap(({ name, purpose, contact }) =>
     purpose === undefined && contact === undefined ? [] : [[name, JSON.stringify({ purpose, contact })] as const],
   );
-  return (texts.length === 0 ? [] : shardTopics(texts)).map((shard, index) => {
+  return (texts.length === 0 ? [] : shardConfigMapFiles(texts)).map((shard, index) => {
     const notes = Object.entries(shard).map(([name, text]) => [name, JSON.parse(text) as TopicNotes] as const);
     const catalogue: StackCatalogue = { team: null, topics: Object.fromEntries(notes) };
-    // No team has a dot in its name.
+    // The dot prevents a clash with a team's catalogue, because team names cannot contain dots.
     const id = `stack.${index + 1}`;
-    return { id, name: catalogueName(prefix, id), data: { [catalogueFile(id)]: JSON.stringify(catalogue) } };
+    return {
+      id,
+      name: catalogueConfigMapName(prefix, id),
+      data: { [catalogueFileName(id)]: JSON.stringify(catalogue) },
+    };
   });
 }
 
-/** Names of all ConfigMaps that the exporter mounts. */
-export const catalogueNames = (prefix: string, teams: readonly string[], topics: Topics): string[] => [
-  ...teams.map((team) => catalogueName(prefix, team)),
-  ...stackCatalogues(prefix, topics).map(({ name }) => name),
+/** Returns the names of all catalogue ConfigMaps that the exporter mounts. */
+export const catalogueConfigMapNames = (
+  prefix: string,
+  teams: readonly string[],
+  topics: DescribedTopics,
+): string[] => [
+  ...teams.map((team) => catalogueConfigMapName(prefix, team)),
+  ...stackCatalogueShards(prefix, topics).map(({ name }) => name),
 ];
 
-export const cataloguesObjects = ({
+export const topicCatalogueObjects = ({
   labels,
   prefix,
   catalogues,
@@ -50,12 +69,16 @@ export const cataloguesObjects = ({
 }: Omit<KafkaCataloguesArgs, "namespace">): PlatformObject[] => [
   ...catalogues.map((catalogue): PlatformObject => {
     const team = catalogue.team.name;
-    const named = { kind: "ConfigMap", id: team, name: catalogueName(prefix, team), labels } as const;
+    const configMap = { kind: "ConfigMap", id: team, name: catalogueConfigMapName(prefix, team), labels } as const;
     return asking.includes(team)
-      ? { ...named, body: {}, options: { ignoreChanges: ["data"] } }
-      : { ...named, ...TAKEN_BACK, body: { data: { [catalogueFile(team)]: JSON.stringify(catalogue) } } };
+      ? { ...configMap, body: {}, options: { ignoreChanges: ["data"] } }
+      : {
+          ...configMap,
+          ...FORCE_FIELD_OWNERSHIP,
+          body: { data: { [catalogueFileName(team)]: JSON.stringify(catalogue) } },
+        };
   }),
-  ...stackCatalogues(prefix, topics).map(
+  ...stackCatalogueShards(prefix, topics).map(
     ({ id, name, data }): PlatformObject => ({ kind: "ConfigMap", id, name, labels, body: { data } }),
   ),
 ];

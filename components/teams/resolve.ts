@@ -1,43 +1,46 @@
-/** Teams with every default filled in, and what they say of their topics. */
+/** Resolves the team settings by filling in the defaults and attaching each team's topic descriptions. */
 
 import type { ParsedSettings } from "../schema.ts";
 import type { DeepReadonly } from "../shared/settings/section.ts";
 import type { TopicDescription } from "./request/items.ts";
 import type { Team } from "./request/owner.ts";
 
-/** Which topics and users teams have declared, as opposed to the stack file. */
-export interface Declared {
-  /** Topic → its team, and what that says of it. */
+/** The topics and users that teams have declared, as opposed to those in the stack file. */
+export interface TeamDeclarations {
+  /** Maps each topic to its team and to that team's description of it. */
   readonly topics: ReadonlyMap<string, { readonly team: string; readonly says: TopicDescription }>;
-  /** User → its team. */
+  /** Maps each user to its team. */
   readonly users: ReadonlyMap<string, string>;
 }
-export const NOTHING_DECLARED: Declared = { topics: new Map(), users: new Map() };
+export const NO_TEAM_DECLARATIONS: TeamDeclarations = { topics: new Map(), users: new Map() };
 
-export interface TeamSettings extends Team {
-  /** Topics that it declares in files. */
+export interface ResolvedTeam extends Team {
+  /** The topics that the team declares in files. */
   readonly topics: Readonly<Record<string, TopicDescription>>;
-  /** Whether it asks in its namespaces instead. */
+  /** Whether the team submits requests in its namespaces instead of using files. */
   readonly requests?: true;
 }
 
-export interface TeamsSettings {
-  /** Whom teams ask about the platform. */
+export interface ResolvedTeamsSettings {
+  /** The contact for teams that have questions about the platform. */
   readonly contact: string | null;
-  /** Milliseconds between the moment when nobody asks for a user, or somebody for the end of a topic, and that end. */
+  /**
+   * The delay in milliseconds before a user that is no longer requested is locked, or a topic marked absent is deleted.
+   */
   readonly grace: number;
-  readonly items: Readonly<Record<string, TeamSettings>>;
+  readonly items: Readonly<Record<string, ResolvedTeam>>;
 }
 
-/** Undefined where there are none: a stack without teams has no setting of them. */
+/** Returns the resolved team settings, or undefined if the stack has no teams. */
 export function resolveTeams(
   { defaults, grace, items }: DeepReadonly<ParsedSettings["teams"]>,
-  { topics }: Declared = NOTHING_DECLARED,
-): TeamsSettings | undefined {
+  { topics }: TeamDeclarations = NO_TEAM_DECLARATIONS,
+): ResolvedTeamsSettings | undefined {
   if (Object.keys(items).length === 0) return undefined;
-  const own = new Map<string, [string, TopicDescription][]>();
-  for (const [topic, { team, says }] of topics) own.set(team, [...(own.get(team) ?? []), [topic, says]]);
-  const teams = Object.entries(items).map(([name, team]): [string, TeamSettings] => [
+  const topicsByTeam = new Map<string, [string, TopicDescription][]>();
+  for (const [topic, { team, says }] of topics)
+    topicsByTeam.set(team, [...(topicsByTeam.get(team) ?? []), [topic, says]]);
+  const teams = Object.entries(items).map(([name, team]): [string, ResolvedTeam] => [
     name,
     {
       name,
@@ -47,7 +50,7 @@ export function resolveTeams(
       names: team.names ?? [],
       limits: { ...defaults.limits, ...team.limits },
       configs: [...defaults.configs, ...(team.configs ?? [])],
-      topics: Object.fromEntries(own.get(name) ?? []),
+      topics: Object.fromEntries(topicsByTeam.get(name) ?? []),
       ...(team.requests === true ? { requests: true } : {}),
     },
   ]);

@@ -1,7 +1,14 @@
-/** The part of the schema that describes teams, which declare topics and users by themselves. */
+/** The settings schema for teams, which declare their own topics and users. */
 import * as z from "zod";
-import { section } from "../shared/settings/section.ts";
-import { count, duration, namespaces, rate, retention, retentionBytes } from "../shared/settings/values.ts";
+import { defineSettingsSection } from "../shared/settings/section.ts";
+import {
+  byteRateSchema,
+  countSchema,
+  durationSchema,
+  namespaceNamesSchema,
+  retentionBytesSchema,
+  retentionSchema,
+} from "../shared/settings/values.ts";
 
 const contact = z
   .string()
@@ -10,16 +17,16 @@ const contact = z
   .meta({ description: "Whom to ask, such as a chat channel; null for nobody" });
 
 const limits = z.strictObject({
-  partitions: count.optional().meta({ description: "Partitions of all its topics; default no limit" }),
-  storage: retentionBytes.optional().meta({
+  partitions: countSchema.optional().meta({ description: "Partitions of all its topics; default no limit" }),
+  storage: retentionBytesSchema.optional().meta({
     description:
       "Sum of partitions × retentionBytes of its topics, each record counted once, e.g. 100Gi; default no limit",
   }),
-  retention: retention.optional().meta({ description: "Longest retention of a topic; default no limit" }),
-  producerRate: rate
+  retention: retentionSchema.optional().meta({ description: "Longest retention of a topic; default no limit" }),
+  producerRate: byteRateSchema
     .optional()
     .meta({ description: "Bytes per second and broker that each of its users may write; default no limit" }),
-  consumerRate: rate
+  consumerRate: byteRateSchema
     .optional()
     .meta({ description: "Bytes per second and broker that each of its users may read; default no limit" }),
 });
@@ -32,7 +39,7 @@ const name = /^[a-zA-Z0-9][a-zA-Z0-9._-]*$/;
 
 const team = z.strictObject({
   contact: contact.optional(),
-  namespaces: namespaces.optional().meta({
+  namespaces: namespaceNamesSchema.optional().meta({
     description: "Client namespaces of its applications, which get its logins; default one with the team's name",
   }),
   prefixes: z
@@ -56,7 +63,7 @@ const team = z.strictObject({
 
 const teams = z.strictObject({
   folder: z.string().min(1).meta({ description: "Folder with the teams' files, from that of Pulumi.yaml" }),
-  grace: duration.meta({
+  grace: durationSchema.meta({
     description:
       "With requests: time until a user that no request has any more is locked, and a topic with state absent deleted",
   }),
@@ -72,7 +79,7 @@ const teams = z.strictObject({
   }),
 });
 
-export const teamsSettings = section({
+export const teamsSettings = defineSettingsSection({
   key: "teams",
   description: "Teams that declare their own topics and users",
   schema: teams,

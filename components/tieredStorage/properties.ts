@@ -1,58 +1,62 @@
 /**
- * Broker properties that `tieredStorage` stands for. The plugin is Aiven's (github.com/Aiven-Open/tiered-storage-for-apache-kafka); its
- * keys are those of its release 1.0.0. What the metadata topic needs is added in components/brokers/config/tieredStorage.ts.
+ * Translates the `tieredStorage` settings into broker properties for release 1.0.0 of Aiven's plugin
+ * (github.com/Aiven-Open/tiered-storage-for-apache-kafka). The properties for the metadata topic are in
+ * components/brokers/config/tieredStorage.ts.
  */
 
-import { TIERED } from "../../kafka/tieredStorage.ts";
-import { MIB, quantityBytes } from "../../kafka/values/units.ts";
-import { hasStore, type TieredSettings } from "./settings.ts";
+import { TIERED_STORAGE_KEYS } from "../../kafka/tieredStorage.ts";
+import { MIB, parseQuantityBytes } from "../../kafka/values/units.ts";
+import { hasTieredStore, type TieredStorageSettings } from "./settings.ts";
 
 type Config = Readonly<Record<string, string>>;
 
-export const TIERED_PATHS = {
+export const TIERED_STORAGE_PATHS = {
   plugin: "/opt/kafka-platform/tiered-plugin",
   cache: "/var/cache/kafka-tiered",
   /** Where `tieredStorage.claim` is mounted. */
   store: "/var/lib/kafka-tiered",
 } as const;
 
-const PLUGIN = "io.aiven.kafka.tieredstorage";
+const PLUGIN_PACKAGE = "io.aiven.kafka.tieredstorage";
 
-export interface TieredStack {
-  readonly tieredStorage: TieredSettings;
+export interface TieredStorageSettingsView {
+  readonly tieredStorage: TieredStorageSettings;
   readonly environment: string;
   readonly namespace: { readonly name: string };
 }
 
-/** The plugin puts it before a topic's name as it is, so it ends in a slash. */
-export const prefixOf = ({ tieredStorage: { prefix }, environment, namespace }: TieredStack): string =>
-  (prefix ?? `tiered/${environment}/${namespace.name}`).replace(/\/?$/, "/");
+/** Returns the prefix with a trailing slash, because the plugin prepends it directly to the topic name. */
+export const tieredObjectKeyPrefix = ({
+  tieredStorage: { prefix },
+  environment,
+  namespace,
+}: TieredStorageSettingsView): string => (prefix ?? `tiered/${environment}/${namespace.name}`).replace(/\/?$/, "/");
 
-/** What follows from a setting, or belongs to a mount: `kafka.config` can't say otherwise. */
-export function ownedProperties(stack: TieredStack): Config {
-  if (!hasStore(stack.tieredStorage)) return {};
+/** Returns the properties that follow from settings or mounts, and that `kafka.config` cannot override. */
+export function managedTieredProperties(stack: TieredStorageSettingsView): Config {
+  if (!hasTieredStore(stack.tieredStorage)) return {};
   return {
-    [TIERED.system]: "true",
-    [TIERED.plugin]: `${PLUGIN}.RemoteStorageManager`,
-    "remote.log.storage.manager.class.path": `${TIERED_PATHS.plugin}/*`,
+    [TIERED_STORAGE_KEYS.system]: "true",
+    [TIERED_STORAGE_KEYS.plugin]: `${PLUGIN_PACKAGE}.RemoteStorageManager`,
+    "remote.log.storage.manager.class.path": `${TIERED_STORAGE_PATHS.plugin}/*`,
     "remote.log.storage.manager.impl.prefix": "rsm.config.",
-    "rsm.config.key.prefix": prefixOf(stack),
-    "rsm.config.fetch.chunk.cache.path": TIERED_PATHS.cache,
-    "rsm.config.fetch.chunk.cache.size": String(Math.floor(quantityBytes(stack.tieredStorage.cache) ?? 0)),
-    ...backend(stack.tieredStorage),
+    "rsm.config.key.prefix": tieredObjectKeyPrefix(stack),
+    "rsm.config.fetch.chunk.cache.path": TIERED_STORAGE_PATHS.cache,
+    "rsm.config.fetch.chunk.cache.size": String(Math.floor(parseQuantityBytes(stack.tieredStorage.cache) ?? 0)),
+    ...backendProperties(stack.tieredStorage),
   };
 }
 
-function backend({ bucket, region, endpoint }: TieredSettings): Config {
+function backendProperties({ bucket, region, endpoint }: TieredStorageSettings): Config {
   if (bucket === null)
     return {
-      "rsm.config.storage.backend.class": `${PLUGIN}.storage.filesystem.FileSystemStorage`,
-      "rsm.config.storage.root": TIERED_PATHS.store,
+      "rsm.config.storage.backend.class": `${PLUGIN_PACKAGE}.storage.filesystem.FileSystemStorage`,
+      "rsm.config.storage.root": TIERED_STORAGE_PATHS.store,
     };
   return {
-    "rsm.config.storage.backend.class": `${PLUGIN}.storage.s3.S3Storage`,
+    "rsm.config.storage.backend.class": `${PLUGIN_PACKAGE}.storage.s3.S3Storage`,
     "rsm.config.storage.s3.bucket.name": bucket,
-    // The plugin needs one for a server that has none, too.
+    // The plugin requires a region even for servers that have none.
     "rsm.config.storage.s3.region": region ?? "us-east-1",
     ...(endpoint === null ? {} : { "rsm.config.storage.s3.endpoint.url": endpoint }),
   };
@@ -60,10 +64,10 @@ function backend({ bucket, region, endpoint }: TieredSettings): Config {
 
 const TUNING: Config = {
   "rsm.config.chunk.size": String(4 * MIB),
-  // A read that takes longer than the broker waits, by default 500 ms, starts over: without these a consumer of a slow store gets no
-  // record and no error.
+  // A read starts over if it takes longer than the broker waits (500 ms by default). Without these settings, a consumer
+  // of a slow store gets neither records nor an error.
   "remote.fetch.max.wait.ms": "5000",
-  "rsm.config.fetch.chunk.cache.class": `${PLUGIN}.fetch.cache.DiskChunkCache`,
+  "rsm.config.fetch.chunk.cache.class": `${PLUGIN_PACKAGE}.fetch.cache.DiskChunkCache`,
   "rsm.config.fetch.chunk.cache.prefetch.max.size": String(16 * MIB),
 };
 
@@ -75,15 +79,15 @@ const S3_TUNING: Config = {
   "rsm.config.storage.s3.api.call.attempt.timeout": "20000",
 };
 
-/** `kafka.config` with the properties of tiered storage; it may change those that tune the plugin. */
-export function withTieredStorage(config: Config, stack: TieredStack): Config {
+/** Adds the tiered storage properties to `kafka.config`, which may override only the tuning properties. */
+export function addTieredStorageProperties(config: Config, stack: TieredStorageSettingsView): Config {
   const { bucket, endpoint } = stack.tieredStorage;
-  if (!hasStore(stack.tieredStorage)) return config;
+  if (!hasTieredStore(stack.tieredStorage)) return config;
   return {
     ...TUNING,
     ...(bucket === null ? {} : S3_TUNING),
     ...(bucket === null || endpoint === null ? {} : { "rsm.config.storage.s3.path.style.access.enabled": "true" }),
     ...config,
-    ...ownedProperties(stack),
+    ...managedTieredProperties(stack),
   };
 }

@@ -1,32 +1,46 @@
-/** Rules of `tieredStorage`. Those that hold for any plugin are in components/brokers/rules/tieredStorage.ts. */
+/**
+ * Rules for the `tieredStorage` settings. The rules that apply to any plugin are in
+ * components/brokers/rules/tieredStorage.ts.
+ */
 
-import { humanDuration } from "../../kafka/values/units.ts";
-import { versionFacts } from "../../kafka/versions.ts";
-import { bytes, ERROR, PRODUCTION_WARNING, presentTopics, type Rule, STRICT, topicPath, WARNING } from "../rule.ts";
+import { formatDuration } from "../../kafka/values/units.ts";
+import { findKafkaVersionInfo } from "../../kafka/versions.ts";
+import {
+  ALWAYS_ERROR,
+  ALWAYS_WARNING,
+  listPresentTopics,
+  PRODUCTION_ONLY_WARNING,
+  type SettingsRule,
+  sizeInBytes,
+  topicSettingPath,
+  WARN_IN_DEV_ERROR_IN_PROD,
+} from "../rule.ts";
 import type { Settings } from "../settings.ts";
-import { formatPath, isTree } from "../shared/settings/path.ts";
-import { type Finding, show } from "../shared/settings/problem.ts";
-import { ownedProperties } from "./properties.ts";
-import { hasStore } from "./settings.ts";
+import { formatSettingPath, isJsonObject } from "../shared/settings/path.ts";
+import { formatRedacted, type RuleFinding } from "../shared/settings/problem.ts";
+import { managedTieredProperties } from "./properties.ts";
+import { hasTieredStore } from "./settings.ts";
 
 /** Up to 4.3.1 retention by size deletes remote segments too early (KAFKA-20732). */
-const FIRST_SAFE = "4.3.2";
-/** Copier threads hold 80 MiB of parts, and reader threads chunks of 4 MiB each, beside the log cleaner's 128 MiB. */
-const LEAST_HEAP = "512m";
+const MIN_KAFKA_VERSION = "4.3.2";
+/** The heap must fit 80 MiB of upload parts, a 4 MiB chunk for each reader thread, and the log cleaner's 128 MiB. */
+const MIN_HEAP = "512m";
 
 const withStore =
-  (check: Rule["check"]): Rule["check"] =>
+  (check: SettingsRule["check"]): SettingsRule["check"] =>
   (settings, context) =>
-    hasStore(settings.tieredStorage) ? check(settings, context) : [];
+    hasTieredStore(settings.tieredStorage) ? check(settings, context) : [];
 
-const when = (isSo: boolean, finding: Finding): Finding[] => (isSo ? [finding] : []);
+const when = (condition: boolean, finding: RuleFinding): RuleFinding[] => (condition ? [finding] : []);
 
-function incomplete({ tieredStorage: { bucket, claim, region, endpoint, plugin } }: Settings): Finding[] {
+function findIncompleteSettings({
+  tieredStorage: { bucket, claim, region, endpoint, plugin },
+}: Settings): RuleFinding[] {
   const sources = [plugin.image, plugin.archives?.[0]].filter((source) => source !== undefined).length;
   return [
     ...when(bucket !== null && claim !== null, {
       path: "tieredStorage.claim",
-      found: `${show(claim)} beside a bucket`,
+      found: `${formatRedacted(claim)} beside a bucket`,
       expected: "one store",
       remedy: "take one of the two out",
     }),
@@ -45,23 +59,23 @@ function incomplete({ tieredStorage: { bucket, claim, region, endpoint, plugin }
   ];
 }
 
-export const TIERED_STORE_RULES: readonly Rule[] = [
+export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
   {
     id: "tiered-store-incomplete",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "`tieredStorage` names one store and one source of the plugin: brokers don't start without them.",
-    check: withStore(incomplete),
+    check: withStore(findIncompleteSettings),
   },
   {
     id: "tiered-store-unused",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Settings of `tieredStorage` come with a bucket or a claim: nothing reads them without one.",
     check: ({ tieredStorage }, { own }) => {
-      const said = own(["tieredStorage"]);
-      const keys = isTree(said) ? Object.keys(said) : [];
-      return when(!hasStore(tieredStorage) && keys.length > 0 && !keys.includes("bucket"), {
+      const configured = own(["tieredStorage"]);
+      const keys = isJsonObject(configured) ? Object.keys(configured) : [];
+      return when(!hasTieredStore(tieredStorage) && keys.length > 0 && !keys.includes("bucket"), {
         path: "tieredStorage.bucket",
         found: `nothing, beside tieredStorage.${keys.join(", tieredStorage.")}`,
         expected: "a bucket, as nothing reads these before",
@@ -71,51 +85,55 @@ export const TIERED_STORE_RULES: readonly Rule[] = [
   },
   {
     id: "tiered-key-owned",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "`kafka.config` may tune the plugin of `tieredStorage`, but not choose it or its store: one value, one place.",
     check: (settings, { parsed }) =>
-      Object.keys(ownedProperties(settings))
+      Object.keys(managedTieredProperties(settings))
         .filter((key) => Object.hasOwn(parsed.kafka.config, key))
         .map((key) => ({
-          path: formatPath(["kafka", "config", key]),
-          found: show(parsed.kafka.config[key], key),
+          path: formatSettingPath(["kafka", "config", key]),
+          found: formatRedacted(parsed.kafka.config[key], key),
           expected: "nothing here, because it follows from tieredStorage",
           remedy: "take it out",
         })),
   },
   {
     id: "tiered-release",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
-    summary: `Tiered storage runs on Kafka ${FIRST_SAFE} or later: earlier releases may delete remote records too early (KAFKA-20732).`,
+    summary: `Tiered storage runs on Kafka ${MIN_KAFKA_VERSION} or later: earlier releases may delete remote records too early (KAFKA-20732).`,
     check: withStore(({ kafka: { version } }) =>
-      when(versionFacts(version) !== undefined && version.localeCompare(FIRST_SAFE, "en", { numeric: true }) < 0, {
-        path: "kafka.version",
-        found: version,
-        expected: `${FIRST_SAFE} or later with tieredStorage`,
-        remedy: "upgrade Kafka first, see docs/upgrading.md",
-      }),
+      when(
+        findKafkaVersionInfo(version) !== undefined &&
+          version.localeCompare(MIN_KAFKA_VERSION, "en", { numeric: true }) < 0,
+        {
+          path: "kafka.version",
+          found: version,
+          expected: `${MIN_KAFKA_VERSION} or later with tieredStorage`,
+          remedy: "upgrade Kafka first, see docs/upgrading.md",
+        },
+      ),
     ),
   },
   {
     id: "tiered-heap-too-small",
-    severity: STRICT,
+    severity: WARN_IN_DEV_ERROR_IN_PROD,
     overridable: true,
     summary: "The brokers' heap has room for the buffers of tiered storage: a broker that runs out of it exits.",
     check: withStore(({ kafka: { heap } }) =>
-      when(bytes(heap) < bytes(LEAST_HEAP), {
+      when(sizeInBytes(heap) < sizeInBytes(MIN_HEAP), {
         path: "kafka.heap",
         found: heap,
-        expected: `at least ${LEAST_HEAP} with tieredStorage`,
-        remedy: `set kafka.heap=${LEAST_HEAP}`,
+        expected: `at least ${MIN_HEAP} with tieredStorage`,
+        remedy: `set kafka.heap=${MIN_HEAP}`,
       }),
     ),
   },
   {
     id: "tiered-plugin-fetched",
-    severity: PRODUCTION_WARNING,
+    severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary: "In production the plugin comes from an image: archives are fetched for every new pod of a broker.",
     check: withStore(({ tieredStorage: { plugin } }) =>
@@ -129,21 +147,21 @@ export const TIERED_STORE_RULES: readonly Rule[] = [
   },
   {
     id: "tiered-local-retention",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Local retention belongs to a tiered topic, and is shorter than its retention: otherwise it frees no disk.",
     check: (settings, { parsed }) =>
-      presentTopics(settings).flatMap(({ name, config }) => {
+      listPresentTopics(settings).flatMap(({ name, config }) => {
         const { tiered, localRetention } = parsed.topics.items[name] ?? {};
-        const path = topicPath(name, "localRetention");
-        const found = humanDuration(localRetention ?? settings.tieredStorage.localRetention);
+        const path = topicSettingPath(name, "localRetention");
+        const found = formatDuration(localRetention ?? settings.tieredStorage.localRetention);
         if (tiered !== true) {
-          const remedy = `take it out, or set ${topicPath(name, "tiered")}=true`;
+          const remedy = `take it out, or set ${topicSettingPath(name, "tiered")}=true`;
           return when(localRetention !== undefined, { path, found, expected: "nothing without tiered: true", remedy });
         }
         const expected = "less than the topic's retention, as brokers keep all records otherwise";
-        const remedy = `lower it, or raise ${topicPath(name, "retention")}`;
+        const remedy = `lower it, or raise ${topicSettingPath(name, "retention")}`;
         return when(config["local.retention.ms"] === config["retention.ms"], { path, found, expected, remedy });
       }),
   },

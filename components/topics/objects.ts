@@ -1,154 +1,167 @@
 /**
- * The topics of a platform, and the configuration that its brokers take while they run: one ConfigMap key a topic, so that
- * a review shows which topic changes, and a Job that brings the brokers in line whenever something does. A CronJob looks for
- * drift. Nothing here deletes a topic: a name that leaves the list is left alone in the cluster.
+ * Builds the objects that manage topics and the dynamic broker configuration. Each topic is one ConfigMap key, so a
+ * diff shows which topic changes. A Job applies every change, and a CronJob checks for drift. Removing a topic from the
+ * list never deletes it from the cluster.
  */
 
 import type * as pulumi from "@pulumi/pulumi";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import { renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
-import { seconds } from "../shared/availability.ts";
+import { toSecondsRoundedUp } from "../shared/availability.ts";
 import { shortDigest } from "../shared/digest.ts";
-import { type AgentRuntime, agentPod, OWN_CLUSTER } from "../shared/jobs/agentPod.ts";
-import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
+import { type AgentRuntime, agentPodSpec, CLUSTER_ID_ENV } from "../shared/jobs/agentPod.ts";
+import { oneShotJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
-import { JOB_OVERHEAD_MS, movingTimeout, type Rebalance, throttleOf } from "../shared/jobs/rebalance.ts";
+import {
+  JOB_OVERHEAD_MS,
+  type RebalanceSettings,
+  reassignmentTimeoutMs,
+  throttleBytesPerSecond,
+} from "../shared/jobs/rebalance.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { shardTopics } from "../shared/shards.ts";
-import type { UserSources } from "../users/objects.ts";
-import { BROKER_CONFIG_FILE, renderBrokerConfig } from "./brokerConfigFile.ts";
-import { type ReconcileOrder, reconcileRole } from "./job.ts";
+import { shardConfigMapFiles } from "../shared/shards.ts";
+import type { UserVolumeSources } from "../users/objects.ts";
+import { BROKER_CONFIG_FILE, renderBrokerConfigFile } from "./brokerConfigFile.ts";
+import { type ReconcileInput, reconcileCommand } from "./job/index.ts";
 
 export interface KafkaTopicsArgs {
   readonly namespace: pulumi.Input<string>;
   readonly labels: Readonly<Record<string, string>>;
-  /** Name of the Job before its hash, of the ConfigMap, and of the CronJob before `-drift`. */
+  /** The name of the ConfigMap, and the name prefix of the Job and of the `-drift` CronJob. */
   readonly name: string;
   readonly topics: readonly TopicSpec[];
-  /** Cluster-wide configuration of the brokers, by Kafka's keys. */
+  /** The cluster-wide broker configuration, by Kafka's config keys. */
   readonly brokerConfig: Readonly<Record<string, string>>;
-  /** Level of `metadata.version` to finalise; null without KRaft. */
+  /** The `metadata.version` to finalise, or null without KRaft. */
   readonly metadataVersion: string | null;
-  /** `cluster.id` of the stack: Jobs touch no other cluster, wherever a kubeconfig led. */
+  /** The stack's `cluster.id`. The Jobs refuse to change any other cluster, wherever the kubeconfig points. */
   readonly clusterId: pulumi.Input<string>;
-  /** Every broker, `host:port` separated by commas. */
+  /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly agent: AgentRuntime;
-  /** Users to bring in line too; default: nobody logs in. */
-  readonly users?: AgentUsers | undefined;
-  /** Has the Job add and take away replicas where a topic is to have another number of them; default: it refuses that. */
-  readonly copies?: AgentCopies | undefined;
-  /** Lets the Job end the compaction of topics; default: it refuses that. */
+  /** The users to reconcile as well. Omit it if clients do not authenticate. */
+  readonly users?: ReconcileUserArgs | undefined;
+  /**
+   * If this is set, the Job adds or removes replicas when a topic's replication factor changes. By default it refuses
+   * such a change.
+   */
+  readonly copies?: ReplicationChangeArgs | undefined;
+  /** If true, the Job may turn off compaction for a topic. By default it refuses that change. */
   readonly endsCompaction?: boolean;
   readonly drift: {
-    /** Cron schedule; null for no drift check. */
+    /** The cron schedule of the drift check, or null to disable it. */
     readonly schedule: string | null;
-    /** `repair` puts drifted topics right; `report` only fails the CronJob's Job. */
+    /** `repair` reverts the drift, while `report` only fails the CronJob's Job. */
     readonly action: "repair" | "report";
   };
 }
 
-export interface AgentUsers {
-  readonly sources: UserSources;
-  /** Changes with the users and their passwords. */
+export interface ReconcileUserArgs {
+  readonly sources: UserVolumeSources;
+  /** A value that changes whenever the users or their passwords change. */
   readonly subject: unknown;
-  /** How names begin that declared users alone may have rights under. Default none. */
+  /** The name prefixes under which only declared users may have ACLs. By default there are none. */
   readonly owned?: readonly string[] | undefined;
-  /** How names begin that somebody else gives rights to. Default none. */
+  /** The name prefixes whose ACLs are managed elsewhere. By default there are none. */
   readonly kept?: readonly string[];
-  /** Where passwords are tried; default: where the agent itself logs in. */
+  /** The endpoint and Secret for testing passwords. Defaults to the endpoint that the agent itself uses. */
   readonly door?: { readonly brokers: string; readonly secret: string } | undefined;
 }
 
-export interface AgentCopies {
-  /** Replication factor of Kafka's internal topics. */
+export interface ReplicationChangeArgs {
+  /** The replication factor of Kafka's internal topics. */
   readonly internal: number;
   /** The replication factor of `__remote_log_metadata`, if the brokers' configuration specifies one. */
   readonly remoteLogMetadata?: number | undefined;
-  readonly rebalance: Rebalance;
-  /** False takes the brokers' volumes as they are: they are not asked for room. */
+  readonly rebalance: RebalanceSettings;
+  /** If false, the Job does not check that the brokers' volumes have enough room. */
   readonly checks: boolean;
 }
 
-const INPUTS = "/etc/kafka-platform/topics";
-const BROKER_INPUTS = "/etc/kafka-platform/brokers";
-const USERS = "/etc/kafka-platform/users";
-const PASSWORDS = "/etc/kafka-platform/passwords";
-const SASL_LOGIN = "/etc/kafka-platform/sasl-login";
-const KEPT = Object.values(PLATFORM_USERS);
-/** Ten partitions a second, which a slow broker beats severalfold. The agent gives up sooner where brokers don't get on. */
+const TOPICS_DIR = "/etc/kafka-platform/topics";
+const BROKER_CONFIG_DIR = "/etc/kafka-platform/brokers";
+const USERS_DIR = "/etc/kafka-platform/users";
+const PASSWORDS_DIR = "/etc/kafka-platform/passwords";
+const SASL_CREDENTIALS_DIR = "/etc/kafka-platform/sasl-login";
+const PLATFORM_USER_NAMES = Object.values(PLATFORM_USERS);
+/**
+ * The deadline allows for ten partitions per second, and even a slow broker is several times faster. The agent gives up
+ * sooner if the brokers make no progress.
+ */
 const deadlineSeconds = (topics: readonly TopicSpec[]): number =>
   Math.max(900, 300 + Math.ceil(topics.reduce((sum, { partitions }) => sum + partitions, 0) / 10));
 
-export interface Topics {
+export interface TopicsObjectsResult {
   readonly objects: readonly PlatformObject[];
-  /** ConfigMaps that hold the list, one key a topic. */
+  /** The names of the ConfigMaps that contain the topic list, with one key per topic. */
   readonly files: readonly string[];
-  /** Digest of the list and of what applies it. */
+  /** A digest of the topic list and of the Job that applies it. */
   readonly digest: string;
 }
 
-export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "clusterId">): Topics {
+export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "clusterId">): TopicsObjectsResult {
   const { name, labels, users, copies, drift } = args;
-  const shards = shardTopics(args.topics.map((topic) => [topic.name, renderTopicFile(topic)]));
-  const end = (index: number) => (index === 0 ? "" : `-${index + 1}`);
-  const configMap = (id: string, of: string, data: Record<string, string>) =>
-    ({ kind: "ConfigMap", id, name: of, labels, body: { data } }) as const;
-  const files = shards.map((data, index) => configMap(`files${end(index)}`, `${name}${end(index)}`, data));
-  const brokerFile = { [BROKER_CONFIG_FILE]: renderBrokerConfig(args.brokerConfig) };
+  const shards = shardConfigMapFiles(args.topics.map((topic) => [topic.name, renderTopicFile(topic)]));
+  const shardSuffix = (index: number) => (index === 0 ? "" : `-${index + 1}`);
+  const configMap = (id: string, mapName: string, data: Record<string, string>) =>
+    ({ kind: "ConfigMap", id, name: mapName, labels, body: { data } }) as const;
+  const files = shards.map((data, index) =>
+    configMap(`files${shardSuffix(index)}`, `${name}${shardSuffix(index)}`, data),
+  );
+  const brokerFile = { [BROKER_CONFIG_FILE]: renderBrokerConfigFile(args.brokerConfig) };
   const brokerConfig = configMap("broker-config", `${name}-brokers`, brokerFile);
   const sasl = users?.door;
-  const declared: ReconcileOrder = {
-    topics: INPUTS,
-    brokerConfig: `${BROKER_INPUTS}/${BROKER_CONFIG_FILE}`,
+  const declared: ReconcileInput = {
+    topics: TOPICS_DIR,
+    brokerConfig: `${BROKER_CONFIG_DIR}/${BROKER_CONFIG_FILE}`,
     metadataVersion: args.metadataVersion ?? undefined,
     users: users && {
-      files: USERS,
-      passwords: PASSWORDS,
-      kept: [...KEPT, ...(users.kept ?? [])],
+      files: USERS_DIR,
+      passwords: PASSWORDS_DIR,
+      kept: [...PLATFORM_USER_NAMES, ...(users.kept ?? [])],
       owned: users.owned,
-      saslEndpoint: sasl && { brokers: sasl.brokers, clientConfig: `${SASL_LOGIN}/client.properties` },
+      saslEndpoint: sasl && { brokers: sasl.brokers, clientConfig: `${SASL_CREDENTIALS_DIR}/client.properties` },
     },
   };
-  const specOf = (order: Partial<ReconcileOrder>, rebalance?: Rebalance) => {
-    const pod = agentPod(args.agent, {
-      ...reconcileRole.order({ ...declared, ...order }, rebalance && movingTimeout(rebalance)),
-      variables: OWN_CLUSTER,
+  const reconcileJobSpec = (overrides: Partial<ReconcileInput>, rebalance?: RebalanceSettings) => {
+    const pod = agentPodSpec(args.agent, {
+      ...reconcileCommand.withInput({ ...declared, ...overrides }, rebalance && reassignmentTimeoutMs(rebalance)),
+      variables: CLUSTER_ID_ENV,
       brokers: args.brokers,
       inputs: {
-        [INPUTS]: files.map((file) => file.name),
-        [BROKER_INPUTS]: [brokerConfig.name],
-        ...(users ? { [USERS]: users.sources.files } : {}),
+        [TOPICS_DIR]: files.map((file) => file.name),
+        [BROKER_CONFIG_DIR]: [brokerConfig.name],
+        ...(users ? { [USERS_DIR]: users.sources.files } : {}),
       },
       secrets: {
-        ...(users ? { [PASSWORDS]: users.sources.passwords } : {}),
-        ...(sasl ? { [SASL_LOGIN]: sasl.secret } : {}),
+        ...(users ? { [PASSWORDS_DIR]: users.sources.passwords } : {}),
+        ...(sasl ? { [SASL_CREDENTIALS_DIR]: sasl.secret } : {}),
       },
     });
-    return jobSpec(
+    return oneShotJobSpec(
       labels,
       pod,
-      rebalance ? seconds(rebalance.timeout + JOB_OVERHEAD_MS) : deadlineSeconds(args.topics),
+      rebalance ? toSecondsRoundedUp(rebalance.timeout + JOB_OVERHEAD_MS) : deadlineSeconds(args.topics),
     );
   };
-  // Never for the CronJob: nobody looks at what it does.
+  // The CronJob never gets these permissions, because it runs unattended.
   const allowed = {
     endOfCompaction: args.endsCompaction ?? false,
     replication: copies && {
       internal: copies.internal,
-      throttle: throttleOf(copies.rebalance),
+      throttle: throttleBytesPerSecond(copies.rebalance),
       room: copies.checks,
       keepFree: copies.rebalance.keepFree,
       remoteLogMetadata: copies.remoteLogMetadata,
     },
   };
-  const spec = specOf(allowed, copies?.rebalance);
+  const spec = reconcileJobSpec(allowed, copies?.rebalance);
   const digest = shortDigest({ shards, brokerFile, spec, users: users?.subject });
   const scheduled = drift.action === "report" ? { check: true } : { unattended: true };
   const objects: PlatformObject[] = [
     ...files,
     brokerConfig,
-    jobObject({
+    oneShotJobObject({
       id: "reconcile",
       labels,
       name,
@@ -164,7 +177,7 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
             id: "drift" as const,
             name: `${name}-drift`,
             labels,
-            body: { spec: cronJobSpec(drift.schedule, specOf(scheduled)) },
+            body: { spec: cronJobSpec(drift.schedule, reconcileJobSpec(scheduled)) },
             after: ["reconcile"],
           },
         ]),

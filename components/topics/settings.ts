@@ -1,28 +1,28 @@
-/** Settings of topics. */
+/** The `topics` section of the stack file. */
 import * as z from "zod";
-import { kafka } from "../brokers/settings.ts";
-import { section } from "../shared/settings/section.ts";
-import { duration, propertyMap, retention, retentionBytes } from "../shared/settings/values.ts";
+import { kafkaSchema } from "../brokers/settings.ts";
+import { defineSettingsSection } from "../shared/settings/section.ts";
+import { durationSchema, propertyMapSchema, retentionBytesSchema, retentionSchema } from "../shared/settings/values.ts";
 
-const line = z.string().min(1).max(200);
+const shortText = z.string().min(1).max(200);
 
-const topic = z.strictObject({
-  purpose: line.optional().meta({ description: "What a record is; shown on the exporter's page /topics" }),
-  contact: line.optional().meta({ description: "Who owns the topic and how to reach them; shown on that page" }),
+const topicSchema = z.strictObject({
+  purpose: shortText.optional().meta({ description: "What a record is; shown on the exporter's page /topics" }),
+  contact: shortText.optional().meta({ description: "Who owns the topic and how to reach them; shown on that page" }),
   partitions: z.int().optional().meta({ description: "Default kafka.defaultPartitions; may grow, never shrink" }),
   replicationFactor: z.int().optional().meta({ description: "Default kafka.replicationFactor" }),
   minInSyncReplicas: z.int().optional().meta({ description: "Default kafka.minInSyncReplicas" }),
-  retention: retention
+  retention: retentionSchema
     .optional()
     .meta({ description: "How long records are kept, e.g. 7d, or unlimited; default kafka.retention" }),
-  retentionBytes: retentionBytes
+  retentionBytes: retentionBytesSchema
     .optional()
     .meta({ description: "retention.bytes of each partition; default kafka.retentionBytes" }),
   cleanupPolicy: z
     .enum(["delete", "compact", "compact,delete"])
     .optional()
     .meta({ description: "What happens to old records; default delete" }),
-  compression: kafka.shape.compression.optional().meta({ description: "Default kafka.compression" }),
+  compression: kafkaSchema.shape.compression.optional().meta({ description: "Default kafka.compression" }),
   critical: z
     .boolean()
     .optional()
@@ -31,10 +31,10 @@ const topic = z.strictObject({
     .union([z.boolean(), z.enum(["stopped"])], { error: 'expected true, false or "stopped"' })
     .optional()
     .meta({ description: "Older segments move to tieredStorage; stopped copies no more, and keeps those readable" }),
-  localRetention: duration.optional().meta({
+  localRetention: durationSchema.optional().meta({
     description: "How long a tiered topic's records stay on the brokers; default tieredStorage.localRetention",
   }),
-  config: propertyMap.optional().meta({ description: "Further topic configs" }),
+  config: propertyMapSchema.optional().meta({ description: "Further topic configs" }),
   state: z.enum(["present", "absent"]).optional().meta({ description: "absent deletes the topic and its data" }),
   recreate: z
     .boolean()
@@ -42,8 +42,10 @@ const topic = z.strictObject({
     .meta({ description: "Allows fewer partitions by deleting and recreating the topic; all records are lost" }),
 });
 
-const topics = z.strictObject({
-  items: z.record(z.string(), topic).meta({ description: "Topic name → its settings; null removes a preset's topic" }),
+const topicsSchema = z.strictObject({
+  items: z
+    .record(z.string(), topicSchema)
+    .meta({ description: "Topic name → its settings; null removes a preset's topic" }),
   deadLetter: z.string().nullable().meta({
     description: "Name of the dead-letter topic; null for none. Made with inherited values unless items declares it",
   }),
@@ -55,13 +57,13 @@ const topics = z.strictObject({
   }),
 });
 
-export const topicsSettings = section({
+export const topicsSettings = defineSettingsSection({
   key: "topics",
   description: "Topics",
-  schema: topics,
+  schema: topicsSchema,
   defaults: {
     items: {},
     deadLetter: null,
-    drift: { schedule: "23 * * * *", action: "repair" }, // ours: hourly, off the full hour
+    drift: { schedule: "23 * * * *", action: "repair" }, // hourly, but not on the hour (the project's own choice)
   },
 });

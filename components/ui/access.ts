@@ -1,68 +1,79 @@
 /**
- * Who sees what in kafbat's UI: people log in at an OIDC issuer, and the groups that it says of them decide. Source: the classes below
- * io.kafbat.ui.config.auth and io.kafbat.ui.model.rbac of its release 1.5.0.
+ * Access control for kafbat's UI. Users log in at an OIDC issuer, and the groups that it reports decide what they can
+ * see. The config follows the classes in io.kafbat.ui.config.auth and io.kafbat.ui.model.rbac of release 1.5.0.
  */
 
-export interface UiOidc {
-  /** Its document at `<issuer>/.well-known/openid-configuration` is read when the UI starts. */
+export interface UiOidcSettings {
+  /** The issuer's URL. The UI reads `<issuer>/.well-known/openid-configuration` at startup. */
   readonly issuer: string;
   readonly clientId: string;
-  /** Where people open the UI, its path included. */
+  /** The URL at which users open the UI, including its path. */
   readonly url: string;
   readonly scopes: readonly string[];
-  /** Claim with the groups of a person. */
+  /** The claim that lists a user's groups. */
   readonly claim: string;
-  /** Group → the topics that it sees. */
-  readonly groups: Readonly<Record<string, TopicChoice>>;
+  /** The topics that each group can see. */
+  readonly groups: Readonly<Record<string, UiTopicSelection>>;
 }
 
-export interface TopicChoice {
-  /** `*` is every one. */
+export interface UiTopicSelection {
+  /** The topic names. `*` stands for all topics. */
   readonly topics?: readonly string[] | undefined;
   readonly prefixes?: readonly string[] | undefined;
 }
 
-/** Variable that the file takes the client's secret from. */
-export const CLIENT_SECRET = "OIDC_CLIENT_SECRET";
-/** Name of the client in the UI, which is the end of the address that the issuer sends people back to. */
-const CLIENT = "oidc";
+/** The environment variable from which the config file reads the client secret. */
+export const OIDC_CLIENT_SECRET_VARIABLE = "OIDC_CLIENT_SECRET";
+/** The client's name in the UI. It is also the last segment of the redirect URI. */
+const OIDC_CLIENT_NAME = "oidc";
 
-export const redirectUri = (url: string): string => `${url.replace(/\/$/, "")}/login/oauth2/code/${CLIENT}`;
+export const oidcRedirectUri = (url: string): string =>
+  `${url.replace(/\/$/, "")}/login/oauth2/code/${OIDC_CLIENT_NAME}`;
 
-/** The UI's configuration as a file: variables cannot name a parameter with a hyphen. @param cluster what the UI calls it */
-export const uiAccess = (cluster: string, { issuer, clientId, url, scopes, claim, groups }: UiOidc): unknown => ({
+/**
+ * Returns the UI's config as the content of a file, because environment variables cannot express a parameter name with
+ * a hyphen.
+ * @param cluster the cluster's name in the UI
+ */
+export const kafbatAccessConfig = (
+  cluster: string,
+  { issuer, clientId, url, scopes, claim, groups }: UiOidcSettings,
+): unknown => ({
   auth: {
     type: "OAUTH2",
     oauth2: {
       client: {
-        [CLIENT]: {
+        [OIDC_CLIENT_NAME]: {
           provider: "oauth",
           clientId,
-          clientSecret: `\${${CLIENT_SECRET}}`,
+          clientSecret: `\${${OIDC_CLIENT_SECRET_VARIABLE}}`,
           clientName: "OpenID Connect",
           issuerUri: issuer,
           scope: scopes,
           authorizationGrantType: "authorization_code",
-          redirectUri: redirectUri(url),
+          redirectUri: oidcRedirectUri(url),
           customParams: { type: "oauth", "roles-field": claim },
         },
       },
     },
   },
   rbac: {
-    roles: Object.entries(groups).map(([group, choice]) => ({
+    roles: Object.entries(groups).map(([group, selection]) => ({
       name: group,
       clusters: [cluster],
       subjects: [{ provider: "oauth", type: "role", value: group }],
-      permissions: permissions(choice),
+      permissions: permissions(selection),
     })),
   },
 });
 
-/** Reading alone. Groups and schemas go by the names of topics, as they usually do; what has no name is for those who see everything. */
-function permissions({ topics = [], prefixes = [] }: TopicChoice): unknown[] {
+/**
+ * Returns read-only permissions. Consumer groups and schemas are matched by topic name, because they are usually named
+ * after their topics. Resources without a name are only visible to users who can see all topics.
+ */
+function permissions({ topics = [], prefixes = [] }: UiTopicSelection): unknown[] {
   const all = topics.includes("*");
-  const names = [...topics.map(quoted), ...prefixes.map((prefix) => `${quoted(prefix)}.*`)];
+  const names = [...topics.map(escapeDots), ...prefixes.map((prefix) => `${escapeDots(prefix)}.*`)];
   const value = all ? ".*" : `(${names.join("|")})`;
   return [
     { resource: "topic", value, actions: ["view", "messages_read", "analysis_view"] },
@@ -78,5 +89,5 @@ function permissions({ topics = [], prefixes = [] }: TopicChoice): unknown[] {
   ];
 }
 
-/** Kafka's names have no other letter that patterns read. */
-const quoted = (name: string): string => name.replaceAll(".", "\\.");
+/** Escapes dots, the only character in Kafka names that is special in a regular expression. */
+const escapeDots = (name: string): string => name.replaceAll(".", "\\.");

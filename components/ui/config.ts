@@ -1,13 +1,13 @@
 /**
- * What is known of web UIs for Kafka: how each is told of brokers and of what stands around them. Sources: their own documentation
- * and code, ui.docs.kafbat.io and akhq.io.
+ * Configures the supported Kafka web UIs with the brokers and the services around them. The settings follow each UI's
+ * own documentation and code (ui.docs.kafbat.io and akhq.io).
  */
 
-import { MECHANISM } from "../../kafka/access/loginProperties.ts";
+import { SCRAM_MECHANISM } from "../../kafka/access/loginProperties.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
-import { TRUST_STORE, TRUST_STORE_PASSWORD } from "../../kafka/security/tls.ts";
-import type { servicesOn } from "../shared/services.ts";
-import { CLIENT_SECRET, type UiOidc, uiAccess } from "./access.ts";
+import { TRUST_STORE_KEY, TRUST_STORE_PASSWORD_KEY } from "../../kafka/security/tls.ts";
+import type { enabledServiceUrls } from "../shared/services.ts";
+import { kafbatAccessConfig, OIDC_CLIENT_SECRET_VARIABLE, type UiOidcSettings } from "./access.ts";
 
 export const UI_PRODUCTS = ["kafbat", "akhq"] as const;
 export type UiProduct = (typeof UI_PRODUCTS)[number];
@@ -16,58 +16,61 @@ const IMAGES: Readonly<Record<UiProduct, string>> = {
   kafbat: "ghcr.io/kafbat/kafka-ui:v1.5.0",
   akhq: "docker.io/tchiotludo/akhq:0.26.0",
 };
-export const uiImage = (product: UiProduct): string => IMAGES[product];
+export const defaultUiImage = (product: UiProduct): string => IMAGES[product];
 
-/** A key of one of the Secrets that a UI reads: its login at the brokers, that of people at the UI, and what signs their sessions. */
-export interface SecretKey {
+/**
+ * A key in one of the Secrets that a UI reads: its broker credentials, the login for its users, or the key that signs
+ * their sessions.
+ */
+export interface UiSecretKeyRef {
   readonly of: "brokers" | "people" | "sessions";
   readonly key: string;
 }
 
-export interface UiInput {
-  /** What people see the cluster called. */
+export interface UiConfigInput {
+  /** The cluster name that the UI displays. */
   readonly cluster: string;
-  /** Every broker, `host:port` separated by commas. */
+  /** All brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly protocol: SecurityProtocol;
-  /** Folder of the login at the brokers, which has what to trust too. */
+  /** The folder with the broker credentials, which also contains the trust store. */
   readonly login: string;
-  readonly services: ReturnType<typeof servicesOn>;
-  /** Whether it asks people for a login. */
+  readonly services: ReturnType<typeof enabledServiceUrls>;
+  /** Whether users must log in. */
   readonly asksForLogin: boolean;
-  /** Path that everything of it is below, its health too; default none. */
+  /** The path under which the whole UI is served, including its health endpoint. The default is the root. */
   readonly contextPath?: string;
-  /** Where people log in; default by a login of the UI's own, or not at all. */
-  readonly oidc?: UiOidc | undefined;
+  /** The OIDC login. Without it, the UI uses its own login form or none at all. */
+  readonly oidc?: UiOidcSettings | undefined;
 }
 
-export interface UiSettings {
-  readonly variables: Readonly<Record<string, string | SecretKey>>;
-  /** Its configuration as a file; undefined where variables say all. */
+export interface UiProductConfig {
+  readonly variables: Readonly<Record<string, string | UiSecretKeyRef>>;
+  /** The content of the UI's config file, or undefined if the environment variables are enough. */
   readonly file?: unknown;
-  /** Variable that names that file. */
+  /** The environment variable that holds the path of that file. */
   readonly fileVariable?: string;
   readonly health: { readonly port: number; readonly path: string };
 }
 
-const JAAS: SecretKey = { of: "brokers", key: "sasl.jaas.config" };
-const STORE_PASSWORD: SecretKey = { of: "brokers", key: TRUST_STORE_PASSWORD };
+const JAAS: UiSecretKeyRef = { of: "brokers", key: "sasl.jaas.config" };
+const STORE_PASSWORD: UiSecretKeyRef = { of: "brokers", key: TRUST_STORE_PASSWORD_KEY };
 
-const present = <T>(entries: Readonly<Record<string, T | undefined>>): Record<string, T> =>
+const omitUndefined = <T>(entries: Readonly<Record<string, T | undefined>>): Record<string, T> =>
   Object.fromEntries(Object.entries(entries).flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])));
 
-function kafbat(input: UiInput): UiSettings {
+function kafbatConfig(input: UiConfigInput): UiProductConfig {
   const { cluster, brokers, protocol, login, services, asksForLogin, contextPath = "", oidc } = input;
-  const logsIn = protocol.startsWith("SASL_");
+  const authenticates = protocol.startsWith("SASL_");
   const encrypted = protocol.endsWith("SSL");
-  const own = present<string | SecretKey>({
+  const clusterVariables = omitUndefined<string | UiSecretKeyRef>({
     NAME: cluster,
     BOOTSTRAPSERVERS: brokers,
     READONLY: "true",
     PROPERTIES_SECURITY_PROTOCOL: protocol,
-    PROPERTIES_SASL_MECHANISM: logsIn ? MECHANISM : undefined,
-    PROPERTIES_SASL_JAAS_CONFIG: logsIn ? JAAS : undefined,
-    SSL_TRUSTSTORELOCATION: encrypted ? `${login}/${TRUST_STORE}` : undefined,
+    PROPERTIES_SASL_MECHANISM: authenticates ? SCRAM_MECHANISM : undefined,
+    PROPERTIES_SASL_JAAS_CONFIG: authenticates ? JAAS : undefined,
+    SSL_TRUSTSTORELOCATION: encrypted ? `${login}/${TRUST_STORE_KEY}` : undefined,
     SSL_TRUSTSTOREPASSWORD: encrypted ? STORE_PASSWORD : undefined,
     SCHEMAREGISTRY: services.schemaRegistry,
     KAFKACONNECT_0_NAME: services.connect && "connect",
@@ -76,7 +79,7 @@ function kafbat(input: UiInput): UiSettings {
   });
   return {
     variables: {
-      ...Object.fromEntries(Object.entries(own).map(([key, value]) => [`KAFKA_CLUSTERS_0_${key}`, value])),
+      ...Object.fromEntries(Object.entries(clusterVariables).map(([key, value]) => [`KAFKA_CLUSTERS_0_${key}`, value])),
       ...(asksForLogin
         ? {
             AUTH_TYPE: "LOGIN_FORM",
@@ -84,65 +87,65 @@ function kafbat(input: UiInput): UiSettings {
             SPRING_SECURITY_USER_PASSWORD: { of: "people", key: "password" },
           }
         : {}),
-      ...(oidc ? { [CLIENT_SECRET]: { of: "people", key: "clientSecret" } } : {}),
+      ...(oidc ? { [OIDC_CLIENT_SECRET_VARIABLE]: { of: "people", key: "clientSecret" } } : {}),
       ...(contextPath === "" ? {} : { SERVER_SERVLET_CONTEXT_PATH: contextPath }),
-      // People would change clusters in the UI itself.
+      // Otherwise users could change the cluster configuration in the UI itself.
       DYNAMIC_CONFIG_ENABLED: "false",
-      // It would ask GitHub for newer releases.
+      // Otherwise the UI would ask GitHub for newer releases.
       GITHUB_RELEASE_INFO_ENABLED: "false",
     },
-    ...(oidc ? { file: uiAccess(cluster, oidc), fileVariable: "SPRING_CONFIG_ADDITIONALLOCATION" } : {}),
+    ...(oidc ? { file: kafbatAccessConfig(cluster, oidc), fileVariable: "SPRING_CONFIG_ADDITIONALLOCATION" } : {}),
     health: { port: 8080, path: `${contextPath}/actuator/health` },
   };
 }
 
-/** Variables that AKHQ's file refers to. */
-const AKHQ = {
+/** The environment variables that AKHQ's config file refers to. */
+const AKHQ_ENV = {
   jaas: "BROKER_LOGIN",
   storePassword: "TRUST_STORE_PASSWORD",
   sessions: "SESSION_KEY",
   username: "LOGIN_NAME",
-  /** The password's SHA-256, which the start computes from {@link AKHQ.password}. */
+  /** The password's SHA-256, which the start script computes from {@link AKHQ_ENV.password}. */
   hash: "LOGIN_HASH",
   password: "LOGIN_PASSWORD",
 } as const;
-const variable = (name: string): string => `\${${name}}`;
+const envReference = (name: string): string => `\${${name}}`;
 
-/** AKHQ knows no passwords, but hashes of them. */
-export const AKHQ_START = `export ${AKHQ.hash}="$(printf %s "$${AKHQ.password}" | sha256sum | cut -d ' ' -f 1)"; unset ${AKHQ.password}; exec docker-entrypoint.sh ./akhq`;
+/** Hashes the password and then starts AKHQ, which only accepts password hashes. */
+export const AKHQ_START_SCRIPT = `export ${AKHQ_ENV.hash}="$(printf %s "$${AKHQ_ENV.password}" | sha256sum | cut -d ' ' -f 1)"; unset ${AKHQ_ENV.password}; exec docker-entrypoint.sh ./akhq`;
 
-function akhq(input: UiInput): UiSettings {
+function akhqConfig(input: UiConfigInput): UiProductConfig {
   const { cluster, brokers, protocol, login, services, asksForLogin, contextPath = "" } = input;
-  const logsIn = protocol.startsWith("SASL_");
+  const authenticates = protocol.startsWith("SASL_");
   const encrypted = protocol.endsWith("SSL");
   const named = (url: string | undefined, name: string) => (url === undefined ? undefined : [{ name, url }]);
   return {
-    variables: present<string | SecretKey>({
-      [AKHQ.sessions]: { of: "sessions", key: "key" },
-      [AKHQ.jaas]: logsIn ? JAAS : undefined,
-      [AKHQ.storePassword]: encrypted ? STORE_PASSWORD : undefined,
-      [AKHQ.username]: asksForLogin ? { of: "people", key: "username" } : undefined,
-      [AKHQ.password]: asksForLogin ? { of: "people", key: "password" } : undefined,
+    variables: omitUndefined<string | UiSecretKeyRef>({
+      [AKHQ_ENV.sessions]: { of: "sessions", key: "key" },
+      [AKHQ_ENV.jaas]: authenticates ? JAAS : undefined,
+      [AKHQ_ENV.storePassword]: encrypted ? STORE_PASSWORD : undefined,
+      [AKHQ_ENV.username]: asksForLogin ? { of: "people", key: "username" } : undefined,
+      [AKHQ_ENV.password]: asksForLogin ? { of: "people", key: "password" } : undefined,
     }),
     file: {
       micronaut: {
         ...(contextPath === "" ? {} : { server: { "context-path": contextPath } }),
-        // Without it roles would count in the browser alone.
+        // Without this, roles would only be enforced in the browser.
         security: {
           enabled: true,
-          token: { jwt: { signatures: { secret: { generator: { secret: variable(AKHQ.sessions) } } } } },
+          token: { jwt: { signatures: { secret: { generator: { secret: envReference(AKHQ_ENV.sessions) } } } } },
         },
       },
       akhq: {
         connections: {
-          [cluster]: present<unknown>({
-            properties: present({
+          [cluster]: omitUndefined<unknown>({
+            properties: omitUndefined({
               "bootstrap.servers": brokers,
               "security.protocol": protocol,
-              "sasl.mechanism": logsIn ? MECHANISM : undefined,
-              "sasl.jaas.config": logsIn ? variable(AKHQ.jaas) : undefined,
-              "ssl.truststore.location": encrypted ? `${login}/${TRUST_STORE}` : undefined,
-              "ssl.truststore.password": encrypted ? variable(AKHQ.storePassword) : undefined,
+              "sasl.mechanism": authenticates ? SCRAM_MECHANISM : undefined,
+              "sasl.jaas.config": authenticates ? envReference(AKHQ_ENV.jaas) : undefined,
+              "ssl.truststore.location": encrypted ? `${login}/${TRUST_STORE_KEY}` : undefined,
+              "ssl.truststore.password": encrypted ? envReference(AKHQ_ENV.storePassword) : undefined,
             }),
             "schema-registry": services.schemaRegistry && { url: services.schemaRegistry },
             connect: named(services.connect, "connect"),
@@ -154,7 +157,11 @@ function akhq(input: UiInput): UiSettings {
           ...(asksForLogin
             ? {
                 "basic-auth": [
-                  { username: variable(AKHQ.username), password: variable(AKHQ.hash), groups: ["reader"] },
+                  {
+                    username: envReference(AKHQ_ENV.username),
+                    password: envReference(AKHQ_ENV.hash),
+                    groups: ["reader"],
+                  },
                 ],
               }
             : {}),
@@ -166,5 +173,9 @@ function akhq(input: UiInput): UiSettings {
   };
 }
 
-const SETTINGS: Readonly<Record<UiProduct, (input: UiInput) => UiSettings>> = { kafbat, akhq };
-export const uiSettings = (product: UiProduct, input: UiInput): UiSettings => SETTINGS[product](input);
+const CONFIG_BUILDERS: Readonly<Record<UiProduct, (input: UiConfigInput) => UiProductConfig>> = {
+  kafbat: kafbatConfig,
+  akhq: akhqConfig,
+};
+export const buildUiProductConfig = (product: UiProduct, input: UiConfigInput): UiProductConfig =>
+  CONFIG_BUILDERS[product](input);

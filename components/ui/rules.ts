@@ -1,13 +1,13 @@
-/** Rules of the web UI. */
+/** The rules that check the web UI settings. */
 
-import type { PartRule } from "../shared/part.ts";
-import { ERROR } from "../shared/rule.ts";
-import type { UiStack } from "./settings.ts";
+import type { ComponentRule } from "../shared/part.ts";
+import { ALWAYS_ERROR } from "../shared/rule.ts";
+import type { UiSettingsView } from "./settings.ts";
 
-export const RULES: readonly PartRule<UiStack>[] = [
+export const UI_RULES: readonly ComponentRule<UiSettingsView>[] = [
   {
     id: "ui-open-without-login",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "The web UI has authentication, unless it can only be reached by a port-forward: it shows every record.",
     check: ({ ui: { enabled, namespaces, login, oidc } }) =>
@@ -24,7 +24,7 @@ export const RULES: readonly PartRule<UiStack>[] = [
   },
   {
     id: "ui-oidc-elsewhere",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "`ui.oidc` needs the product kafbat, and no `ui.login`.",
     check: ({ ui: { enabled, product, login, oidc } }) => {

@@ -1,14 +1,20 @@
-/** Settings of the web UI. */
+/** The `ui` settings. */
 
 import * as z from "zod";
 import type { CaRotation } from "../certificates/caRotation.ts";
-import type { PartStack } from "../shared/part.ts";
-import type { servicesOn } from "../shared/services.ts";
-import { type SettingsOf, section, switchable } from "../shared/settings/section.ts";
-import { existingSecret, image, namespaces, resources, serviceNames } from "../shared/settings/values.ts";
-import { UI_PRODUCTS, uiImage } from "./config.ts";
+import type { BaseSettings } from "../shared/part.ts";
+import type { enabledServiceUrls } from "../shared/services.ts";
+import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
+import {
+  existingSecretNameSchema,
+  imageSchema,
+  namespaceNamesSchema,
+  resourcesSchema,
+  serviceNamesSchema,
+} from "../shared/settings/values.ts";
+import { defaultUiImage, UI_PRODUCTS } from "./config.ts";
 
-const address = z.string().regex(/^https:\/\/[^\s]+$/, { error: 'expected a URL such as "https://id.example.com"' });
+const httpsUrl = z.string().regex(/^https:\/\/[^\s]+$/, { error: 'expected a URL such as "https://id.example.com"' });
 const topicNames = (description: string) =>
   z
     .array(z.string().regex(/^(?:\*|[\w.-]+)$/, { error: 'expected the name of a topic, or "*"' }))
@@ -16,10 +22,12 @@ const topicNames = (description: string) =>
     .meta({ description });
 
 const oidc = z.strictObject({
-  issuer: address.meta({ description: "OpenID Connect issuer, as its tokens name it" }),
+  issuer: httpsUrl.meta({ description: "OpenID Connect issuer, as its tokens name it" }),
   clientId: z.string().min(1).meta({ description: "Client that the UI is at the issuer" }),
-  secret: existingSecret.meta({ description: "Secret in the namespace whose key clientSecret is that of the client" }),
-  url: address.meta({
+  secret: existingSecretNameSchema.meta({
+    description: "Secret in the namespace whose key clientSecret is that of the client",
+  }),
+  url: httpsUrl.meta({
     description: "Where people open the UI, path included; /login/oauth2/code/oidc is appended to redirect them",
   }),
   scopes: z.array(z.string()).optional().meta({ description: "Scopes to request; default openid, profile, email" }),
@@ -38,24 +46,24 @@ const oidc = z.strictObject({
     .meta({ description: "Group → topics that it sees, with their schemas and the consumer groups named like them" }),
 });
 
-export const uiSettings = section({
+export const uiSettings = defineSettingsSection({
   key: "ui",
   description: "Web UI",
-  schema: switchable({
+  schema: schemaWithEnabledFlag({
     product: z.enum(UI_PRODUCTS).meta({ description: "Which UI: kafbat's kafka-ui, or AKHQ" }),
-    image: image.optional().meta({ description: "Its image; default the product's own" }),
-    resources,
-    login: existingSecret.nullable().meta({
+    image: imageSchema.optional().meta({ description: "Its image; default the product's own" }),
+    resources: resourcesSchema,
+    login: existingSecretNameSchema.nullable().meta({
       description:
         "Secret in the namespace with username and password, which the UI asks for; null for none, when only a port-forward leads to it",
     }),
     oidc: oidc.optional().meta({
       description: "People authenticate by OpenID Connect, and their groups decide what they see; default no",
     }),
-    namespaces: namespaces.meta({
+    namespaces: namespaceNamesSchema.meta({
       description: "Namespaces whose pods may connect to it, such as that of an Ingress controller; needs a login",
     }),
-    aliases: serviceNames.meta({ description: "Further names of its Service kafka-ui" }),
+    aliases: serviceNamesSchema.meta({ description: "Further names of its Service kafka-ui" }),
     contextPath: z
       .string()
       .regex(/^(?:\/[a-zA-Z0-9._~-]+)*$/, { error: 'expected a path such as "/kafka-ui", without a slash at its end' })
@@ -64,25 +72,29 @@ export const uiSettings = section({
   defaults: {
     enabled: false,
     product: "kafbat",
-    resources: { requests: { cpu: "100m", memory: "768Mi" }, limits: { memory: "768Mi" } }, // ours
+    resources: { requests: { cpu: "100m", memory: "768Mi" }, limits: { memory: "768Mi" } }, // our choice
     login: null,
     namespaces: [],
     aliases: [],
     contextPath: "",
   },
-  resolve: ({ oidc: stated, ...own }) => ({
-    ...own,
-    image: own.image ?? uiImage(own.product),
-    ...(stated && {
-      oidc: { ...stated, scopes: stated.scopes ?? ["openid", "profile", "email"], claim: stated.claim ?? "groups" },
+  resolve: ({ oidc: oidcSettings, ...settings }) => ({
+    ...settings,
+    image: settings.image ?? defaultUiImage(settings.product),
+    ...(oidcSettings && {
+      oidc: {
+        ...oidcSettings,
+        scopes: oidcSettings.scopes ?? ["openid", "profile", "email"],
+        claim: oidcSettings.claim ?? "groups",
+      },
     }),
   }),
 });
 
-export type UiSettings = SettingsOf<typeof uiSettings>;
+export type UiSettings = SectionSettings<typeof uiSettings>;
 
-export type UiStack = PartStack &
-  Parameters<typeof servicesOn>[0] & {
+export type UiSettingsView = BaseSettings &
+  Parameters<typeof enabledServiceUrls>[0] & {
     readonly certificates: { readonly authority: CaRotation };
     readonly ui: UiSettings;
   };

@@ -1,45 +1,51 @@
 /**
- * Users of a stack: a password for each generation that opens, and the files from which the agent brings credentials, rights
- * and limits in line on the brokers. Applications get their Secrets with the rest of what they need to connect.
+ * Builds the objects for a stack's users: a password for each valid generation, and the files from which the agent
+ * reconciles credentials, ACLs and quotas on the brokers. The applications' Secrets are created elsewhere, with their
+ * other connection settings.
  */
 import type * as pulumi from "@pulumi/pulumi";
 import type { Acl } from "../../kafka/access/acl.ts";
-import { type Credential, generations, loginOf } from "../../kafka/access/logins.ts";
-import type { PlatformPasswords } from "../../kafka/access/platformLogins.ts";
-import { secretName, teamSecret } from "../../kafka/access/secrets.ts";
+import { type CredentialSettings, usernameForGeneration, validPasswordGenerations } from "../../kafka/access/logins.ts";
+import type { PlatformPasswordRotation } from "../../kafka/access/platformLogins.ts";
+import { teamSecretName, userSecretName } from "../../kafka/access/secrets.ts";
 import { renderUserFile, type UserQuotas, type UserState } from "../../kafka/access/userFile.ts";
-import { tokenNames } from "../../kafka/security/tokens.ts";
+import { tokenPrincipals } from "../../kafka/security/tokens.ts";
+import { deferred, deriveString } from "../shared/deferred.ts";
 import type { Labels } from "../shared/labels.ts";
-import { learned, textOf } from "../shared/learned.ts";
-import type { Issued, ObjectOf, PlatformObject } from "../shared/objects.ts";
-import { shardTopics } from "../shared/shards.ts";
-import { platformAcls } from "./platformAcls.ts";
-import { KEY_FILE, teamKeySecret, teamPassword } from "./teamKey.ts";
+import type { IssuedSecretValueSpec, KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
+import { shardConfigMapFiles } from "../shared/shards.ts";
+import { platformUserAcls } from "./platformAcls.ts";
+import { deriveTeamPassword, TEAM_KEY_FILE, teamKeySecretName } from "./teamKey.ts";
 
 export interface KafkaUsersArgs {
-  /** Namespace of the platform. */
+  /** The platform's namespace. */
   readonly namespace: pulumi.Input<string>;
   readonly labels: Labels;
-  /** Names of ConfigMap and Secret begin with it. */
+  /** The prefix of the ConfigMap and Secret names. */
   readonly prefix: string;
-  /** Names of the Secrets of applications begin with it. */
+  /** The prefix of the names of the applications' Secrets. */
   readonly clientPrefix: string;
   readonly users: Readonly<Record<string, UserArgs>>;
-  /** Whether teams get users beside these: by a program that draws their passwords from the same key. Default false. */
+  /**
+   * Whether the request server creates further team users, whose passwords it derives from the same key. Defaults to
+   * false.
+   */
   readonly sharesTeamKey?: boolean;
-  /** The platform's own users: new storage knows them, a running cluster learns of others from the agent. */
+  /**
+   * The platform's own users. New storage is formatted with them, and the agent adds later ones to a running cluster.
+   */
   readonly platform: {
-    readonly users: Readonly<Record<string, readonly LoginPassword[]>>;
-    readonly passwords: PlatformPasswords;
-    /** Rights of those that are no super users, beside the verification's. Default none. */
+    readonly users: Readonly<Record<string, readonly LoginPasswordSpec[]>>;
+    readonly passwords: PlatformPasswordRotation;
+    /** The ACLs of the platform users that are not super users, apart from the verification user. Defaults to none. */
     readonly acls?: Readonly<Record<string, readonly Acl[]>>;
-    /** Names that a part has logged in by which is off now. Default none. */
+    /** The user names of components that are now disabled. Defaults to none. */
     readonly idle?: readonly string[];
   };
 }
 
-/** A name to log in with, and its password. */
-export interface LoginPassword {
+/** A login name and its password. */
+export interface LoginPasswordSpec {
   readonly login: string;
   readonly password: pulumi.Input<string>;
 }
@@ -47,129 +53,143 @@ export interface LoginPassword {
 export interface UserArgs {
   readonly acls: readonly Acl[];
   readonly quotas: UserQuotas;
-  /** Entries that the owners of topics make, in their namespaces. Default none. */
+  /** The ACLs on the topics of self-service teams, which those teams grant in their requests. Defaults to none. */
   readonly lent?: readonly Acl[] | undefined;
-  readonly credential: Credential;
+  readonly credential: CredentialSettings;
   readonly namespaces: readonly string[];
   readonly state: UserState;
-  /** ServiceAccounts whose pods log in by their tokens, as `namespace/name`. Default none. */
+  /** The ServiceAccounts whose pods authenticate with their tokens, as `namespace/name`. Defaults to none. */
   readonly serviceAccounts?: readonly string[] | undefined;
-  /** Clients of another issuer, as it names them. Default none. */
+  /** The clients of an external token issuer, named as in its tokens. Defaults to none. */
   readonly subjects?: readonly string[] | undefined;
-  /** Whether there is a password. Default true. */
+  /** Whether the user has a password. Defaults to true. */
   readonly password?: boolean | undefined;
-  /** Secret that has its passwords, by the name to log in with. Default: they are generated. */
+  /** An existing Secret with the user's passwords, keyed by login name. By default, passwords are generated. */
   readonly passwordFrom?: string | undefined;
-  /** The team that declares it. Default none. */
+  /** The team that declares the user, if any. */
   readonly team?: string | undefined;
 }
 
-export interface UserLogin {
+export interface UserLoginSpec {
   readonly user: string;
-  /** Its name within its team, where it has one: the Secret is that of all the team's users. */
+  /** The user's name within its team, if it has a team. All users of a team share one Secret. */
   readonly ofTeam?: string;
-  /** Name of its Secret. */
+  /** The name of the user's Secret. */
   readonly secret: string;
-  /** Client namespaces that get the Secret. */
+  /** The client namespaces in which the Secret is created. */
   readonly namespaces: readonly string[];
-  /** Default: it has no password. */
-  readonly password?: LoginPassword | undefined;
-  /** Whether pods log in by their tokens. Default false. */
+  /** This is undefined if the user has no password. */
+  readonly password?: LoginPasswordSpec | undefined;
+  /** Whether pods authenticate with their ServiceAccount tokens. Defaults to false. */
   readonly byToken?: boolean;
 }
 
-/** Where the agent finds the users: plain names, so that they can be part of a Job's pod. */
-export interface UserSources {
-  /** ConfigMaps with one key a user. */
+/**
+ * The objects from which the agent reads the users. The names are plain strings, so that they can be used in a Job's
+ * pod spec.
+ */
+export interface UserVolumeSources {
+  /** The ConfigMaps, which have one key per user. */
   readonly files: readonly string[];
-  /** Secret with one key a name to log in with. */
+  /** The Secret, which has one key per login name. */
   readonly passwords: string;
 }
 
-export interface Users {
+export interface UsersObjectsResult {
   readonly objects: readonly PlatformObject[];
-  readonly sources: UserSources;
-  /** Changes with the users and with the generations of their passwords; plain. */
+  readonly sources: UserVolumeSources;
+  /** A plain value that changes whenever the users or the generations of their passwords change. */
   readonly subject: unknown;
-  /** How each user that is there logs in, by the newest of its passwords; one that is locked will again. */
-  readonly logins: readonly UserLogin[];
+  /**
+   * The login of each user that is not absent, with its newest password. Locked users are included, because they may be
+   * unlocked again.
+   */
+  readonly logins: readonly UserLoginSpec[];
 }
 
-/** @param component its name, with which those of its passwords begin */
-export function usersObjects(args: Omit<KafkaUsersArgs, "namespace">, component = "users"): Users {
+/**
+ * Builds the user files and passwords of a stack.
+ * @param component the component's name, which prefixes the names of its generated passwords
+ */
+export function kafkaUsersObjects(args: Omit<KafkaUsersArgs, "namespace">, component = "users"): UsersObjectsResult {
   const { labels, prefix, platform, sharesTeamKey = false } = args;
-  const drawn = new Set<string>();
-  const draw = (id: string) => {
-    drawn.add(id);
-    return learned(`${component}-${id}`);
+  const generatedIds = new Set<string>();
+  const generatePassword = (id: string) => {
+    generatedIds.add(id);
+    return deferred(`${component}-${id}`);
   };
   const hasTeams = sharesTeamKey || Object.values(args.users).some(({ team }) => team !== undefined);
-  const teamKey = hasTeams ? draw("team-key") : undefined;
-  const given: Issued[] = [];
-  const passwordOf = (user: string, generation: number, { team, passwordFrom: secret }: UserArgs) => {
-    const login = loginOf(user, generation);
-    if (teamKey && team !== undefined) return textOf([teamKey], (key) => teamPassword(key, login, generation));
-    if (secret === undefined) return draw(`${user}-${generation}`);
-    given.push({ kind: "Issued", id: `given-${login}`, secret, key: login, by: "", isSecret: true });
-    return learned(`${component}-given-${login}`);
+  const teamKey = hasTeams ? generatePassword("team-key") : undefined;
+  const suppliedPasswords: IssuedSecretValueSpec[] = [];
+  const userPassword = (user: string, generation: number, { team, passwordFrom: secret }: UserArgs) => {
+    const login = usernameForGeneration(user, generation);
+    if (teamKey && team !== undefined)
+      return deriveString([teamKey], (key) => deriveTeamPassword(key, login, generation));
+    if (secret === undefined) return generatePassword(`${user}-${generation}`);
+    suppliedPasswords.push({ kind: "Issued", id: `given-${login}`, secret, key: login, by: "", isSecret: true });
+    return deferred(`${component}-given-${login}`);
   };
 
   const files: Record<string, string> = {};
   const passwords: Record<string, pulumi.Input<string>> = {};
-  const logins: UserLogin[] = [];
+  const logins: UserLoginSpec[] = [];
   for (const [user, settings] of Object.entries(args.users)) {
     const { acls, quotas, lent = [], credential, namespaces, state, team } = settings;
-    const isThere = state !== "absent";
-    const accounts = isThere ? tokenNames(settings) : [];
-    const own = (isThere && settings.password !== false ? generations(credential) : []).map((generation) => ({
-      login: loginOf(user, generation),
-      password: passwordOf(user, generation, settings),
-    }));
+    const isPresent = state !== "absent";
+    const accounts = isPresent ? tokenPrincipals(settings) : [];
+    const userLogins = (isPresent && settings.password !== false ? validPasswordGenerations(credential) : []).map(
+      (generation) => ({
+        login: usernameForGeneration(user, generation),
+        password: userPassword(user, generation, settings),
+      }),
+    );
     files[user] = renderUserFile({
       name: user,
-      logins: own.map(({ login }) => login),
+      logins: userLogins.map(({ login }) => login),
       accounts,
       state,
       acls,
       quotas,
       lent,
     });
-    for (const { login, password } of own) passwords[login] = password;
-    const [first] = own;
-    const byToken = isThere && (settings.serviceAccounts ?? []).length > 0;
+    for (const { login, password } of userLogins) passwords[login] = password;
+    const [first] = userLogins;
+    const byToken = isPresent && (settings.serviceAccounts ?? []).length > 0;
     if (!first && !byToken) continue;
     const ofTeam = team === undefined ? {} : { ofTeam: user.slice(team.length + 1) };
-    const secret = team === undefined ? secretName(args.clientPrefix, user) : teamSecret(prefix);
+    const secret = team === undefined ? userSecretName(args.clientPrefix, user) : teamSecretName(prefix);
     logins.push({ user, ...ofTeam, secret, namespaces, password: first, byToken });
   }
-  for (const [user, open] of Object.entries(platform.users)) {
-    const acls = platform.acls?.[user] ?? platformAcls(user);
+  for (const [user, validLogins] of Object.entries(platform.users)) {
+    const acls = platform.acls?.[user] ?? platformUserAcls(user);
     files[user] = renderUserFile({
       name: user,
-      logins: open.map(({ login }) => login),
+      logins: validLogins.map(({ login }) => login),
       state: "present",
       acls,
       quotas: {},
     });
-    for (const { login, password } of open) passwords[login] = password;
+    for (const { login, password } of validLogins) passwords[login] = password;
   }
-  // A stack may have a user of that name itself, for as long as no part does.
+  // A stack may declare a user with such a name itself while the component is disabled.
   const idle = (platform.idle ?? []).filter((user) => !Object.hasOwn(args.users, user));
   for (const user of idle)
     files[user] = renderUserFile({ name: user, logins: [], state: "absent", acls: [], quotas: {} });
-  // Some two thousand users are more than one ConfigMap holds.
-  const shards = shardTopics(Object.entries(files)).map((data, index): ObjectOf<"ConfigMap"> => {
-    const end = index === 0 ? "" : `-${index + 1}`;
-    return { kind: "ConfigMap", id: `files${end}`, name: `${prefix}-users${end}`, labels, body: { data } };
+  // The files are sharded, because about two thousand users would exceed the size limit of one ConfigMap.
+  const shards = shardConfigMapFiles(Object.entries(files)).map((data, index): KubernetesObjectSpec<"ConfigMap"> => {
+    const suffix = index === 0 ? "" : `-${index + 1}`;
+    return { kind: "ConfigMap", id: `files${suffix}`, name: `${prefix}-users${suffix}`, labels, body: { data } };
   });
   const secret = (id: string, name: string, stringData: Record<string, pulumi.Input<string>>) =>
     ({ kind: "Secret", id, name, labels, body: { stringData } }) as const;
   const sources = { files: shards.map(({ name }) => name), passwords: `${prefix}-user-passwords` };
   return {
     objects: [
-      ...[...drawn].map((id) => ({ kind: "Password", id }) as const),
-      ...given,
-      ...(sharesTeamKey && teamKey ? [secret("team-key-file", teamKeySecret(prefix), { [KEY_FILE]: teamKey })] : []),
+      ...[...generatedIds].map((id) => ({ kind: "Password", id }) as const),
+      ...suppliedPasswords,
+      ...(sharesTeamKey && teamKey
+        ? [secret("team-key-file", teamKeySecretName(prefix), { [TEAM_KEY_FILE]: teamKey })]
+        : []),
       ...shards,
       secret("passwords", sources.passwords, passwords),
     ],

@@ -1,37 +1,46 @@
-/** What the platform's own users may do where an access control entry has to say it. */
+/** The ACLs of the platform's own users that are not super users. */
 
 import {
+  ACL_CLUSTER_RESOURCE_NAME,
   type Acl,
-  CLUSTER_NAME,
-  distinct,
-  type Operation,
-  type Pattern,
-  type Resource,
+  type AclOperation,
+  type AclPatternType,
+  type AclResourceType,
+  uniqueSortedAcls,
 } from "../../kafka/access/acl.ts";
-import { PLATFORM_USERS, ROUND_TRIP_TOPIC, VERIFY_GROUP } from "../../kafka/access/platformUsers.ts";
+import { PLATFORM_USERS, VERIFY_CONSUMER_GROUP, VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
 
-type Row = readonly [operations: readonly Operation[], resource: Resource, name: string, pattern?: Pattern];
-
-/** Exactly what components/verify asks. Read and Write include Describe; whoever may write in transactions may begin them. */
-const VERIFY: readonly Row[] = [
-  // Who votes and who lags behind; which replicas are moving; how full the volumes are.
-  [["Describe"], "cluster", CLUSTER_NAME],
-  // Whether the disk guard throttles producers. Kafka requires this right to list quotas, and still hides sensitive broker configs.
-  [["DescribeConfigs"], "cluster", CLUSTER_NAME],
-  // Where replicas are, which of them are in sync, and whether configs are as declared.
-  [["Describe", "DescribeConfigs"], "topic", "*"],
-  // A topic of its own, which it makes where it is missing, and may neither alter nor delete.
-  [["Create", "Read", "Write"], "topic", ROUND_TRIP_TOPIC],
-  [["Write"], "transactionalId", `${VERIFY_GROUP}-`, "prefixed"],
-  // Whether groups find a coordinator; it reads without joining one.
-  [["Describe"], "group", VERIFY_GROUP],
+type AclRow = readonly [
+  operations: readonly AclOperation[],
+  resource: AclResourceType,
+  name: string,
+  pattern?: AclPatternType,
 ];
 
-/** Entries of a platform user; none for nodes and the admin, who are super users. */
-export const platformAcls = (user: string): Acl[] =>
+/**
+ * Exactly the permissions that components/verify needs. Read and Write imply Describe, and Write on a transactional id
+ * allows starting transactions.
+ */
+const VERIFY_USER_ACLS: readonly AclRow[] = [
+  // Needed to read the quorum's voters and their lag, the ongoing reassignments and the volume usage.
+  [["Describe"], "cluster", ACL_CLUSTER_RESOURCE_NAME],
+  // Needed to see whether the disk guard throttles producers. Kafka requires this permission to list quotas, and still
+  // hides sensitive broker configs.
+  [["DescribeConfigs"], "cluster", ACL_CLUSTER_RESOURCE_NAME],
+  // Needed to read the replica assignments, the in-sync replicas and the topic configs.
+  [["Describe", "DescribeConfigs"], "topic", "*"],
+  // The verification creates its own topic if it is missing, but may neither alter nor delete it.
+  [["Create", "Read", "Write"], "topic", VERIFY_TOPIC],
+  [["Write"], "transactionalId", `${VERIFY_CONSUMER_GROUP}-`, "prefixed"],
+  // Needed to check that a group can find its coordinator. The verification reads without joining the group.
+  [["Describe"], "group", VERIFY_CONSUMER_GROUP],
+];
+
+/** Returns the ACLs of a platform user. Brokers, controllers and the admin need none, because they are super users. */
+export const platformUserAcls = (user: string): Acl[] =>
   user === PLATFORM_USERS.verify
-    ? distinct(
-        VERIFY.flatMap(([operations, resource, name, pattern = "literal"]) =>
+    ? uniqueSortedAcls(
+        VERIFY_USER_ACLS.flatMap(([operations, resource, name, pattern = "literal"]) =>
           operations.map((operation): Acl => ({ permission: "allow", operation, resource, pattern, name, host: "*" })),
         ),
       )

@@ -1,34 +1,34 @@
-/** The part of the schema that describes who may log in, and what they may do then. */
+/** The settings schema for users, their credentials and their permissions. */
 
 import * as z from "zod";
-import { OPERATIONS, PATTERNS, PERMISSIONS, RESOURCES } from "../../kafka/access/acl.ts";
-import { ROLES } from "../../kafka/access/roles.ts";
+import { ACL_OPERATIONS, ACL_PATTERN_TYPES, ACL_PERMISSIONS, ACL_RESOURCE_TYPES } from "../../kafka/access/acl.ts";
+import { USER_ROLES } from "../../kafka/access/roles.ts";
 import { USER_STATES } from "../../kafka/access/userFile.ts";
-import { section } from "../shared/settings/section.ts";
-import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
-import { count, existingSecret, rate } from "../shared/settings/values.ts";
-import { serviceAccounts, subjects } from "./tokenSettings.ts";
+import { defineSettingsSection } from "../shared/settings/section.ts";
+import { markSharedByNodes } from "../shared/settings/sharedByNodes.ts";
+import { byteRateSchema, countSchema, existingSecretNameSchema } from "../shared/settings/values.ts";
+import { serviceAccountsSchema, tokenSubjectsSchema } from "./tokenSettings.ts";
 
-const names = (description: string) => z.array(z.string().min(1)).optional().meta({ description });
-/** Kafka has no wildcard in a beginning: one would wait for names with an asterisk. */
-const beginnings = (description: string) =>
+const nameList = (description: string) => z.array(z.string().min(1)).optional().meta({ description });
+/** A prefix must not contain `*`, because Kafka would treat it as a literal character instead of a wildcard. */
+const prefixList = (description: string) =>
   z
     .array(z.string().regex(/^[^*]+$/, { error: 'expected the beginning of a name, without "*"' }))
     .optional()
     .meta({ description });
 
 const role = z.strictObject({
-  role: z.enum(ROLES).meta({
+  role: z.enum(USER_ROLES).meta({
     description:
       "producer writes, consumer reads, queueConsumer reads in a share group, streamProcessor both, admin manages",
   }),
-  topics: names("Topics by name; what a streamProcessor reads"),
-  prefixes: beginnings("Beginnings of topic names"),
-  outputs: names("streamProcessor: topics that it writes"),
-  groups: names("consumer, queueConsumer, admin: groups; default of the first two: one with the user's name"),
-  groupPrefixes: beginnings("consumer, queueConsumer, admin: beginnings of group names"),
-  transactionalIds: names("producer: transactional ids"),
-  transactionalIdPrefixes: beginnings("producer: beginnings of transactional ids"),
+  topics: nameList("Topics by name; what a streamProcessor reads"),
+  prefixes: prefixList("Beginnings of topic names"),
+  outputs: nameList("streamProcessor: topics that it writes"),
+  groups: nameList("consumer, queueConsumer, admin: groups; default of the first two: one with the user's name"),
+  groupPrefixes: prefixList("consumer, queueConsumer, admin: beginnings of group names"),
+  transactionalIds: nameList("producer: transactional ids"),
+  transactionalIdPrefixes: prefixList("producer: beginnings of transactional ids"),
   applicationId: z
     .string()
     .optional()
@@ -36,17 +36,21 @@ const role = z.strictObject({
 });
 
 const acl = z.strictObject({
-  permission: z.enum(PERMISSIONS).optional().meta({ description: "Default allow" }),
-  operations: z.array(z.enum(OPERATIONS)).min(1).meta({ description: "What it is about, by Kafka's names" }),
-  resource: z.enum(RESOURCES).meta({ description: "Kind of the resource" }),
+  permission: z.enum(ACL_PERMISSIONS).optional().meta({ description: "Default allow" }),
+  operations: z.array(z.enum(ACL_OPERATIONS)).min(1).meta({ description: "What it is about, by Kafka's names" }),
+  resource: z.enum(ACL_RESOURCE_TYPES).meta({ description: "Kind of the resource" }),
   name: z.string().min(1).optional().meta({ description: "Name of the resource; left out for the cluster" }),
-  pattern: z.enum(PATTERNS).optional().meta({ description: "Default literal" }),
+  pattern: z.enum(ACL_PATTERN_TYPES).optional().meta({ description: "Default literal" }),
   host: z.string().optional().meta({ description: "Address of the client; default any" }),
 });
 
 const limits = {
-  producerRate: rate.optional().meta({ description: "producer_byte_rate: bytes per second and broker, e.g. 10Mi" }),
-  consumerRate: rate.optional().meta({ description: "consumer_byte_rate: bytes per second and broker, e.g. 10Mi" }),
+  producerRate: byteRateSchema
+    .optional()
+    .meta({ description: "producer_byte_rate: bytes per second and broker, e.g. 10Mi" }),
+  consumerRate: byteRateSchema
+    .optional()
+    .meta({ description: "consumer_byte_rate: bytes per second and broker, e.g. 10Mi" }),
   requestPercentage: z
     .number()
     .positive()
@@ -72,10 +76,12 @@ const user = z.strictObject({
     })
     .optional()
     .meta({ description: "Quotas that the brokers enforce; default none" }),
-  credential: sharedByNodes(
+  credential: markSharedByNodes(
     z
       .strictObject({
-        generation: count.meta({ description: "Number of the password, from 1; a new number creates a new password" }),
+        generation: countSchema.meta({
+          description: "Number of the password, from 1; a new number creates a new password",
+        }),
         keepPrevious: z.boolean().optional().meta({
           description:
             "The former password stays valid, under the user's other name, while clients change; default false",
@@ -84,23 +90,23 @@ const user = z.strictObject({
       .optional()
       .meta({ description: "Which password is valid; default the first" }),
   ),
-  serviceAccounts,
-  subjects,
+  serviceAccounts: serviceAccountsSchema,
+  subjects: tokenSubjectsSchema,
   password: z.boolean().optional().meta({
     description: "false: no password, for a user whose applications authenticate by tokens alone; default true",
   }),
-  passwordFrom: existingSecret.optional().meta({
+  passwordFrom: existingSecretNameSchema.optional().meta({
     description:
       "Secret in the platform's namespace with its password, under the name that it authenticates by; default a generated password",
   }),
-  namespaces: names("Client namespaces whose applications get its Secret; default all"),
+  namespaces: nameList("Client namespaces whose applications get its Secret; default all"),
   state: z.enum(USER_STATES).optional().meta({
     description:
       "locked denies its reads, writes and authentication and keeps the rest; absent revokes the password and deletes ACLs and quotas",
   }),
 });
 
-export const usersSettings = section({
+export const usersSettings = defineSettingsSection({
   key: "users",
   description: "Users with their roles, ACLs, quotas and passwords",
   schema: z.strictObject({

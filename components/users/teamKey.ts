@@ -1,10 +1,19 @@
-/** Passwords of teams' users: each follows from one key of the platform, so that a lost Secret comes back as it was. */
+/**
+ * Derives the passwords of team users from one platform key, so that a lost Secret can be recreated with the same
+ * passwords.
+ */
 import { createHmac } from "node:crypto";
 
-/** Secret with that key. @param prefix name of the brokers' StatefulSet */
-export const teamKeySecret = (prefix: string): string => `${prefix}-team-key`;
-export const KEY_FILE = "key";
+/**
+ * Returns the name of the Secret that holds the key.
+ * @param prefix the name of the brokers' StatefulSet
+ */
+export const teamKeySecretName = (prefix: string): string => `${prefix}-team-key`;
+export const TEAM_KEY_FILE = "key";
 
-/** @param login name to log in with, such as `shop.checkout` */
-export const teamPassword = (key: string, login: string, generation: number): string =>
+/**
+ * Derives the password of a login and generation from the key.
+ * @param login the login name, such as `shop.checkout`
+ */
+export const deriveTeamPassword = (key: string, login: string, generation: number): string =>
   createHmac("sha256", key).update(`${login}\n${generation}`).digest("hex");

@@ -1,23 +1,26 @@
-/** The part of the schema that describes logins by tokens. */
+/** The settings schema for token authentication. */
 import * as z from "zod";
-import { sharedByNodes } from "../shared/settings/sharedByNodes.ts";
+import { markSharedByNodes } from "../shared/settings/sharedByNodes.ts";
 
-/** No URL: those are what API servers take themselves. */
+/** URLs are not allowed, because Kubernetes API servers accept tokens with such audiences themselves. */
 const audience = z.string().regex(/^[A-Za-z0-9](?:[A-Za-z0-9._-]{0,251}[A-Za-z0-9])?$/, {
   error: 'expected a name such as "kafka.prod", without a scheme or path',
 });
 
-/** Of another issuer it may be an address: Okta has `api://default`, Entra `api://<id of the application>`. */
-const foreignAudience = z.string().regex(/^[A-Za-z0-9][\w.:/~?=%+-]{0,252}$/, {
+/**
+ * An external issuer's audience may be a URI. Okta uses `api://default`, and Entra uses `api://<id of the
+ * application>`.
+ */
+const externalAudience = z.string().regex(/^[A-Za-z0-9][\w.:/~?=%+-]{0,252}$/, {
   error: 'expected an audience such as "kafka" or "api://default"',
 });
 
-/** As it stands in a properties file. */
-const address = z.string().regex(/^https:\/\/[\w.:/~?=%+-]+$/, {
+/** An HTTPS URL that can be written into a properties file as it is. */
+const httpsUrl = z.string().regex(/^https:\/\/[\w.:/~?=%+-]+$/, {
   error: 'expected a URL such as "https://id.example.com/realms/shop"',
 });
 
-export const tokens = sharedByNodes(
+export const tokenAuthSchema = markSharedByNodes(
   z
     .strictObject({
       client: z
@@ -33,9 +36,9 @@ export const tokens = sharedByNodes(
         .meta({ description: "Pods authenticate by the tokens of their ServiceAccounts, next to SCRAM; default no" }),
       external: z
         .strictObject({
-          issuer: address.meta({ description: "Issuer (iss) of the tokens, exactly as it is in them" }),
-          keys: address.meta({ description: "Its jwks_uri, where it publishes its keys" }),
-          audience: foreignAudience.meta({
+          issuer: httpsUrl.meta({ description: "Issuer (iss) of the tokens, exactly as it is in them" }),
+          keys: httpsUrl.meta({ description: "Its jwks_uri, where it publishes its keys" }),
+          audience: externalAudience.meta({
             description: "Audience (aud) that tokens must have, such as kafka or api://default",
           }),
           claim: z
@@ -59,7 +62,7 @@ export const tokens = sharedByNodes(
     .meta({ description: "Authentication by tokens (OAUTHBEARER), for Kafka 4.1 and newer; default none" }),
 );
 
-export const subjects = z
+export const tokenSubjectsSchema = z
   .array(
     z.string().regex(/^[\w.:/|@+-]{1,200}$/, {
       error: 'expected the name of a client as its tokens have it, such as "f2c0b1de-1c8b-4f4e-9c1d-0123456789ab"',
@@ -70,7 +73,7 @@ export const subjects = z
     description: "Clients of security.tokens.external that authenticate as this user, as their tokens name them",
   });
 
-export const serviceAccounts = z
+export const serviceAccountsSchema = z
   .array(
     z.string().regex(/^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?\/[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?$/, {
       error: 'expected namespace/account, such as "shop/orders"',

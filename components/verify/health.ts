@@ -1,21 +1,25 @@
 /**
- * What `deploy verify` checks in addition to the checks of a deployment. A deployment never runs these checks, because a full disk or a
- * throttled producer must not fail the deployment that adds room, lowers retention or switches the disk guard off.
+ * The checks that `deploy verify` runs in addition to the checks of a deployment. A deployment never runs them, because
+ * a full disk or a throttled producer must not fail the deployment that adds space, lowers retention or disables the
+ * disk guard.
  */
 
-/** Travels in the order of the verification Job, so it describes the last deployment and not a stack file that has been edited since. */
-export interface HealthExpectations {
+/**
+ * These values are stored in the input of the verification Job, so they describe the last deployment rather than a
+ * stack file that has been edited since.
+ */
+export interface HealthCheckExpectations {
   /** A data volume is nearly full when less than this percentage of it is free. */
   readonly minFreePercent: number;
   /** The lowest replication factor of each internal topic, by name. Kafka creates these topics on first use, so they may be missing. */
   readonly internalTopics: Readonly<Record<string, number>>;
-  /** Names of the Services through which the brokers are reached. */
+  /** The names of the Services through which clients reach the brokers. */
   readonly services: readonly string[];
-  /** Names of the brokers' data claims. */
+  /** The names of the brokers' data claims. */
   readonly dataClaims: readonly string[];
-  /** `kafka.storage.data`. */
+  /** The value of `kafka.storage.data`. */
   readonly dataSize: string;
 }
 
 /** The flag with which `deploy verify` asks the agent for these checks. */
-export const HEALTH_FLAG = "--health";
+export const VERIFY_HEALTH_FLAG = "--health";

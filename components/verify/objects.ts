@@ -1,37 +1,40 @@
 /**
- * The proof that a platform works: a Job that asks the running cluster for everything its settings promise, and writes and
- * reads records. It runs whenever something that it proves has changed, and fails the `up` with what is wrong.
+ * Builds the verification Job, which checks that the running cluster matches its settings, and writes and reads test
+ * records. The Job runs whenever something that it checks has changed. If a check fails, the deployment fails with the
+ * reason.
  */
 
 import type * as pulumi from "@pulumi/pulumi";
 import { shortDigest } from "../shared/digest.ts";
-import { type AgentRuntime, agentPod } from "../shared/jobs/agentPod.ts";
-import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
+import { type AgentRuntime, agentPodSpec } from "../shared/jobs/agentPod.ts";
+import { oneShotJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import type { HealthExpectations } from "./health.ts";
-import { verifyRole } from "./job.ts";
+import type { HealthCheckExpectations } from "./health.ts";
+import { verifyCommand } from "./job/index.ts";
 import { renderVerifySpec, type VerifySpec } from "./spec.ts";
 
 export interface KafkaVerifyArgs {
   readonly namespace: pulumi.Input<string>;
   readonly labels: Readonly<Record<string, string>>;
-  /** Name of the Job before its hash, and of the ConfigMap. */
+  /** The name prefix of the Job, and the name of the ConfigMap. */
   readonly name: string;
   readonly spec: VerifySpec;
-  /** What `deploy verify` checks in addition; the Job itself ignores it. By default nothing. */
-  readonly health?: HealthExpectations;
-  /** ConfigMaps of the declared topics. */
+  /** The additional checks of `deploy verify`, which the Job itself ignores. By default there are none. */
+  readonly health?: HealthCheckExpectations;
+  /** The names of the ConfigMaps that contain the declared topics. */
   readonly topicFiles: readonly string[];
-  /** What the check is about, as plain data: it runs again when any of it changes. */
+  /** Plain data that describes what is being verified. The Job runs again whenever it changes. */
   readonly subject: unknown;
-  /** Every broker, `host:port` separated by commas. */
+  /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly agent: AgentRuntime;
 }
 
-const INPUTS = "/etc/kafka-platform/verify";
+const SPEC_DIR = "/etc/kafka-platform/verify";
 const SPEC_FILE = "spec.json";
-/** Brokers that have just begun on a busy machine take a minute to load what groups and transactions need. */
+/**
+ * On a busy machine, brokers that have just started need about a minute to load the state of groups and transactions.
+ */
 const TIMEOUT_MS = 150_000;
 const DEADLINE_SECONDS = 300;
 
@@ -39,16 +42,16 @@ export function verifyObjects(args: Omit<KafkaVerifyArgs, "namespace">): Platfor
   const { name, labels, health } = args;
   const spec = renderVerifySpec(args.spec);
   const topics = "/etc/kafka-platform/topics";
-  const order = { spec: `${INPUTS}/${SPEC_FILE}`, topics, roundTrip: args.spec.roundTripTopic };
-  const pod = agentPod(args.agent, {
-    ...verifyRole.order(health ? { ...order, health } : order, TIMEOUT_MS),
+  const input = { spec: `${SPEC_DIR}/${SPEC_FILE}`, topics, roundTrip: args.spec.roundTripTopic };
+  const pod = agentPodSpec(args.agent, {
+    ...verifyCommand.withInput(health ? { ...input, health } : input, TIMEOUT_MS),
     brokers: args.brokers,
-    inputs: { [INPUTS]: [name], [topics]: args.topicFiles },
+    inputs: { [SPEC_DIR]: [name], [topics]: args.topicFiles },
   });
-  const runs = jobSpec(labels, pod, DEADLINE_SECONDS);
-  const digest = shortDigest({ spec, jobSpec: runs, subject: args.subject });
+  const verifyJobSpec = oneShotJobSpec(labels, pod, DEADLINE_SECONDS);
+  const digest = shortDigest({ spec, jobSpec: verifyJobSpec, subject: args.subject });
   return [
     { kind: "ConfigMap", id: "spec", name, labels, body: { data: { [SPEC_FILE]: spec } } },
-    jobObject({ id: "check", labels, name, digest, spec: runs, after: ["spec"] }),
+    oneShotJobObject({ id: "check", labels, name, digest, spec: verifyJobSpec, after: ["spec"] }),
   ];
 }

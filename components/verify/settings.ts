@@ -1,8 +1,8 @@
-/** Settings of the verification. */
+/** The `verify` section of the stack file. */
 import * as z from "zod";
-import { section } from "../shared/settings/section.ts";
+import { defineSettingsSection } from "../shared/settings/section.ts";
 
-export const verifySettings = section({
+export const verifySettings = defineSettingsSection({
   key: "verify",
   description: "Verification Job after each change",
   schema: z.strictObject({ enabled: z.boolean().meta({ description: "Run the verification Job after each change" }) }),

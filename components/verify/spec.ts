@@ -1,27 +1,33 @@
-/** What the verification of a stack expects: written by the program, read by the agent's `verify`. */
-import { messageOf } from "../../kafka/values/words.ts";
+/**
+ * Describes the cluster that the verification expects. The Pulumi program writes this spec, and the agent's `verify`
+ * command reads it.
+ */
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
 
 export interface VerifySpec {
-  /** Where cluster metadata lives; quorum checks apply to `kraft`. */
+  /** Where the cluster metadata is stored. The quorum checks apply only to `kraft`. */
   readonly mode: "kraft" | "zookeeper";
-  /** Brokers that must be up. */
+  /** The number of brokers that must be up. */
   readonly brokers: number;
-  /** Node ids of the quorum's voters; empty with ZooKeeper. */
+  /** The node ids of the quorum's voters. The list is empty with ZooKeeper. */
   readonly controllers: readonly number[];
   /** Addresses that must accept a TCP connection. */
   readonly services: readonly ServiceAddress[];
-  /** Topics whose replication is a promise of its own (exactly-once). */
+  /** The exactly-once topics, whose replication is checked separately. */
   readonly criticalTopics: readonly CriticalTopic[];
-  /** The schema registry; left out without one. */
-  readonly schemaRegistry?: RegistryPromise;
-  /** Topic of the produce-and-consume check; made with one partition and short retention where it is missing. */
+  /** The expected state of the Schema Registry. It is omitted if the stack has none. */
+  readonly schemaRegistry?: SchemaRegistryExpectation;
+  /**
+   * The topic for the produce-and-consume check. If it is missing, it is created with one partition and a short
+   * retention.
+   */
   readonly roundTripTopic: string;
 }
-export interface RegistryPromise {
+export interface SchemaRegistryExpectation {
   readonly url: string;
-  /** How versions of a schema go together. */
+  /** The expected compatibility level. */
   readonly compatibility: string;
-  /** Subjects that have a schema. */
+  /** The subjects that must have a schema. */
   readonly subjects: readonly string[];
 }
 export interface ServiceAddress {
@@ -40,26 +46,29 @@ export function renderVerifySpec(spec: VerifySpec): string {
 }
 
 /**
- * Reads a spec.
- * @param file name used in messages
- * @throws Error that lists every problem with its path, what was found and what was expected
+ * Parses and validates a spec.
+ * @param file the file name to use in messages
+ * @throws Error that lists every problem with its path, the actual value and the expected value
  */
 export function parseVerifySpec(file: string, text: string): VerifySpec {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new Error(`${file}: expected JSON: ${messageOf(error)}`, {
+    throw new Error(`${file}: expected JSON: ${getErrorMessage(error)}`, {
       cause: error,
     });
   }
   const problems: string[] = [];
-  check(SPEC, value, "", problems);
+  checkShape(SPEC_SHAPE, value, "", problems);
   if (problems.length > 0) throw new Error(problems.map((problem) => `${file}: ${problem}`).join("\n"));
   return value as VerifySpec;
 }
 
-/** A value's shape: a name of a scalar, a list, an object whose keys are all needed, one of some texts, or one that may be missing. */
+/**
+ * The expected shape of a value. It is a scalar type, a list, an object with required keys, one of several strings, or
+ * an optional value.
+ */
 type Shape =
   | "text"
   | "count"
@@ -69,7 +78,7 @@ type Shape =
   | { oneOf: readonly string[] }
   | { optional: Shape };
 
-const SPEC: Shape = {
+const SPEC_SHAPE: Shape = {
   keys: {
     mode: { oneOf: ["kraft", "zookeeper"] },
     brokers: "count",
@@ -86,19 +95,19 @@ const SCALARS = {
   id: ["an integer from 0", (value: unknown) => Number.isInteger(value) && Number(value) >= 0],
 } as const;
 
-function check(shape: Shape, value: unknown, path: string, problems: string[]): void {
-  const expect = (what: string, holds: boolean): boolean => {
-    if (!holds)
+function checkShape(shape: Shape, value: unknown, path: string, problems: string[]): void {
+  const expect = (expected: string, isValid: boolean): boolean => {
+    if (!isValid)
       problems.push(
-        `${path || "the file"}: found ${value === undefined ? "nothing" : JSON.stringify(value)}, expected ${what}`,
+        `${path || "the file"}: found ${value === undefined ? "nothing" : JSON.stringify(value)}, expected ${expected}`,
       );
-    return holds;
+    return isValid;
   };
   if (typeof shape === "string") {
-    const [what, test] = SCALARS[shape];
-    expect(what, test(value));
+    const [expected, test] = SCALARS[shape];
+    expect(expected, test(value));
   } else if ("optional" in shape) {
-    if (value !== undefined) check(shape.optional, value, path, problems);
+    if (value !== undefined) checkShape(shape.optional, value, path, problems);
   } else if ("oneOf" in shape) {
     expect(
       shape.oneOf.join(" or "),
@@ -106,12 +115,13 @@ function check(shape: Shape, value: unknown, path: string, problems: string[]): 
     );
   } else if ("list" in shape) {
     if (!expect("a list", Array.isArray(value))) return;
-    for (const [index, item] of (value as unknown[]).entries()) check(shape.list, item, `${path}[${index}]`, problems);
+    for (const [index, item] of (value as unknown[]).entries())
+      checkShape(shape.list, item, `${path}[${index}]`, problems);
   } else {
     if (!expect("an object", typeof value === "object" && value !== null && !Array.isArray(value))) return;
     const object = value as Record<string, unknown>;
     for (const [key, inner] of Object.entries(shape.keys)) {
-      check(inner, object[key], path ? `${path}.${key}` : key, problems);
+      checkShape(inner, object[key], path ? `${path}.${key}` : key, problems);
     }
   }
 }

@@ -1,23 +1,23 @@
-/** The pod of a ZooKeeper member: an init container that writes its id, then the server. */
+/** Builds the pod of a ZooKeeper member. An init container writes the member's id before the server starts. */
 import type { types } from "@pulumi/kubernetes";
 import { certificateMount, certificateVolume } from "../certificates/volume.ts";
-import { seconds } from "../shared/availability.ts";
-import { hardenedContainer, hardenedPod, placement, scratch } from "../shared/pod.ts";
-import { configName, configVolume } from "../shared/statefulSets.ts";
-import type { EnsembleSetArgs } from "./args.ts";
-import { ensembleTls } from "./ensembleTls.ts";
-import { ensemblePorts, ZOOKEEPER_PATHS, type ZooKeeperPort } from "./zookeeper.ts";
+import { toSecondsRoundedUp } from "../shared/availability.ts";
+import { emptyDirVolume, HARDENED_CONTAINER_SPEC, HARDENED_POD_SPEC, podPlacement } from "../shared/pod.ts";
+import { nodeConfigVolume, nodeSetConfigMapName } from "../shared/statefulSets.ts";
+import type { ZooKeeperSetArgs } from "./args.ts";
+import { zookeeperTlsStage } from "./ensembleTls.ts";
+import { enabledZooKeeperPorts, ZOOKEEPER_PATHS, type ZooKeeperPort } from "./zookeeper.ts";
 import {
-  ALIVE,
-  ENSEMBLE_ENVIRONMENT,
-  ENSEMBLE_START,
-  ensembleInitCommand,
-  ensembleStop,
-  SERVING,
+  ZOOKEEPER_ENV,
+  ZOOKEEPER_LIVENESS_COMMAND,
+  ZOOKEEPER_READINESS_COMMAND,
+  ZOOKEEPER_START_COMMAND,
+  zookeeperInitCommand,
+  zookeeperPreStopCommand,
 } from "./zookeeperScripts.ts";
 
-/** A mesh reads the protocol from the name's prefix. */
-export const ENSEMBLE_PORT_NAMES: Readonly<Record<ZooKeeperPort, string>> = {
+/** A service mesh reads the protocol from the prefix of the port name. */
+export const ZOOKEEPER_PORT_NAMES: Readonly<Record<ZooKeeperPort, string>> = {
   client: "tcp-client",
   secure: "tcp-secure",
   peer: "tcp-peer",
@@ -27,27 +27,30 @@ export const ENSEMBLE_PORT_NAMES: Readonly<Record<ZooKeeperPort, string>> = {
 
 const PURPOSES = ["client", "secure", "peer", "election", "metrics"] as const;
 
-/** Name and number of each port that members have, of those that are asked for. */
-export function namedPorts({ security }: EnsembleSetArgs["ensemble"], purposes: readonly ZooKeeperPort[] = PURPOSES) {
-  const open = ensemblePorts(ensembleTls({ security }));
+/** Returns the name and number of each requested port that the members have open. */
+export function zookeeperNamedPorts(
+  { security }: ZooKeeperSetArgs["ensemble"],
+  purposes: readonly ZooKeeperPort[] = PURPOSES,
+) {
+  const open = enabledZooKeeperPorts(zookeeperTlsStage({ security }));
   return purposes.flatMap((purpose) => {
     const port = open[purpose];
-    return port === undefined ? [] : [{ name: ENSEMBLE_PORT_NAMES[purpose], port }];
+    return port === undefined ? [] : [{ name: ZOOKEEPER_PORT_NAMES[purpose], port }];
   });
 }
 
-const PERIOD = 10;
-/** Every start and every step of a roll waits for this probe to come round. */
-const START_PERIOD = 2;
+const PROBE_PERIOD_SECONDS = 10;
+/** This period is short, because every start and every step of a rolling restart waits for the next probe. */
+const STARTUP_PERIOD_SECONDS = 2;
 
-const probe = (command: readonly string[], failureThreshold: number, periodSeconds = PERIOD) => ({
+const probe = (command: readonly string[], failureThreshold: number, periodSeconds = PROBE_PERIOD_SECONDS) => ({
   exec: { command: [...command] },
   periodSeconds,
   timeoutSeconds: 5,
   failureThreshold,
 });
 
-export function ensemblePod(args: EnsembleSetArgs): types.input.core.v1.PodSpec {
+export function zookeeperPodSpec(args: ZooKeeperSetArgs): types.input.core.v1.PodSpec {
   const { log } = ZOOKEEPER_PATHS;
   const mounts = [
     { name: "data", mountPath: ZOOKEEPER_PATHS.data },
@@ -57,31 +60,37 @@ export function ensemblePod(args: EnsembleSetArgs): types.input.core.v1.PodSpec 
     { name: "tmp", mountPath: "/tmp" },
     ...(args.certificate ? [certificateMount(ZOOKEEPER_PATHS.certificates)] : []),
   ];
-  const shared = { ...hardenedContainer, image: args.image, resources: args.resources, volumeMounts: mounts };
+  const shared = { ...HARDENED_CONTAINER_SPEC, image: args.image, resources: args.resources, volumeMounts: mounts };
   return {
-    ...hardenedPod,
-    ...placement(args.scheduling, args.selector),
+    ...HARDENED_POD_SPEC,
+    ...podPlacement(args.scheduling, args.selector),
     serviceAccountName: args.name,
-    terminationGracePeriodSeconds: seconds(args.terminationGrace),
-    initContainers: [{ ...shared, name: "prepare", command: ensembleInitCommand() }],
+    terminationGracePeriodSeconds: toSecondsRoundedUp(args.terminationGrace),
+    initContainers: [{ ...shared, name: "prepare", command: zookeeperInitCommand() }],
     containers: [
       {
         ...shared,
         name: "zookeeper",
-        command: ENSEMBLE_START,
-        lifecycle: { preStop: { exec: { command: ensembleStop(seconds(args.terminationGrace / 2)) } } },
-        env: Object.entries(ENSEMBLE_ENVIRONMENT).map(([name, value]) => ({ name, value })),
-        ports: namedPorts(args.ensemble).map(({ name, port }) => ({ name, containerPort: port })),
-        // Starting ends when the process answers: a member can serve only once a majority of them has started.
-        startupProbe: probe(ALIVE, Math.ceil(seconds(args.startupBudget) / START_PERIOD), START_PERIOD),
-        livenessProbe: probe(ALIVE, 6),
-        readinessProbe: probe(SERVING, 2),
+        command: ZOOKEEPER_START_COMMAND,
+        lifecycle: {
+          preStop: { exec: { command: zookeeperPreStopCommand(toSecondsRoundedUp(args.terminationGrace / 2)) } },
+        },
+        env: Object.entries(ZOOKEEPER_ENV).map(([name, value]) => ({ name, value })),
+        ports: zookeeperNamedPorts(args.ensemble).map(({ name, port }) => ({ name, containerPort: port })),
+        // Startup only requires a response, because a member cannot serve until a majority has started.
+        startupProbe: probe(
+          ZOOKEEPER_LIVENESS_COMMAND,
+          Math.ceil(toSecondsRoundedUp(args.startupBudget) / STARTUP_PERIOD_SECONDS),
+          STARTUP_PERIOD_SECONDS,
+        ),
+        livenessProbe: probe(ZOOKEEPER_LIVENESS_COMMAND, 6),
+        readinessProbe: probe(ZOOKEEPER_READINESS_COMMAND, 2),
       },
     ],
     volumes: [
-      configVolume(configName(args.name), args.voters),
-      scratch("rendered", "1Mi"),
-      scratch("tmp"),
+      nodeConfigVolume(nodeSetConfigMapName(args.name), args.voters),
+      emptyDirVolume("rendered", "1Mi"),
+      emptyDirVolume("tmp"),
       ...(args.certificate ? [certificateVolume(args.certificate)] : []),
     ],
   };

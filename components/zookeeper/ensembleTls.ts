@@ -1,44 +1,44 @@
 /**
- * How far a ZooKeeper ensemble speaks TLS. The states are the steps by which ZooKeeper itself brings TLS to members that run
- * (administrator's guide, "Upgrading existing non-TLS cluster with no downtime"): between two that follow each other it rolls.
+ * The stages of enabling TLS on a ZooKeeper ensemble. They follow "Upgrading existing non-TLS cluster with no downtime"
+ * in ZooKeeper's administrator's guide, with a rolling restart between consecutive stages.
  */
-import { encrypts, type SecurityInput } from "../../kafka/security/modes.ts";
+import { type SecuritySettingsView, usesTls } from "../../kafka/security/modes.ts";
 
-export type EnsembleTls =
-  /** Plain text, and nothing else. */
+export type ZooKeeperTlsStage =
+  /** All connections use plaintext. */
   | "off"
-  /** Members take TLS and speak plain text; brokers may do either. */
+  /** Members accept TLS but connect to each other in plaintext. Brokers may use either. */
   | "accepts"
-  /** Members take plain text and speak TLS, as brokers do. */
+  /** Members and brokers connect with TLS, but members still accept plaintext. */
   | "speaks"
-  /** Whoever shows no certificate gets nothing but the answers to four-letter words. */
+  /** Clients without a certificate can only send four-letter commands. */
   | "only";
 
-type Security = Pick<SecurityInput, "security">;
+type Security = Pick<SecuritySettingsView, "security">;
 
-/** Follows the listeners of brokers, in step with these. */
-export function ensembleTls(input: Security): EnsembleTls {
+/** Returns the TLS stage, which advances together with the brokers' listeners. */
+export function zookeeperTlsStage(input: Security): ZooKeeperTlsStage {
   const { mode, alongside } = input.security;
-  if (!encrypts(input)) return "off";
+  if (!usesTls(input)) return "off";
   if (mode !== "scram-tls") return "accepts";
   return alongside ? "speaks" : "only";
 }
 
-/** What a state means for each side. */
-export interface EnsembleTlsFacts {
-  /** Members have a certificate, and a port for clients with TLS. */
+/** The effects of a TLS stage on members and clients. */
+export interface ZooKeeperTlsFlags {
+  /** Members have a certificate and a TLS client port. */
   readonly certified: boolean;
-  /** Members speak TLS to each other. */
+  /** Members connect to each other with TLS. */
   readonly quorum: boolean;
-  /** Members take plain text from each other. */
+  /** Members accept plaintext connections from each other. */
   readonly unified: boolean;
-  /** Brokers, and what else keeps something there, connect with TLS. */
+  /** Brokers and other ZooKeeper clients connect with TLS. */
   readonly brokers: boolean;
-  /** Sessions without a certificate are refused. */
+  /** Sessions without a certificate are rejected. */
   readonly enforced: boolean;
 }
 
-export const ENSEMBLE_TLS: Readonly<Record<EnsembleTls, EnsembleTlsFacts>> = {
+export const ZOOKEEPER_TLS_FLAGS: Readonly<Record<ZooKeeperTlsStage, ZooKeeperTlsFlags>> = {
   off: { certified: false, quorum: false, unified: true, brokers: false, enforced: false },
   accepts: { certified: true, quorum: false, unified: true, brokers: false, enforced: false },
   speaks: { certified: true, quorum: true, unified: true, brokers: true, enforced: false },
@@ -46,7 +46,8 @@ export const ENSEMBLE_TLS: Readonly<Record<EnsembleTls, EnsembleTlsFacts>> = {
 };
 
 /** Whether members have a certificate. */
-export const certifiesEnsemble = (input: Security): boolean => ENSEMBLE_TLS[ensembleTls(input)].certified;
+export const hasZooKeeperCertificate = (input: Security): boolean =>
+  ZOOKEEPER_TLS_FLAGS[zookeeperTlsStage(input)].certified;
 
 /** Whether brokers, controllers and tools connect to the ensemble with TLS. */
-export const usesEnsembleTls = (input: Security): boolean => ENSEMBLE_TLS[ensembleTls(input)].brokers;
+export const usesZooKeeperTls = (input: Security): boolean => ZOOKEEPER_TLS_FLAGS[zookeeperTlsStage(input)].brokers;

@@ -1,58 +1,60 @@
 /**
- * A step between two phases of the way from ZooKeeper to KRaft: a Job that waits for the copy of the metadata, or gives
- * ZooKeeper the cluster back. It fails the `up` with what is missing.
+ * The Job that runs between two phases of the migration from ZooKeeper to KRaft. It either waits for the metadata to be
+ * copied or rolls the cluster back to ZooKeeper. If it cannot finish, it fails the deployment and reports what is
+ * missing.
  */
 
-import { NODE_PATHS } from "../../kafka/paths.ts";
-import type { NodeCertificate } from "../certificates/objects.ts";
+import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
+import type { NodeCertificateRefs } from "../certificates/objects.ts";
 import { certificateMount, certificateVolume } from "../certificates/volume.ts";
+import { serviceAccountObject } from "../shared/commonObjects.ts";
 import { shortDigest } from "../shared/digest.ts";
-import { jobObject, jobSpec } from "../shared/jobs/contentJob.ts";
-import { initEnvironment } from "../shared/jvm.ts";
+import { oneShotJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
+import { initContainerEnvironment } from "../shared/jvm.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { accountObject } from "../shared/partObjects.ts";
 import {
-  anywhere,
   type ContainerResources,
-  hardenedContainer,
-  hardenedPod,
-  type NodeChoice,
-  scratch,
+  emptyDirVolume,
+  HARDENED_CONTAINER_SPEC,
+  HARDENED_POD_SPEC,
+  type NodeSelection,
+  statelessPodPlacement,
 } from "../shared/pod.ts";
-import type { PodNamespace } from "../shared/podAccount.ts";
-import { copiedScript, type MigrationScriptInput, returnScript } from "./migrationScripts.ts";
+import type { PodNamespaceArgs } from "../shared/podAccount.ts";
+import { type MigrationScriptInput, rollbackToZooKeeperScript, waitForMetadataCopyScript } from "./migrationScripts.ts";
 
-export interface KafkaMigrationStepArgs extends PodNamespace {
+export interface KafkaMigrationStepArgs extends PodNamespaceArgs {
   readonly labels: Labels;
-  /** Name of the ServiceAccount, and of the Job before its hash. */
+  /** The name of the ServiceAccount, and the prefix of the Job's name. */
   readonly name: string;
-  /** `copied`: wait until the quorum holds the metadata; `return`: make a broker the controller again. */
+  /** `copied` waits until the quorum has the metadata. `return` makes a broker the controller again. */
   readonly step: "copied" | "return";
   readonly script: MigrationScriptInput;
-  /** Kafka's image, which has ZooKeeper's client. */
+  /** The Kafka image, which includes the ZooKeeper client. */
   readonly image: string;
   readonly resources: ContainerResources;
-  /** Which nodes it may run on, as far as that concerns pods that hold nothing. */
-  readonly nodes: NodeChoice;
-  /** Certificate by which ZooKeeper takes the Job for a node; default: it asks for none. */
-  readonly certificate?: NodeCertificate | undefined;
+  /** The Kubernetes nodes that this stateless pod may run on. */
+  readonly nodes: NodeSelection;
+  /** The certificate with which the Job authenticates to ZooKeeper as a Kafka node, if ZooKeeper requires one. */
+  readonly certificate?: NodeCertificateRefs | undefined;
 }
 
 const DEADLINE_SECONDS = 900;
 
-export function migrationObjects(args: Omit<KafkaMigrationStepArgs, "namespace">): PlatformObject[] {
+export function kraftMigrationObjects(args: Omit<KafkaMigrationStepArgs, "namespace">): PlatformObject[] {
   const { name, labels, certificate } = args;
-  const script = args.step === "copied" ? copiedScript(args.script) : returnScript(args.script);
-  const [heap] = initEnvironment({ version: "3.9.2", logVolume: false });
+  const script =
+    args.step === "copied" ? waitForMetadataCopyScript(args.script) : rollbackToZooKeeperScript(args.script);
+  const [heap] = initContainerEnvironment({ version: "3.9.2", logVolume: false });
   const pod = {
-    ...hardenedPod,
-    ...anywhere(args.nodes),
+    ...HARDENED_POD_SPEC,
+    ...statelessPodPlacement(args.nodes),
     serviceAccountName: name,
     restartPolicy: "Never",
     containers: [
       {
-        ...hardenedContainer,
+        ...HARDENED_CONTAINER_SPEC,
         name: args.step,
         image: args.image,
         command: ["/bin/sh", "-c", script],
@@ -60,15 +62,15 @@ export function migrationObjects(args: Omit<KafkaMigrationStepArgs, "namespace">
         resources: args.resources,
         volumeMounts: [
           { name: "tmp", mountPath: "/tmp" },
-          ...(certificate ? [certificateMount(NODE_PATHS.certificates)] : []),
+          ...(certificate ? [certificateMount(KAFKA_NODE_PATHS.certificates)] : []),
         ],
       },
     ],
-    volumes: [scratch("tmp", "64Mi"), ...(certificate ? [certificateVolume(certificate)] : [])],
+    volumes: [emptyDirVolume("tmp", "64Mi"), ...(certificate ? [certificateVolume(certificate)] : [])],
   };
-  const spec = jobSpec(labels, pod, DEADLINE_SECONDS);
+  const spec = oneShotJobSpec(labels, pod, DEADLINE_SECONDS);
   return [
-    accountObject(name, labels, args),
-    jobObject({ id: "step", labels, name, digest: shortDigest(spec), spec, after: ["account"] }),
+    serviceAccountObject(name, labels, args),
+    oneShotJobObject({ id: "step", labels, name, digest: shortDigest(spec), spec, after: ["account"] }),
   ];
 }

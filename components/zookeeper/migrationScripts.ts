@@ -1,44 +1,44 @@
 /**
- * What a run waits for, or does, in ZooKeeper between two phases, as POSIX sh for Kafka's image. Source: Kafka 3.9's
- * documentation, "ZooKeeper to KRaft Migration", "Reverting to ZooKeeper mode".
+ * Builds the POSIX sh scripts that run in the Kafka image between two migration phases. They follow "ZooKeeper to KRaft
+ * Migration" and "Reverting to ZooKeeper mode" in the Kafka 3.9 documentation.
  */
 import { join } from "node:path";
-import { propertyLine } from "../../kafka/properties.ts";
-import type { Distribution } from "../../kafka/versions.ts";
-import { shellText, type Values } from "../shared/shellText.ts";
-import { type ZooKeeperAccess, zookeeperValues } from "./zookeeperStorage.ts";
+import { formatPropertyLine } from "../../kafka/properties.ts";
+import type { KafkaDistribution } from "../../kafka/versions.ts";
+import { renderShellTemplate, type ShellTemplateValues } from "../shared/shellTemplate.ts";
+import { type ZooKeeperConnection, zookeeperScriptValues } from "./zookeeperConnection.ts";
 
-/** Name of the Jobs on the way to KRaft, and of their account: no longer than leaves room for the hash of a Job. */
-export const migrationName = (brokers: string): string => `${brokers.slice(0, 38)}-migration`;
+/** Returns the name of the migration Jobs and their ServiceAccount. It is truncated to leave room for a Job's hash. */
+export const migrationJobName = (brokers: string): string => `${brokers.slice(0, 38)}-migration`;
 
 export interface MigrationScriptInput {
-  readonly distribution: Distribution;
-  readonly access: ZooKeeperAccess;
+  readonly distribution: KafkaDistribution;
+  readonly access: ZooKeeperConnection;
   /** Host names of the controllers' pods. */
   readonly controllers: readonly string[];
-  /** Seconds to wait at most; default 600. */
+  /** The maximum wait in seconds. Defaults to 600. */
   readonly timeout?: number;
 }
 
-/** Seconds between two looks: each is a JVM of a second. */
-const PAUSE = 5;
+/** The interval between checks. Each check starts a JVM, which takes about a second. */
+const POLL_SECONDS = 5;
 
-const SHELL = join(import.meta.dirname, "shell");
+const SHELL_DIR = join(import.meta.dirname, "shell");
 
 function migrationScript(file: string, { distribution, access, controllers, timeout = 600 }: MigrationScriptInput) {
-  const values: Values = {
-    ...zookeeperValues(distribution, access),
-    PROPERTY: access.tls?.map(propertyLine),
+  const values: ShellTemplateValues = {
+    ...zookeeperScriptValues(distribution, access),
+    PROPERTY: access.tls?.map(formatPropertyLine),
     CONTROLLERS: controllers.join(" "),
     TIMEOUT: timeout,
-    PAUSE,
-    LOOKS: Math.ceil(timeout / PAUSE),
+    PAUSE: POLL_SECONDS,
+    LOOKS: Math.ceil(timeout / POLL_SECONDS),
   };
-  return `${shellText(file, values, { clientTls: access.tls !== undefined }, SHELL)}\n`;
+  return `${renderShellTemplate(file, values, { clientTls: access.tls !== undefined }, SHELL_DIR)}\n`;
 }
 
-/** Ends when the quorum holds a copy of ZooKeeper's metadata. */
-export const copiedScript = (input: MigrationScriptInput): string => migrationScript("copied", input);
+/** Returns a script that exits once the quorum has a copy of ZooKeeper's metadata. */
+export const waitForMetadataCopyScript = (input: MigrationScriptInput): string => migrationScript("copied", input);
 
-/** Gives ZooKeeper the cluster back, and ends when one of the brokers is the controller. */
-export const returnScript = (input: MigrationScriptInput): string => migrationScript("return", input);
+/** Returns a script that hands the cluster back to ZooKeeper, and exits once a broker is the controller. */
+export const rollbackToZooKeeperScript = (input: MigrationScriptInput): string => migrationScript("return", input);

@@ -1,24 +1,24 @@
-/** A ZooKeeper ensemble: its ports, who is in it, and its configuration. Source: ZooKeeper's administrator's guide. */
+/** The ports, members and configuration of a ZooKeeper ensemble, based on ZooKeeper's administrator's guide. */
 
-import { type NamespaceAddress, podHost } from "../../kafka/listeners.ts";
-import { NODE_PATHS } from "../../kafka/paths.ts";
-import type { SecurityInput } from "../../kafka/security/modes.ts";
-import { heapBytes } from "../../kafka/values/units.ts";
-import { KEEP_ADDRESSES } from "../shared/jvm.ts";
-import { ENSEMBLE_TLS, type EnsembleTls, ensembleTls, usesEnsembleTls } from "./ensembleTls.ts";
-import { memberTls, SECURE_CLIENT_PORT } from "./zookeeperTls.ts";
+import { type NamespaceDnsSettings, podHostname } from "../../kafka/listeners.ts";
+import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
+import type { SecuritySettingsView } from "../../kafka/security/modes.ts";
+import { parseHeapBytes } from "../../kafka/values/units.ts";
+import { DNS_CACHE_TTL_FLAG } from "../shared/jvm.ts";
+import { usesZooKeeperTls, ZOOKEEPER_TLS_FLAGS, type ZooKeeperTlsStage, zookeeperTlsStage } from "./ensembleTls.ts";
+import { ZOOKEEPER_TLS_CLIENT_PORT, zooCfgTlsSections } from "./zookeeperTls.ts";
 
-/** What the ensemble follows from; {@link Settings} fits. */
-export interface EnsembleInput extends Pick<SecurityInput, "security"> {
-  readonly namespace: NamespaceAddress & {
-    /** Whether Istio's proxies stand between members. Default false. */
+/** The subset of {@link Settings} that determines the ensemble. */
+export interface ZooKeeperInput extends Pick<SecuritySettingsView, "security"> {
+  readonly namespace: NamespaceDnsSettings & {
+    /** Whether members connect to each other through Istio proxies. Defaults to false. */
     readonly istioInjection?: boolean;
   };
   readonly names: { readonly zookeeper: string };
   readonly zookeeper: { readonly replicas: number; readonly chroot: string | null };
 }
 
-/** The official image of a release. */
+/** Returns the official image of a ZooKeeper version. */
 export function zookeeperImage(version: string): string {
   return `docker.io/library/zookeeper:${version}`;
 }
@@ -26,26 +26,26 @@ export function zookeeperImage(version: string): string {
 export type ZooKeeperPort = "client" | "secure" | "peer" | "election" | "metrics";
 export const ZOOKEEPER_PORTS: Readonly<Record<ZooKeeperPort, number>> = {
   client: 2181,
-  secure: SECURE_CLIENT_PORT,
+  secure: ZOOKEEPER_TLS_CLIENT_PORT,
   peer: 2888,
   election: 3888,
   metrics: 7070,
 };
 
 /** The ports that members listen on. */
-export function ensemblePorts(tls: EnsembleTls): Partial<Record<ZooKeeperPort, number>> {
+export function enabledZooKeeperPorts(tls: ZooKeeperTlsStage): Partial<Record<ZooKeeperPort, number>> {
   const { secure, ...plain } = ZOOKEEPER_PORTS;
-  return ENSEMBLE_TLS[tls].certified ? { ...plain, secure } : plain;
+  return ZOOKEEPER_TLS_FLAGS[tls].certified ? { ...plain, secure } : plain;
 }
 
-/** Commands that the client port answers without a session: all of them read, and none names a client. */
+/** The commands that the client port accepts without a session. All are read-only, and none identifies a client. */
 export const FOUR_LETTER_WORDS = ["ruok", "srvr", "stat", "mntr"] as const;
 
-/** Where an ensemble's pods keep what they write. */
+/** The mount paths in a ZooKeeper pod. */
 export interface ZooKeeperPaths {
   /** Volume of the snapshots. */
   readonly data: string;
-  /** Volume of the transaction log, where a stack has a second one. */
+  /** The volume for the transaction log, if the stack has a separate volume for it. */
   readonly log: string;
   /** The ConfigMap. Read-only. */
   readonly config: string;
@@ -59,53 +59,55 @@ export const ZOOKEEPER_PATHS: ZooKeeperPaths = {
   log: "/datalog",
   config: "/etc/kafka-platform",
   rendered: "/run/kafka-platform",
-  certificates: NODE_PATHS.certificates,
+  certificates: KAFKA_NODE_PATHS.certificates,
 };
 
 /**
- * Id of the first pod; the others count down. Among members that know as much the highest id wins an election, and a roll
- * begins at the highest ordinal. So the leader is the last to restart: a roll has one election, and a list of members is
- * never changed under a leader that the others are about to replace.
+ * The id of the first pod, from which the other ids count down. Among equally up-to-date members the highest id wins an
+ * election, and a rolling restart begins at the highest ordinal. The leader therefore restarts last, so there is only
+ * one election, and the member list never changes under a leader that is about to be replaced.
  */
-export const HIGHEST_ID = 100;
+export const FIRST_ZOOKEEPER_ID = 100;
 
-export interface Member {
-  /** `myid`; see {@link HIGHEST_ID}. */
+export interface ZooKeeperMember {
+  /** The member's `myid`. See {@link FIRST_ZOOKEEPER_ID}. */
   readonly id: number;
   readonly pod: string;
   readonly host: string;
 }
 
-/** The members, by id. */
-export function members({ namespace, names, zookeeper }: EnsembleInput): Member[] {
+/** Returns the members in order of pod ordinal. */
+export function zookeeperMembers({ namespace, names, zookeeper }: ZooKeeperInput): ZooKeeperMember[] {
   return Array.from({ length: zookeeper.replicas }, (_, ordinal) => {
     const pod = `${names.zookeeper}-${ordinal}`;
-    return { id: HIGHEST_ID - ordinal, pod, host: podHost(pod, names.zookeeper, namespace) };
+    return { id: FIRST_ZOOKEEPER_ID - ordinal, pod, host: podHostname(pod, names.zookeeper, namespace) };
   });
 }
 
-/** Every member's address for brokers, `host:port` separated by commas. */
-export function ensembleServers(input: EnsembleInput): string {
-  const port = ZOOKEEPER_PORTS[usesEnsembleTls(input) ? "secure" : "client"];
-  return members(input)
+/** Returns the comma-separated `host:port` addresses at which brokers reach the members. */
+export function zookeeperAddresses(input: ZooKeeperInput): string {
+  const port = ZOOKEEPER_PORTS[usesZooKeeperTls(input) ? "secure" : "client"];
+  return zookeeperMembers(input)
     .map(({ host }) => `${host}:${port}`)
     .join(",");
 }
 
-/** `zookeeper.connect`: the members, then the path that the cluster keeps its nodes under. */
-export function zookeeperConnect(input: EnsembleInput): string {
-  return `${ensembleServers(input)}${input.zookeeper.chroot ?? ""}`;
+/** Returns the value of `zookeeper.connect`, which is the members' addresses followed by the chroot path. */
+export function zookeeperConnectString(input: ZooKeeperInput): string {
+  return `${zookeeperAddresses(input)}${input.zookeeper.chroot ?? ""}`;
 }
 
-/** A sub-directory of each volume, so that lost+found does not lie beside the data. */
-export function ensembleDirectories(logVolume: boolean, paths = ZOOKEEPER_PATHS): { data: string; log: string } {
+/** Returns a subdirectory of each volume, so that lost+found is not in the data directory. */
+export function zookeeperDataDirectories(logVolume: boolean, paths = ZOOKEEPER_PATHS): { data: string; log: string } {
   const data = `${paths.data}/zookeeper`;
   return { data, log: logVolume ? `${paths.log}/zookeeper` : data };
 }
 
-/** Text of zoo.cfg. The list of servers is static: a new member is a new list for all of them, and a roll. */
-export function zooCfg(input: EnsembleInput, logVolume: boolean, tls = ensembleTls(input)): string {
-  const directories = ensembleDirectories(logVolume);
+/**
+ * Returns the text of zoo.cfg. The server list is static, so adding a member causes a rolling restart of all members.
+ */
+export function renderZooCfg(input: ZooKeeperInput, logVolume: boolean, tls = zookeeperTlsStage(input)): string {
+  const directories = zookeeperDataDirectories(logVolume);
   const { certificates } = ZOOKEEPER_PATHS;
   const { client, peer, election, metrics } = ZOOKEEPER_PORTS;
   const groups: [why: string, lines: string[]][] = [
@@ -131,7 +133,7 @@ export function zooCfg(input: EnsembleInput, logVolume: boolean, tls = ensembleT
         "admin.enableServer=false",
       ],
     ],
-    ...memberTls(tls, { certificates, seesPeers: input.namespace.istioInjection !== true }),
+    ...zooCfgTlsSections(tls, { certificates, seesPeers: input.namespace.istioInjection !== true }),
     [
       "Metrics.",
       [
@@ -146,16 +148,19 @@ export function zooCfg(input: EnsembleInput, logVolume: boolean, tls = ensembleT
         "standaloneEnabled=false",
         "reconfigEnabled=false",
         "quorumListenOnAllIPs=true",
-        ...members(input).map(({ id, host }) => `server.${id}=${host}:${peer}:${election}`),
+        ...zookeeperMembers(input).map(({ id, host }) => `server.${id}=${host}:${peer}:${election}`),
       ],
     ],
   ];
   return `${groups.map(([why, lines]) => [`# ${why}`, ...lines].join("\n")).join("\n\n")}\n`;
 }
 
-/** Text of java.env, which ZooKeeper's launcher sources. A JVM out of memory ends, so that its pod restarts. */
-export function javaEnv(heap: string): string {
-  const mebibytes = Math.floor((heapBytes(heap) ?? 0) / 2 ** 20);
+/**
+ * Returns the text of java.env, which ZooKeeper's launcher sources. The JVM exits if it runs out of memory, so that its
+ * pod restarts.
+ */
+export function renderZooKeeperJavaEnv(heap: string): string {
+  const mebibytes = Math.floor((parseHeapBytes(heap) ?? 0) / 2 ** 20);
   const flags = [
     `-Xms${heap}`,
     `-Xmx${heap}`,
@@ -165,13 +170,13 @@ export function javaEnv(heap: string): string {
     "-XX:+ExitOnOutOfMemoryError",
     "-Djava.awt.headless=true",
     "-Djava.io.tmpdir=/tmp",
-    KEEP_ADDRESSES,
+    DNS_CACHE_TTL_FLAG,
   ];
   return `ZK_SERVER_HEAP=${mebibytes}\nSERVER_JVMFLAGS="${flags.join(" ")}"\nJMXDISABLE=true\n`;
 }
 
-/** Text of logback.xml: one appender, the console. ZooKeeper logs by logback since 3.8. */
-export const LOGBACK = `<configuration>
+/** The text of logback.xml, which logs only to the console. ZooKeeper has used Logback since 3.8. */
+export const ZOOKEEPER_LOGBACK_XML = `<configuration>
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>
       <pattern>[%d{ISO8601}] %level %msg \\(%logger{0}\\)%n</pattern>

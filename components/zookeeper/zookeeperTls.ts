@@ -1,27 +1,29 @@
 /**
- * TLS of a ZooKeeper ensemble: what its members and its clients are told. Source: ZooKeeper's administrator's guide,
- * "Encryption, Authentication, Authorization Options"; KIP-515 for Kafka's side. A key of zoo.cfg that the parser does not know
- * becomes the system property `zookeeper.<key>`, which is where ZooKeeper looks for these.
+ * Builds the TLS configuration for ZooKeeper members and their clients. It follows "Encryption, Authentication,
+ * Authorization Options" in ZooKeeper's administrator's guide, and KIP-515 for Kafka. ZooKeeper reads these settings
+ * from system properties, and turns each unknown zoo.cfg key into the system property `zookeeper.<key>`.
  */
 
-import type { NodePaths } from "../../kafka/paths.ts";
-import type { Property } from "../../kafka/properties.ts";
-import { CIPHER_SUITES, PROTOCOLS, TLS_FILES } from "../../kafka/security/tls.ts";
-import { ENSEMBLE_TLS, type EnsembleTls } from "./ensembleTls.ts";
+import type { KafkaNodePaths } from "../../kafka/paths.ts";
+import type { KafkaProperty } from "../../kafka/properties.ts";
+import { TLS_CIPHER_SUITES, TLS_FILES, TLS_PROTOCOL_VERSIONS } from "../../kafka/security/tls.ts";
+import { ZOOKEEPER_TLS_FLAGS, type ZooKeeperTlsStage } from "./ensembleTls.ts";
 
-type Certificates = Pick<NodePaths, "certificates">;
+type Certificates = Pick<KafkaNodePaths, "certificates">;
 
-/** Port for clients with TLS. */
-export const SECURE_CLIENT_PORT = 2281;
+export const ZOOKEEPER_TLS_CLIENT_PORT = 2281;
 
-export interface MembersTls extends Certificates {
-  /** Whether a member can tell from its DNS who connects to it. */
+export interface ZooKeeperTlsOptions extends Certificates {
+  /** Whether a member can identify a connecting peer through DNS. */
   readonly seesPeers: boolean;
 }
 
-/** Groups of zoo.cfg; none where there is no TLS. */
-export function memberTls(tls: EnsembleTls, { certificates, seesPeers }: MembersTls): [why: string, lines: string[]][] {
-  const { certified, quorum, unified, enforced } = ENSEMBLE_TLS[tls];
+/** Returns the TLS sections of zoo.cfg, or an empty list if TLS is off. */
+export function zooCfgTlsSections(
+  tls: ZooKeeperTlsStage,
+  { certificates, seesPeers }: ZooKeeperTlsOptions,
+): [why: string, lines: string[]][] {
+  const { certified, quorum, unified, enforced } = ZOOKEEPER_TLS_FLAGS[tls];
   if (!certified) return [];
   const common = (prefix: string) => [
     `${prefix}.keyStore.type=PEM`,
@@ -29,8 +31,8 @@ export function memberTls(tls: EnsembleTls, { certificates, seesPeers }: Members
     `${prefix}.trustStore.type=PEM`,
     `${prefix}.trustStore.location=${certificates}/${TLS_FILES.ca}`,
     `${prefix}.clientAuth=need`,
-    `${prefix}.enabledProtocols=${PROTOCOLS.join(",")}`,
-    `${prefix}.ciphersuites=${CIPHER_SUITES.join(",")}`,
+    `${prefix}.enabledProtocols=${TLS_PROTOCOL_VERSIONS.join(",")}`,
+    `${prefix}.ciphersuites=${TLS_CIPHER_SUITES.join(",")}`,
   ];
   return [
     [
@@ -42,8 +44,8 @@ export function memberTls(tls: EnsembleTls, { certificates, seesPeers }: Members
         // In FIPS mode, the default of 3.9, members would not check names at all.
         "fips-mode=false",
         `ssl.quorum.hostnameVerification=${seesPeers}`,
-        // Who connects has a name by reverse DNS, and a stranger's certificate is for the stranger's name: that check keeps
-        // nobody out. 3.8 has no such choice, and makes it.
+        // The client's name comes from reverse DNS, and an intruder's certificate would match the intruder's name, so
+        // this check adds no security. ZooKeeper 3.8 lacks this option and always performs the check.
         "ssl.quorum.clientHostnameVerification=false",
       ],
     ],
@@ -53,7 +55,7 @@ export function memberTls(tls: EnsembleTls, { certificates, seesPeers }: Members
         : "TLS for clients, beside the port for plain text.",
       [
         "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory",
-        `secureClientPort=${SECURE_CLIENT_PORT}`,
+        `secureClientPort=${ZOOKEEPER_TLS_CLIENT_PORT}`,
         ...common("ssl"),
         ...(enforced ? ["enforce.auth.enabled=true", "enforce.auth.schemes=x509"] : []),
       ],
@@ -62,10 +64,11 @@ export function memberTls(tls: EnsembleTls, { certificates, seesPeers }: Members
 }
 
 /**
- * How Kafka connects with TLS. ZooKeeper's client reads its files anew for each connection, so the next one has a renewed
- * certificate. It is told the newest protocol that it may speak; ciphers are the members' choice, as it would not heed any.
+ * Returns the properties with which Kafka connects to ZooKeeper over TLS. The client rereads its files for each
+ * connection, so it picks up renewed certificates. Only the newest protocol is set, and the members choose the ciphers,
+ * because the client would ignore a cipher list.
  */
-export function clientTls({ certificates }: Certificates): Property[] {
+export function zookeeperClientTlsProperties({ certificates }: Certificates): KafkaProperty[] {
   return [
     ["zookeeper.ssl.client.enable", "true"],
     ["zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty"],
@@ -73,7 +76,7 @@ export function clientTls({ certificates }: Certificates): Property[] {
     ["zookeeper.ssl.keystore.location", `${certificates}/${TLS_FILES.keystore}`],
     ["zookeeper.ssl.truststore.type", "PEM"],
     ["zookeeper.ssl.truststore.location", `${certificates}/${TLS_FILES.ca}`],
-    ["zookeeper.ssl.protocol", PROTOCOLS[0]],
+    ["zookeeper.ssl.protocol", TLS_PROTOCOL_VERSIONS[0]],
     ["zookeeper.ssl.endpoint.identification.algorithm", "HTTPS"],
   ];
 }

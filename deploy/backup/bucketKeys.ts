@@ -1,27 +1,29 @@
-/** The Secret with the keys to the backups' bucket, which is lost with its namespace. */
+/**
+ * Recreates the Secret that holds the access keys of the backup bucket, because the Secret is lost with its namespace.
+ */
 import { readFileSync } from "node:fs";
 import type { V1Namespace, V1Secret } from "@kubernetes/client-node";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { ignoring } from "../../stacks/apiServer/retry.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import { hasSecretKey } from "../cluster/cluster.ts";
 
 const [ID, SECRET] = ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"] as const;
 
-export interface BucketSecret {
+export interface BucketSecretRef {
   readonly namespace: string;
   readonly secret: string;
 }
 
 /**
- * What the Secret is to hold; undefined where it is there already.
+ * Returns the data to store in the Secret, or undefined if the Secret already exists.
  *
- * @param env - variables of AWS's own clients, `AWS_CA_BUNDLE` for a server with a CA of its own
- * @throws Error that names what is missing
+ * @param env - the standard AWS client variables, including `AWS_CA_BUNDLE` for a server with a private CA
+ * @throws Error that lists the missing variables
  */
-export async function keysToStore(
-  access: ClusterAccess,
-  { namespace, secret }: BucketSecret,
+export async function findMissingBucketKeys(
+  access: KubeconfigSource,
+  { namespace, secret }: BucketSecretRef,
   env: NodeJS.ProcessEnv,
 ): Promise<Record<string, string> | undefined> {
   if (await hasSecretKey(access, { namespace, secret, key: ID })) return undefined;
@@ -30,26 +32,26 @@ export async function keysToStore(
     throw new Error(
       `Namespace ${namespace} has no Secret ${secret}, which backup.secret names: set ${ID} and ${SECRET} in the environment, or create it.`,
     );
-  // Whoever logs in for a while has a token as well, and these keys end with it.
+  // A session token means that the keys are temporary and expire with it.
   if ((env["AWS_SESSION_TOKEN"] ?? "") !== "")
     throw new Error(`${ID} is one that expires, as AWS_SESSION_TOKEN is set: backups need keys that stay.`);
   return { [ID]: id, [SECRET]: key, ...(bundle === "" ? {} : { "ca.crt": readFileSync(bundle, "utf8") }) };
 }
 
-export async function storeKeys(
-  access: ClusterAccess,
-  { namespace, secret }: BucketSecret,
+export async function createBucketSecret(
+  access: KubeconfigSource,
+  { namespace, secret }: BucketSecretRef,
   keys: Readonly<Record<string, string>>,
 ): Promise<void> {
-  const { core } = apiServer(access);
+  const { core } = createKubernetesClient(access);
   const body: unknown = { metadata: { name: secret }, stringData: keys };
-  // Where it is there without keys, the first pod that reads it says so.
-  await core.createNamespacedSecret({ namespace, body: body as V1Secret }).catch(ignoring(409));
+  // If the Secret exists but lacks the keys, the first pod that reads it reports the problem.
+  await core.createNamespacedSecret({ namespace, body: body as V1Secret }).catch(ignoreStatus(409));
 }
 
-export async function ensureNamespace(access: ClusterAccess, name: string): Promise<void> {
+export async function ensureNamespace(access: KubeconfigSource, name: string): Promise<void> {
   const body: unknown = { metadata: { name } };
-  await apiServer(access)
+  await createKubernetesClient(access)
     .core.createNamespace({ body: body as V1Namespace })
-    .catch(ignoring(409));
+    .catch(ignoreStatus(409));
 }

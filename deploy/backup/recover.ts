@@ -1,122 +1,144 @@
-/** `npm run backup -- recover`: a platform whose cluster is lost, back from its stack file and its bucket. */
+/**
+ * Implements `npm run backup -- recover`, which rebuilds a platform from its stack file and backup bucket after the
+ * cluster is lost.
+ */
 import "../engine/lightSdk.ts";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { missingKey } from "../../components/backup/location.ts";
-import { FORMER_CLUSTER, isId, timeOf } from "../../components/backup/metadata/format.ts";
+import { isBackupId, PREVIOUS_CLUSTER_SUFFIX, parseBackupIdTime } from "../../components/backup/job/metadata/format.ts";
+import { findMissingBackupSetting } from "../../components/backup/location.ts";
 import type { Settings } from "../../components/settings.ts";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { stackAccess } from "../cluster/stackAccess.ts";
-import { failingParts, waitingText } from "../cluster/waitingParts.ts";
-import { type EngineOptions, settingsFile } from "../engine/engine.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
+import { findFailingComponents, formatComponentProblems } from "../cluster/blockedComponents.ts";
+import { resolveStackAccess } from "../cluster/stackAccess.ts";
+import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import { StackNotFoundError } from "../engine/errors.ts";
+import { withGracefulStop } from "../engine/gracefulStop.ts";
 import * as operations from "../engine/operations.ts";
-import { stepTimes } from "../engine/stepTimes.ts";
-import { uninterrupted } from "../engine/uninterrupted.ts";
-import { liveProgress } from "../plan/liveProgress.ts";
-import { withoutParts } from "../start/leftOut.ts";
-import { runBackupRole } from "./backupRole.ts";
-import { ensureNamespace, keysToStore, storeKeys } from "./bucketKeys.ts";
-import { endRecovery, type RecoveryNote, readRecovery, writeRecovery } from "./recoveryNote.ts";
-import { type RecoveryStep, recoverySteps, stepText } from "./recoverySteps.ts";
+import { openStepDurationCache } from "../engine/stepTimes.ts";
+import { startProgressDisplay } from "../plan/liveProgress.ts";
+import { disableComponentsInYaml } from "../start/omittedComponents.ts";
+import { runBackupCommandInPod } from "./backupPod.ts";
+import { createBucketSecret, ensureNamespace, findMissingBucketKeys } from "./bucketKeys.ts";
+import { deleteRecoveryState, type RecoveryState, readRecoveryState, writeRecoveryState } from "./recoveryState.ts";
+import { describeRecoveryStep, planRecoverySteps, type RecoveryStep } from "./recoverySteps.ts";
 
 export interface RecoverOptions {
-  /** Whether it is done, or only shown. */
+  /** If true, runs the steps. If false, only prints them. */
   readonly yes: boolean;
   readonly say: (text: string) => void;
-  /** Id of the backup that is restored. Default: the newest one of before. */
+  /** The ID of the backup to restore. Defaults to the newest backup from before the recovery. */
   readonly backup?: string | undefined;
-  /** Where the keys to the bucket are. Default: the process's own. */
+  /** The environment that contains the bucket's access keys. Defaults to `process.env`. */
   readonly env?: NodeJS.ProcessEnv;
-  /** Brings the stack up without some parts; for tests. */
-  readonly up?: typeof bringUp;
+  /** Deploys the stack without some components. Tests replace this function. */
+  readonly up?: typeof deployWithout;
 }
 
 /**
- * Shows the steps, and takes those that are not done yet. Nothing is changed before all is known that can be known.
+ * Prints the recovery steps and runs the unfinished steps. All checks that can be made in advance run before anything
+ * changes.
  *
- * @param engine - how the stack's state is reached; with `create` a state that was lost is made anew
- * @throws Error that says what is in the way
+ * @param engine - how to reach the stack's state. With `create`, a lost stack is created again.
+ * @throws Error that explains what blocks the recovery
  */
-export async function recover(
+export async function recoverPlatform(
   stack: string,
   engine: EngineOptions,
-  { yes, say, backup, env = process.env, up = bringUp }: RecoverOptions,
+  { yes, say, backup, env = process.env, up = deployWithout }: RecoverOptions,
 ): Promise<void> {
-  const { access, settings } = stackAccess(stack, engine);
+  const { access, settings } = resolveStackAccess(stack, engine);
   const namespace = settings.namespace.name;
-  await checkBackup(stack, settings, engine);
-  const former = await readRecovery(access, namespace);
-  if (former === undefined) await checkEmpty(access, settings);
+  await assertBackupConfigured(stack, settings, engine);
+  const savedState = await readRecoveryState(access, namespace);
+  if (savedState === undefined) await assertNoBrokers(access, settings);
   const { secret } = settings.backup;
-  const place = secret === null ? undefined : { namespace, secret };
-  const keys = place && (await keysToStore(access, place, env));
+  const secretRef = secret === null ? undefined : { namespace, secret };
+  const keys = secretRef && (await findMissingBucketKeys(access, secretRef, env));
 
-  const steps = recoverySteps(settings);
-  const note = noteOf(former, backup);
-  const left = steps.filter((step) => !note.done.includes(stepText(step)));
-  if (keys) say(`+ Secret ${place.secret} in namespace ${namespace}, with the keys of the environment`);
-  for (const step of steps) say(`${left.includes(step) ? "+" : "  done:"} ${stepText(step)}`);
+  const steps = planRecoverySteps(settings);
+  const note = initialRecoveryState(savedState, backup);
+  const remainingSteps = steps.filter((step) => !note.done.includes(describeRecoveryStep(step)));
+  if (keys) say(`+ Secret ${secretRef.secret} in namespace ${namespace}, with the keys of the environment`);
+  for (const step of steps) say(`${remainingSteps.includes(step) ? "+" : "  done:"} ${describeRecoveryStep(step)}`);
   if (!yes) {
-    say(`plan: ${left.length} steps; nothing was changed. Again with --yes takes them`);
+    say(`plan: ${remainingSteps.length} steps; nothing was changed. Again with --yes takes them`);
     return;
   }
 
   const begin = Date.now();
   await ensureNamespace(access, namespace);
-  if (keys) await storeKeys(access, place, keys);
-  await writeRecovery(access, namespace, note);
+  if (keys) await createBucketSecret(access, secretRef, keys);
+  await writeRecoveryState(access, namespace, note);
   const done = [...note.done];
   const warnings = [...(note.warnings ?? [])];
-  let chosen = note.backup;
-  for (const step of left) {
+  let backupId = note.backup;
+  for (const step of remainingSteps) {
     const since = Date.now();
-    const taken = await takeStep(step, { stack, engine, access, namespace, note, say, backup: chosen, up });
-    chosen = taken.backup;
-    warnings.push(...taken.warnings);
-    done.push(stepText(step));
-    await writeRecovery(access, namespace, { ...note, done, backup: chosen, warnings });
-    say(`done in ${seconds(since)}: ${stepText(step)}`);
+    const result = await runRecoveryStep(step, {
+      stack,
+      engine,
+      access,
+      namespace,
+      state: note,
+      say,
+      backup: backupId,
+      up,
+    });
+    backupId = result.backup;
+    warnings.push(...result.warnings);
+    done.push(describeRecoveryStep(step));
+    await writeRecoveryState(access, namespace, { ...note, done, backup: backupId, warnings });
+    say(`done in ${formatElapsed(since)}: ${describeRecoveryStep(step)}`);
   }
-  await endRecovery(access, namespace);
-  const waiting = waitingText(await failingParts(stack, engine));
+  await deleteRecoveryState(access, namespace);
+  const waiting = formatComponentProblems(await findFailingComponents(stack, engine));
   for (const warning of warnings) say(warning);
-  say(`recovered in ${seconds(begin)}: applications can start${waiting}`);
+  say(`recovered in ${formatElapsed(begin)}: applications can start${waiting}`);
 }
 
-/** @throws Error where topics and offsets came from another backup */
-function noteOf(former: RecoveryNote | undefined, backup: string | undefined): RecoveryNote {
-  const { begun, done, backup: chosen = backup, warnings = [] } = former ?? { begun: Date.now(), done: [] };
-  if (backup !== undefined && backup !== chosen && done.includes(stepText({ kind: "metadata" })))
+/**
+ * Returns the state to start or resume the recovery from.
+ * @throws Error if topics and offsets were already restored from a different backup
+ */
+function initialRecoveryState(savedState: RecoveryState | undefined, backup: string | undefined): RecoveryState {
+  const { begun, done, backup: chosen = backup, warnings = [] } = savedState ?? { begun: Date.now(), done: [] };
+  if (backup !== undefined && backup !== chosen && done.includes(describeRecoveryStep({ kind: "metadata" })))
     throw new Error(
       `Found --backup ${backup}, expected ${chosen}, whose topics and offsets are restored. Run the same command without --backup; to begin anew with another backup, delete the namespace first.`,
     );
   return { begun, done, backup: backup ?? chosen, warnings };
 }
 
-const seconds = (since: number): string => `${Math.round((Date.now() - since) / 1000)} s`;
+const formatElapsed = (since: number): string => `${Math.round((Date.now() - since) / 1000)} s`;
 
-async function checkBackup(stack: string, { backup }: Settings, engine: EngineOptions): Promise<void> {
-  const missing = missingKey(backup);
+async function assertBackupConfigured(stack: string, { backup }: Settings, engine: EngineOptions): Promise<void> {
+  const missing = findMissingBackupSetting(backup);
   if (!backup.enabled) throw new Error(`Stack "${stack}" has no backups: backup.enabled is false.`);
   if (missing) throw new Error(`Set backup.${missing.key}: expected ${missing.expected}.`);
   if (backup.bucket !== null) return;
-  const known = await operations.outputs(stack, { ...engine, create: false }).catch((error: unknown) => {
+  const outputs = await operations.outputs(stack, { ...engine, create: false }).catch((error: unknown) => {
     if (error instanceof StackNotFoundError) return {};
     throw error;
   });
-  if (!("backups" in known))
+  if (!("backups" in outputs))
     throw new Error(
       "The stack's state is lost, and with it the name of the bucket that it created: set backup.bucket.",
     );
 }
 
-/** What is there would be taken apart, or have other records than the archive. */
-async function checkEmpty(access: ClusterAccess, { namespace: { name: namespace }, names }: Settings): Promise<void> {
-  const { apps, core } = apiServer(access);
+/**
+ * Rejects a namespace with brokers or their volumes, because recovery would dismantle them or find records that are not
+ * in the archive.
+ */
+async function assertNoBrokers(
+  access: KubeconfigSource,
+  { namespace: { name: namespace }, names }: Settings,
+): Promise<void> {
+  const { apps, core } = createKubernetesClient(access);
   const [{ items: sets }, { items: claims }] = await Promise.all([
     apps.listNamespacedStatefulSet({ namespace }),
     core.listNamespacedPersistentVolumeClaim({ namespace }),
@@ -131,54 +153,54 @@ async function checkEmpty(access: ClusterAccess, { namespace: { name: namespace 
     );
 }
 
-interface Recovery {
+interface RecoveryContext {
   readonly stack: string;
   readonly engine: EngineOptions;
-  readonly access: ClusterAccess;
+  readonly access: KubeconfigSource;
   readonly namespace: string;
-  readonly note: RecoveryNote;
+  readonly state: RecoveryState;
   readonly say: (text: string) => void;
   readonly backup: string | undefined;
-  readonly up: typeof bringUp;
+  readonly up: typeof deployWithout;
 }
 
-interface Taken {
-  /** The one that is restored, once it is chosen. */
+interface StepResult {
+  /** The ID of the backup being restored, once it has been chosen. */
   readonly backup: string | undefined;
-  /** Repeated at the end of the recovery, as a large log lies in between. */
+  /** These warnings are repeated at the end of the recovery, because they are easy to miss in the long log. */
   readonly warnings: readonly string[];
 }
 
-async function takeStep(step: RecoveryStep, recovery: Recovery): Promise<Taken> {
+async function runRecoveryStep(step: RecoveryStep, recovery: RecoveryContext): Promise<StepResult> {
   if (step.kind === "up") {
     await recovery.up(step.without, recovery);
     return { backup: recovery.backup, warnings: [] };
   }
-  const backup = recovery.backup ?? (await backupOfBefore(recovery));
+  const backup = recovery.backup ?? (await findLastBackupBeforeLoss(recovery));
   if (step.kind === "metadata") {
-    await role("restore", [backup, "--yes"], recovery);
+    await runCommandOrThrow("restore", [backup, "--yes"], recovery);
     return { backup, warnings: [] };
   }
   const { topic } = step;
   const args = ["--topic", topic, "--to", topic, "--backup", backup, "--yes"];
-  const { log } = await role("restore-records", args, recovery);
+  const { log } = await runCommandOrThrow("restore-records", args, recovery);
   const warnings = log.split("\n").flatMap((line) => (line.startsWith("! ") ? [`! ${topic}: ${line.slice(2)}`] : []));
   return { backup, warnings };
 }
 
-/** An `up` of the stack without some parts, by a copy of its file. */
-async function bringUp(
+/** Deploys the stack with some components disabled, using a temporary copy of the stack file. */
+async function deployWithout(
   without: readonly string[],
-  { stack, engine }: Pick<Recovery, "stack" | "engine">,
+  { stack, engine }: Pick<RecoveryContext, "stack" | "engine">,
 ): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "kafka-platform-recover-"));
-  const progress = liveProgress(process.stderr, stepTimes(stack));
+  const progress = startProgressDisplay(process.stderr, openStepDurationCache(stack));
   try {
     const configFile = join(folder, `Pulumi.${basename(stack)}.yaml`);
-    const { text } = decodeYaml(readFileSync(settingsFile(stack, engine.configFile)));
-    if (without.length > 0) writeFileSync(configFile, withoutParts(text, without));
+    const { text } = decodeYamlBytes(readFileSync(requireStackFile(stack, engine.configFile)));
+    if (without.length > 0) writeFileSync(configFile, disableComponentsInYaml(text, without));
     const options = { ...engine, ...(without.length > 0 ? { configFile } : {}), refresh: true };
-    await uninterrupted((signal) => operations.up(stack, { ...options, signal, onEvent: progress.onEvent }));
+    await withGracefulStop((signal) => operations.up(stack, { ...options, signal, onEvent: progress.onEvent }));
   } finally {
     progress.stop();
     rmSync(folder, { recursive: true, force: true });
@@ -186,31 +208,32 @@ async function bringUp(
 }
 
 /**
- * The newest one of the lost cluster: the new one makes some as well, before it has anything.
- * @throws Error where an `up` into the empty cluster may have made the newest ones of before, too
+ * Returns the newest backup of the lost cluster. Later backups are skipped, because the new cluster is also backed up
+ * while it is empty.
+ * @throws Error if the newest backups may come from an earlier deployment into the empty cluster
  */
-async function backupOfBefore(recovery: Recovery): Promise<string> {
-  const { log } = await role("backup-list", [], recovery);
-  const idOf = (line: string) => line.split("  ")[0] ?? "";
+async function findLastBackupBeforeLoss(recovery: RecoveryContext): Promise<string> {
+  const { log } = await runCommandOrThrow("backup-list", [], recovery);
+  const parseId = (line: string) => line.split("  ")[0] ?? "";
   const [found, ...older] = log
     .split("\n")
-    .filter((line) => isId(idOf(line)) && timeOf(idOf(line)) < recovery.note.begun);
+    .filter((line) => isBackupId(parseId(line)) && parseBackupIdTime(parseId(line)) < recovery.state.begun);
   if (found === undefined)
     throw new Error(
       `Found no backup of before this recovery: check backup.bucket and backup.prefix against the former cluster's.\n${log}`,
     );
-  const former = older.find((line) => line.endsWith(FORMER_CLUSTER));
-  if (former !== undefined)
+  const olderClusterBackup = older.find((line) => line.endsWith(PREVIOUS_CLUSTER_SUFFIX));
+  if (olderClusterBackup !== undefined)
     throw new Error(
-      `Found backups of two clusters from before this recovery, expected one cluster:\n${found}\n${former}\nRun the same command with --backup ${idOf(former)} if an \`up\` into the empty cluster made the first one, else with --backup ${idOf(found)}. It continues here.`,
+      `Found backups of two clusters from before this recovery, expected one cluster:\n${found}\n${olderClusterBackup}\nRun the same command with --backup ${parseId(olderClusterBackup)} if an \`up\` into the empty cluster made the first one, else with --backup ${parseId(found)}. It continues here.`,
     );
-  return idOf(found);
+  return parseId(found);
 }
 
-async function role(name: string, args: readonly string[], { access, namespace, say }: Recovery) {
+async function runCommandOrThrow(name: string, args: readonly string[], { access, namespace, say }: RecoveryContext) {
   const changes = args.includes("--yes");
-  const ended = await runBackupRole(access, { namespace, role: name, args, changes, say });
-  if (!ended.succeeded) throw new Error(`${ended.log}\nThe same command continues here once that is put right.`);
-  if (changes) say(ended.log);
-  return ended;
+  const result = await runBackupCommandInPod(access, { namespace, role: name, args, changes, say });
+  if (!result.succeeded) throw new Error(`${result.log}\nThe same command continues here once that is put right.`);
+  if (changes) say(result.log);
+  return result;
 }

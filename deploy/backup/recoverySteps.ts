@@ -1,6 +1,7 @@
 /**
- * What brings a lost platform back, in order. Schemas come before records, which name them by their ids, and whatever reads or writes
- * topics by itself comes last: groups with members take no offsets, and topics with other records take none from the archive.
+ * Plans the steps that recover a lost platform. Schemas are restored before records, because records refer to schemas
+ * by ID. Components that read or write topics start last, because offsets cannot be restored to a group with members,
+ * and archived records cannot be restored to a topic that contains other records.
  */
 
 import { archivedTopics } from "../../components/backup/location.ts";
@@ -13,12 +14,13 @@ export type RecoveryStep =
 
 const APPLICATIONS = ["connect", "mirrorMaker", "ksqldb"] as const;
 
-export function recoverySteps(settings: Settings): RecoveryStep[] {
-  const applications = APPLICATIONS.filter((part) => settings[part].enabled);
-  // The role that reads the bucket is made last of all in an `up`, and a new registry begins with the schemas of a backup.
-  const waitsForRole = settings.schemaRegistry.enabled && settings.backup.secret === null;
+export function planRecoverySteps(settings: Settings): RecoveryStep[] {
+  const applications = APPLICATIONS.filter((component) => settings[component].enabled);
+  // A new Schema Registry starts with the schemas of a backup, but the IAM role that reads the bucket is created last
+  // in a deployment.
+  const waitsForIamRole = settings.schemaRegistry.enabled && settings.backup.secret === null;
   return [
-    ...(waitsForRole ? [{ kind: "up", without: ["schemaRegistry", ...applications] } as const] : []),
+    ...(waitsForIamRole ? [{ kind: "up", without: ["schemaRegistry", ...applications] } as const] : []),
     { kind: "up", without: applications },
     { kind: "metadata" },
     ...archivedTopics(settings).map((topic) => ({ kind: "records", topic }) as const),
@@ -26,8 +28,8 @@ export function recoverySteps(settings: Settings): RecoveryStep[] {
   ];
 }
 
-/** For people, and for what is written down of a step that is done. */
-export function stepText(step: RecoveryStep): string {
+/** Returns the text that is shown to the user. The same text records the step as done in the recovery state. */
+export function describeRecoveryStep(step: RecoveryStep): string {
   if (step.kind === "metadata") return "restore topics, ACLs, quotas, committed offsets and schemas";
   if (step.kind === "records") return `restore records of ${step.topic}`;
   return step.without.length === 0 ? "up" : `up without ${step.without.join(", ")}`;

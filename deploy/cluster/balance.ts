@@ -1,58 +1,69 @@
-/** Runs of the role `balance` in a stack's cluster: Jobs made from its CronJob, so they go on when the command ends. */
+/**
+ * Runs the agent's `balance` command in a stack's cluster. Each run is a Job created from the CronJob, so it continues
+ * after the CLI exits.
+ */
 
 import { ApiException, type V1Job } from "@kubernetes/client-node";
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
-import type { BalanceOrder } from "../../components/balance/order.ts";
-import { BALANCE } from "../../components/balance/stack.ts";
+import type { BalanceInput } from "../../components/balance/job/input.ts";
+import { BALANCE_CRONJOB_NAME } from "../../components/balance/settingsView.ts";
 import type { Settings } from "../../components/settings.ts";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { ignoring } from "../../stacks/apiServer/retry.ts";
-import { type PodRun, runOnce, watchRun } from "./cluster.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import { type PodRunResult, runOneOffJob, waitForJobResult } from "./cluster.ts";
 import { splitJobLog } from "./jobReport.ts";
 
 export interface BalanceTarget {
-  readonly access: ClusterAccess;
+  readonly access: KubeconfigSource;
   readonly settings: Pick<Settings, "namespace">;
-  /** Gets each line of a run once, as it comes. */
+  /** Receives each log line once, as it is written. */
   readonly say: (line: string) => void;
 }
 
-const WHOLE_LOG = 1_000_000;
-const PLAN_SECONDS = 600;
+const FULL_LOG_LINES = 1_000_000;
+const PLAN_DEADLINE_SECONDS = 600;
 
-/** @throws Error where the stack is not up, or the run ends without a report */
-export async function runBalance(target: BalanceTarget, action: BalanceOrder["action"]): Promise<BalanceReport> {
-  const [namespace, name] = [target.settings.namespace.name, BALANCE];
-  const cronJob = await apiServer(target.access).batch.readNamespacedCronJob({ namespace, name }).catch(ignoring(404));
+/**
+ * Starts a balance Job and returns its report.
+ * @throws Error if the stack is not deployed, or if the Job finishes without a report
+ */
+export async function runBalanceJob(target: BalanceTarget, action: BalanceInput["action"]): Promise<BalanceReport> {
+  const [namespace, name] = [target.settings.namespace.name, BALANCE_CRONJOB_NAME];
+  const cronJob = await createKubernetesClient(target.access)
+    .batch.readNamespacedCronJob({ namespace, name })
+    .catch(ignoreStatus(404));
   const job = cronJob?.spec.jobTemplate.spec;
   const [container] = job?.template.spec?.containers ?? [];
   if (!job?.template.spec || !container?.command)
     throw new Error(`Namespace ${namespace} has no CronJob ${name}: run \`up\` first.`);
-  const ordered = (arg: string) => (arg.startsWith("{") ? JSON.stringify({ ...JSON.parse(arg), action }) : arg);
-  container.command = [...container.command.map(ordered), "--json"];
-  // Only Jobs that move replicas have the CronJob's name, by which they see each other.
+  const withAction = (arg: string) => (arg.startsWith("{") ? JSON.stringify({ ...JSON.parse(arg), action }) : arg);
+  container.command = [...container.command.map(withAction), "--json"];
+  // Only Jobs that move replicas are named after the CronJob, because they detect each other by that name.
   const run =
     action === "plan"
-      ? { name: "kafka-plan", seconds: PLAN_SECONDS, remove: true }
-      : { name, seconds: job.activeDeadlineSeconds ?? PLAN_SECONDS };
+      ? { name: "kafka-plan", seconds: PLAN_DEADLINE_SECONDS, remove: true }
+      : { name, seconds: job.activeDeadlineSeconds ?? PLAN_DEADLINE_SECONDS };
   const pod = job.template.spec;
-  return followed(target, (watch) => runOnce(target.access, { ...run, ...watch, namespace, pod }));
+  return streamBalanceJob(target, (watch) => runOneOffJob(target.access, { ...run, ...watch, namespace, pod }));
 }
 
-/** Jobs that balance, scheduled ones too. */
-async function activeJobs({ access, settings }: BalanceTarget): Promise<{ name: string; job: V1Job }[]> {
-  const { items } = await apiServer(access).batch.listNamespacedJob({ namespace: settings.namespace.name });
+/** Returns the unfinished balance Jobs, including scheduled Jobs. */
+async function listActiveBalanceJobs({ access, settings }: BalanceTarget): Promise<{ name: string; job: V1Job }[]> {
+  const { items } = await createKubernetesClient(access).batch.listNamespacedJob({
+    namespace: settings.namespace.name,
+  });
   return items
     .filter(({ status }) => !status?.conditions?.some(({ type }) => type === "Complete" || type === "Failed"))
     .map((job) => ({ name: job.metadata?.name ?? "", job }))
-    .filter(({ name }) => name.startsWith(`${BALANCE}-`));
+    .filter(({ name }) => name.startsWith(`${BALANCE_CRONJOB_NAME}-`));
 }
 
-/** Follows the run that an earlier command has started; undefined where there is none. */
-export async function followBalance(target: BalanceTarget): Promise<BalanceReport | undefined> {
-  // A scheduled one, which its CronJob owns, writes no report; a new run is refused with its name.
-  const active = (await activeJobs(target)).find(
+/** Follows the Job that an earlier command started. Returns undefined if no such Job is running. */
+export async function followBalanceJob(target: BalanceTarget): Promise<BalanceReport | undefined> {
+  // Scheduled Jobs, which the CronJob owns, are skipped because they write no report. A new run is then rejected with
+  // that Job's name.
+  const active = (await listActiveBalanceJobs(target)).find(
     ({ job }) => !job.metadata?.ownerReferences && job.status?.ready === 1,
   );
   if (!active) return undefined;
@@ -62,38 +73,41 @@ export async function followBalance(target: BalanceTarget): Promise<BalanceRepor
     job: active.name,
     seconds: active.job.spec?.activeDeadlineSeconds ?? 0,
   };
-  return followed(target, (watch) => watchRun(target.access, { ...watch, ...run }));
+  return streamBalanceJob(target, (watch) => waitForJobResult(target.access, { ...watch, ...run }));
 }
 
-/** Deletes the Jobs that balance. Kafka finishes the copies that run. @returns their names */
-export async function stopBalance(target: BalanceTarget): Promise<string[]> {
-  const names = (await activeJobs(target)).map(({ name }) => name);
+/**
+ * Deletes the running balance Jobs. Kafka still finishes the reassignments that are in progress.
+ * @returns the names of the deleted Jobs
+ */
+export async function stopBalanceJobs(target: BalanceTarget): Promise<string[]> {
+  const names = (await listActiveBalanceJobs(target)).map(({ name }) => name);
   const place = { namespace: target.settings.namespace.name, propagationPolicy: "Background" };
   for (const name of names)
-    await apiServer(target.access)
+    await createKubernetesClient(target.access)
       .batch.deleteNamespacedJob({ ...place, name })
-      .catch(ignoring(404));
+      .catch(ignoreStatus(404));
   return names;
 }
 
-async function followed(
+async function streamBalanceJob(
   { say }: BalanceTarget,
-  run: (watch: { heard: (log: string) => void; say: typeof say; tailLines: number }) => Promise<PodRun>,
+  run: (watch: { heard: (log: string) => void; say: typeof say; tailLines: number }) => Promise<PodRunResult>,
 ): Promise<BalanceReport> {
-  let said = 0;
+  let printedLines = 0;
   const heard = (log: string) => {
     const { lines } = splitJobLog(log);
-    for (const line of lines.slice(said)) say(line);
-    said = Math.max(said, lines.length);
+    for (const line of lines.slice(printedLines)) say(line);
+    printedLines = Math.max(printedLines, lines.length);
   };
-  const ended = await run({ heard, say, tailLines: WHOLE_LOG }).catch((error: unknown) => {
+  const result = await run({ heard, say, tailLines: FULL_LOG_LINES }).catch((error: unknown) => {
     const { cause } = error as Error;
     if (cause instanceof ApiException && cause.code === 404) return undefined;
     throw error;
   });
-  if (!ended) return { outcome: "paused", reason: "its Job was deleted" };
-  heard(ended.log);
-  const report = splitJobLog(ended.log).report as BalanceReport | { outcome: "failed" } | undefined;
+  if (!result) return { outcome: "paused", reason: "its Job was deleted" };
+  heard(result.log);
+  const report = splitJobLog(result.log).report as BalanceReport | { outcome: "failed" } | undefined;
   if (report === undefined || report.outcome === "failed")
     throw new Error("The balance did not get to its end. Nothing is lost: the same command goes on from here.");
   return report;

@@ -1,77 +1,93 @@
-/** What commands ask a cluster: run this pod once and return its log, and which pods are not ready and why. */
+/**
+ * Kubernetes helpers for the CLI commands. They run one-off Jobs, return their logs, and explain why pods are not
+ * ready.
+ */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { CoreV1Api, V1Job, V1Pod, V1PodSpec } from "@kubernetes/client-node";
-import { type App, ownPods, selector, WITHOUT_MESH } from "../../components/shared/labels.ts";
-import { humanDuration } from "../../kafka/values/units.ts";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { ignoring, problemOf } from "../../stacks/apiServer/retry.ts";
+import {
+  type AppLabel,
+  appSelector,
+  platformPodSelector,
+  SERVICE_MESH_OPT_OUT,
+} from "../../components/shared/labels.ts";
+import { formatDuration } from "../../kafka/values/units.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { describeApiError, ignoreStatus } from "../../stacks/apiServer/retry.ts";
 
-export interface PodRun {
+export interface PodRunResult {
   readonly succeeded: boolean;
   readonly log: string;
-  /** Exit code of its container; undefined where it never ran. */
+  /** The container's exit code, or undefined if the container never ran. */
   readonly exitCode?: number | undefined;
-  /** Whether it was stopped because it took longer than it may. */
+  /** Whether the pod was stopped because it exceeded its deadline. */
   readonly tooLong?: boolean;
 }
 
-/** A Job that {@link runOnce} has made. */
-export interface StartedRun {
+/** Identifies a Job that {@link runOneOffJob} created, and specifies how to watch it. */
+export interface JobWatchOptions {
   readonly namespace: string;
-  /** Of the Job. */
+  /** The Job's name. */
   readonly job: string;
-  /** How long it may take. */
+  /** The pod's deadline. */
   readonly seconds: number;
-  /** How much of its log is wanted. */
+  /** The number of log lines to return. */
   readonly tailLines?: number | undefined;
-  /** Told where the API server gives no answer meanwhile. */
+  /** Receives a message when the API server does not respond during the wait. */
   readonly say?: ((text: string) => void) | undefined;
-  /** Told again and again what the pod has written so far. */
+  /** Is called repeatedly with the pod's log so far. */
   readonly heard?: ((log: string) => void) | undefined;
 }
 
-const LABEL = "kafka-platform/run";
-/** Why Kubernetes has stopped a pod or a Job. */
-const TOO_LONG = "DeadlineExceeded";
+const RUN_LABEL = "kafka-platform/run";
+/** The reason that Kubernetes reports when it stops a pod or Job at its deadline. */
+const DEADLINE_EXCEEDED = "DeadlineExceeded";
 const POLL_MS = 300;
-/** Seconds that a Job gets beyond its pod, for a node to be found. */
-const TO_START = 60;
+/** The Job's deadline is this much longer than the pod's, to allow time for scheduling. */
+const SCHEDULING_GRACE_SECONDS = 60;
 
 /**
- * The pod that the newest Job of this name and any suffix runs.
+ * Returns the pod spec of the newest Job whose name is `job` followed by a suffix.
  *
- * @throws Error where there is none
+ * @throws Error if no such Job exists
  */
-export async function agentPodOf(access: ClusterAccess, namespace: string, job: string): Promise<V1PodSpec> {
-  const { batch } = apiServer(access);
+export async function readJobPodSpec(access: KubeconfigSource, namespace: string, job: string): Promise<V1PodSpec> {
+  const { batch } = createKubernetesClient(access);
   const { items } = await batch.listNamespacedJob({ namespace });
   const [newest] = items
     .filter(({ metadata }) => metadata?.name?.startsWith(`${job}-`))
-    .sort((left, right) => made(right) - made(left));
+    .sort((left, right) => createdAtMs(right) - createdAtMs(left));
   const pod = newest?.spec?.template.spec;
   if (!pod)
     throw new Error(`Namespace ${namespace} has no Job ${job}-*: the stack is not up, or its verify.enabled is false.`);
   return pod;
 }
 
-/** Pods that CronJobs of the namespace run, by the role of the agent in them. */
-export async function scheduledPodsOf(access: ClusterAccess, namespace: string, role: string): Promise<V1PodSpec[]> {
-  const { batch } = apiServer(access);
+/** Returns the pod specs of the namespace's CronJobs that run the given agent command. */
+export async function listCronJobPodSpecs(
+  access: KubeconfigSource,
+  namespace: string,
+  role: string,
+): Promise<V1PodSpec[]> {
+  const { batch } = createKubernetesClient(access);
   const { items } = await batch.listNamespacedCronJob({ namespace });
   const pods = items.flatMap(({ spec }) => spec.jobTemplate.spec?.template.spec ?? []);
   return pods.filter(({ containers }) => containers[0]?.name === role);
 }
 
 /**
- * The one pod of that kind.
+ * Returns the pod spec of the only CronJob that runs the given agent command.
  *
- * @throws Error where there is none, or more than one
+ * @throws Error unless exactly one CronJob matches
  */
-export async function scheduledPodOf(access: ClusterAccess, namespace: string, role: string): Promise<V1PodSpec> {
-  const [pod, ...others] = await scheduledPodsOf(access, namespace, role);
+export async function requireCronJobPodSpec(
+  access: KubeconfigSource,
+  namespace: string,
+  role: string,
+): Promise<V1PodSpec> {
+  const [pod, ...others] = await listCronJobPodSpecs(access, namespace, role);
   if (!pod)
     throw new Error(
       `Namespace ${namespace} has no CronJob for backups: is backup.enabled, and does the part wait for a key?`,
@@ -81,41 +97,47 @@ export async function scheduledPodOf(access: ClusterAccess, namespace: string, r
   return pod;
 }
 
-/** The platform's pods with this `app` label. */
-export async function podsOfApp(core: CoreV1Api, namespace: string, app: App): Promise<V1Pod[]> {
-  const labels = Object.entries(ownPods(selector(app))).map((label) => label.join("="));
+/** Returns the platform's pods that have the given `app` label. */
+export async function listPodsByApp(core: CoreV1Api, namespace: string, app: AppLabel): Promise<V1Pod[]> {
+  const labels = Object.entries(platformPodSelector(appSelector(app))).map((label) => label.join("="));
   return (await core.listNamespacedPod({ namespace, labelSelector: labels.join() })).items;
 }
 
-export interface SecretKey {
+export interface SecretKeyLocation {
   readonly namespace: string;
   readonly secret: string;
   readonly key: string;
 }
 
-/** Whether a Secret is there and has a key; true where the account may not see Secrets. */
-export async function hasSecretKey(access: ClusterAccess, { namespace, secret, key }: SecretKey): Promise<boolean> {
-  const { core } = apiServer(access);
-  const read = core.readNamespacedSecret({ namespace, name: secret }).catch(ignoring(404));
-  return (await read.then((found) => Object.hasOwn(found?.data ?? {}, key), ignoring(403))) ?? true;
+/** Checks whether a Secret exists and contains a key. Returns true if the account is not allowed to read Secrets. */
+export async function hasSecretKey(
+  access: KubeconfigSource,
+  { namespace, secret, key }: SecretKeyLocation,
+): Promise<boolean> {
+  const { core } = createKubernetesClient(access);
+  const read = core.readNamespacedSecret({ namespace, name: secret }).catch(ignoreStatus(404));
+  return (await read.then((found) => Object.hasOwn(found?.data ?? {}, key), ignoreStatus(403))) ?? true;
 }
 
-function made({ metadata }: V1Job): number {
+function createdAtMs({ metadata }: V1Job): number {
   return metadata?.creationTimestamp?.getTime() ?? 0;
 }
 
-/** Labels of such a pod: network policies let it in where they let the stack's own Jobs in. */
-export function runLabels(name: string): Record<string, string> {
-  return { ...ownPods(selector("kafka-agent")), [LABEL]: name, ...WITHOUT_MESH.labels };
+/**
+ * Returns the labels of a one-off pod. They give it the same access through network policies as the stack's own Jobs.
+ */
+export function oneOffPodLabels(name: string): Record<string, string> {
+  return { ...platformPodSelector(appSelector("kafka-agent")), [RUN_LABEL]: name, ...SERVICE_MESH_OPT_OUT.labels };
 }
 
 /**
- * The Job of {@link runOnce} by this name that runs this command already, so that the caller watches it; undefined where none does.
- * @param conflict what a Job with another command does, where the two must not run at a time
- * @throws Error where there is such a Job
+ * Finds an unfinished {@link runOneOffJob} Job with this name and command, so that the caller can watch it instead of
+ * starting another.
+ * @param conflict describes a Job with a different command if the two must not run at the same time
+ * @throws Error if a conflicting Job is running
  */
-export async function sameRun(
-  access: ClusterAccess,
+export async function findIdenticalRunningJob(
+  access: KubeconfigSource,
   {
     namespace,
     name,
@@ -123,124 +145,130 @@ export async function sameRun(
   }: { readonly namespace: string; readonly name: string; readonly command: readonly string[] },
   conflict: (other: readonly string[]) => string | undefined,
 ): Promise<string | undefined> {
-  const { items } = await apiServer(access).batch.listNamespacedJob({ namespace, labelSelector: `${LABEL}=${name}` });
-  for (const { metadata, spec } of items.filter((one) => !hasEnded(one))) {
+  const { items } = await createKubernetesClient(access).batch.listNamespacedJob({
+    namespace,
+    labelSelector: `${RUN_LABEL}=${name}`,
+  });
+  for (const { metadata, spec } of items.filter((candidate) => !isJobFinished(candidate))) {
     const job = metadata?.name ?? "";
     const other = spec?.template.spec?.containers[0]?.command ?? [];
     if (isDeepStrictEqual(other, command)) return job;
-    const does = conflict(other);
-    if (does !== undefined)
+    const conflictText = conflict(other);
+    if (conflictText !== undefined)
       throw new Error(
-        `Job ${job} ${does}. Wait for its end, or stop it: kubectl delete job ${job} --namespace ${namespace}`,
+        `Job ${job} ${conflictText}. Wait for its end, or stop it: kubectl delete job ${job} --namespace ${namespace}`,
       );
   }
   return undefined;
 }
 
-const hasEnded = ({ status }: V1Job): boolean =>
-  (status?.conditions ?? []).some((one) => one.status === "True" && ["Complete", "Failed"].includes(one.type));
+const isJobFinished = ({ status }: V1Job): boolean =>
+  (status?.conditions ?? []).some(
+    (condition) => condition.status === "True" && ["Complete", "Failed"].includes(condition.type),
+  );
 
 /**
- * Runs a pod to its end as a Job of this name and a suffix, and returns what it wrote.
+ * Runs a pod to completion in a Job, and returns its log. The Job's name is `name` with a unique suffix.
  *
- * @param seconds - how long it may take
- * @param tailLines - how much of its log is wanted
- * @param remove - take the Job away once its log is read; default it stays for an hour
- * @param say - told where the API server gives no answer meanwhile
+ * @param seconds - the pod's deadline
+ * @param tailLines - the number of log lines to return
+ * @param remove - deletes the Job after its log is read. By default the Job is kept for an hour.
+ * @param say - receives a message when the API server does not respond during the wait
  */
-export async function runOnce(
-  access: ClusterAccess,
-  run: Omit<StartedRun, "job"> & { readonly name: string; readonly pod: V1PodSpec; readonly remove?: boolean },
-): Promise<PodRun> {
+export async function runOneOffJob(
+  access: KubeconfigSource,
+  run: Omit<JobWatchOptions, "job"> & { readonly name: string; readonly pod: V1PodSpec; readonly remove?: boolean },
+): Promise<PodRunResult> {
   const { namespace, name, pod, seconds, remove = false } = run;
-  // A pod that its own deadline ends keeps its log; one that its Job's ends is deleted.
+  // The deadline is set on the pod, because such a pod keeps its log. A pod that exceeds its Job's deadline is deleted.
   const spec: object = Object.assign({}, pod, { activeDeadlineSeconds: seconds });
-  const { batch } = apiServer(access);
-  // A name of its own a run: nothing to wait for where an earlier one is still being deleted.
+  const { batch } = createKubernetesClient(access);
+  // Each run has a unique name, so it never has to wait for an earlier Job to be deleted.
   const job = `${name}-${Date.now().toString(36)}`;
-  const labels = runLabels(job);
+  const labels = oneOffPodLabels(job);
   const body: unknown = {
-    metadata: { name: job, labels: { [LABEL]: name } },
+    metadata: { name: job, labels: { [RUN_LABEL]: name } },
     spec: {
       backoffLimit: 0,
-      activeDeadlineSeconds: seconds + TO_START,
+      activeDeadlineSeconds: seconds + SCHEDULING_GRACE_SECONDS,
       ttlSecondsAfterFinished: 3600,
-      template: { metadata: { labels, annotations: WITHOUT_MESH.annotations }, spec },
+      template: { metadata: { labels, annotations: SERVICE_MESH_OPT_OUT.annotations }, spec },
     },
   };
-  await batch.createNamespacedJob({ namespace, body: body as V1Job }).catch(ignoring(409));
-  const ended = await watchRun(access, { ...run, job });
+  await batch.createNamespacedJob({ namespace, body: body as V1Job }).catch(ignoreStatus(409));
+  const result = await waitForJobResult(access, { ...run, job });
   if (remove)
-    await batch.deleteNamespacedJob({ namespace, name: job, propagationPolicy: "Background" }).catch(ignoring(404));
-  return ended;
+    await batch.deleteNamespacedJob({ namespace, name: job, propagationPolicy: "Background" }).catch(ignoreStatus(404));
+  return result;
 }
 
 /**
- * Waits for the end of a Job and returns what its pod wrote.
+ * Waits for a Job to finish and returns its pod's log.
  *
- * @throws Error where the API server refuses to tell, with the Job's name, as that goes on
+ * @throws Error if the API server rejects a request. The message includes the Job's name, because the Job keeps
+ * running.
  */
-export async function watchRun(access: ClusterAccess, run: StartedRun): Promise<PodRun> {
+export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOptions): Promise<PodRunResult> {
   const { namespace, job, seconds, tailLines } = run;
-  const retryMs = (seconds + TO_START + 10) * 1000;
+  const retryMs = (seconds + SCHEDULING_GRACE_SECONDS + 10) * 1000;
   const until = Date.now() + retryMs;
   const say = (problem: string): void => run.say?.(`${problem}; Job ${job} goes on meanwhile`);
-  const { core, batch } = apiServer(access, { retryMs, say });
-  // A log that can't be read is no reason to wait.
-  const logs = apiServer(access).core;
+  const { core, batch } = createKubernetesClient(access, { retryMs, say });
+  // Logs use a client without the long retries, because an unreadable log is not worth waiting for.
+  const logs = createKubernetesClient(access).core;
   try {
     for (;;) {
-      const labelSelector = `${LABEL}=${job}`;
+      const labelSelector = `${RUN_LABEL}=${job}`;
       const { items } = await core.listNamespacedPod({ namespace, labelSelector });
-      // The Job counts its pod only seconds after that has ended.
+      // The pod's phase is checked too, because the Job's status lags several seconds behind it.
       const status = items[0]?.status;
       const phase = status?.phase ?? "";
       const found = await batch.readNamespacedJob({ namespace, name: job });
-      const isOver = ["Succeeded", "Failed"].includes(phase) || (found.status?.failed ?? 0) > 0 || hasEnded(found);
+      const isOver = ["Succeeded", "Failed"].includes(phase) || (found.status?.failed ?? 0) > 0 || isJobFinished(found);
       if (isOver || Date.now() > until) {
-        const said = items[0] ? await logOf(logs, items[0], tailLines) : "its pod is gone, or was never made";
+        const podLog = items[0] ? await readPodLog(logs, items[0], tailLines) : "its pod is gone, or was never made";
         const exitCode = items[0]?.status?.containerStatuses?.[0]?.state?.terminated?.exitCode;
         const tooLong =
-          status?.reason === TOO_LONG ||
-          (found.status?.conditions ?? []).some((condition) => condition.reason === TOO_LONG);
-        const end = tooLong ? `\nstopped after ${humanDuration(seconds * 1000)}, the longest that it may take` : "";
-        return { succeeded: phase === "Succeeded", log: `${said}${end}`, exitCode, tooLong };
+          status?.reason === DEADLINE_EXCEEDED ||
+          (found.status?.conditions ?? []).some((condition) => condition.reason === DEADLINE_EXCEEDED);
+        const end = tooLong ? `\nstopped after ${formatDuration(seconds * 1000)}, the longest that it may take` : "";
+        return { succeeded: phase === "Succeeded", log: `${podLog}${end}`, exitCode, tooLong };
       }
-      if (run.heard && items[0] && phase === "Running") run.heard(await logOf(logs, items[0], tailLines));
+      if (run.heard && items[0] && phase === "Running") run.heard(await readPodLog(logs, items[0], tailLines));
       await sleep(POLL_MS);
     }
   } catch (error) {
-    throw new Error(`${problemOf(error)}. Job ${job} in namespace ${namespace} may go on.`, { cause: error });
+    throw new Error(`${describeApiError(error)}. Job ${job} in namespace ${namespace} may go on.`, { cause: error });
   }
 }
 
-async function logOf(core: CoreV1Api, pod: V1Pod, tailLines = 50): Promise<string> {
+async function readPodLog(core: CoreV1Api, pod: V1Pod, tailLines = 50): Promise<string> {
   const name = pod.metadata?.name ?? "";
   const namespace = pod.metadata?.namespace ?? "";
   try {
     return (await core.readNamespacedPodLog({ name, namespace, tailLines })).trimEnd();
   } catch {
-    // A container that never started has no log; its state says why.
+    // A container that never started has no log, but its state gives the reason.
     const states = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
     const waiting = states.map(({ state }) => [state?.waiting?.reason, state?.waiting?.message].join(" ").trim());
     return waiting.filter((reason) => reason !== "").join("\n") || `pod is ${pod.status?.phase ?? "unknown"}`;
   }
 }
 
-export const isReady = (pod: V1Pod): boolean =>
+export const isPodReadyOrDone = (pod: V1Pod): boolean =>
   pod.status?.phase === "Succeeded" ||
   (pod.status?.conditions ?? []).some(({ type, status }) => type === "Ready" && status === "True");
 
-/** Each pod of the namespace that is neither ready nor done, with the end of its log. */
-export async function illPods(access: ClusterAccess, namespace: string): Promise<string[]> {
-  const { core } = apiServer(access);
+/** Describes each pod in the namespace that is neither ready nor completed, including the last lines of its log. */
+export async function describeUnreadyPods(access: KubeconfigSource, namespace: string): Promise<string[]> {
+  const { core } = createKubernetesClient(access);
   const { items } = await core.listNamespacedPod({ namespace });
-  const ill = items.filter((pod) => !isReady(pod));
+  const unready = items.filter((pod) => !isPodReadyOrDone(pod));
   return Promise.all(
-    ill.map(async (pod) => {
+    unready.map(async (pod) => {
       const scheduling = (pod.status?.conditions ?? []).find(({ type }) => type === "PodScheduled");
-      const placed = scheduling?.status === "False" ? `${scheduling.message ?? "not scheduled"}\n` : "";
-      return `Pod ${pod.metadata?.name ?? ""} (${pod.status?.phase ?? "unknown"}):\n${placed}${await logOf(core, pod, 20)}`;
+      const schedulingProblem = scheduling?.status === "False" ? `${scheduling.message ?? "not scheduled"}\n` : "";
+      return `Pod ${pod.metadata?.name ?? ""} (${pod.status?.phase ?? "unknown"}):\n${schedulingProblem}${await readPodLog(core, pod, 20)}`;
     }),
   );
 }

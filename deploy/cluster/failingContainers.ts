@@ -1,13 +1,13 @@
 /** Explains containers that cannot be pulled, run out of memory or keep crashing. Pulumi keeps waiting for their pods without a remedy. */
 import {
   type ContainerStatus,
-  cannotPull,
-  imageRemedy,
-  imageSetting,
-  keepsCrashing,
+  imagePullRemedy,
+  imageSettingPath,
+  isCrashLooping,
+  isImagePullFailing,
   ranOutOfMemory,
-  SERVER_SECTIONS,
-} from "../../components/rollout/preflight/containerState.ts";
+  SETTINGS_SECTION_BY_APP,
+} from "../../components/rollout/job/preflight/containerState.ts";
 
 export interface ContainerFailure {
   /** The text contains no counts or times, so that it stays the same and is printed only once. */
@@ -38,30 +38,30 @@ interface Pod {
 
 const STOP_FIRST = "If a deployment is waiting for this pod, stop it first.";
 
-export function failingContainers({ metadata, spec, status }: Pod): ContainerFailure[] {
+export function diagnoseContainers({ metadata, spec, status }: Pod): ContainerFailure[] {
   if (metadata?.deletionTimestamp !== undefined) return [];
   const { name = "", namespace = "", labels = {} } = metadata ?? {};
   const app = labels["app"] ?? "";
-  const section = SERVER_SECTIONS[app];
+  const section = SETTINGS_SECTION_BY_APP[app];
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
   const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-  return statuses.flatMap((one): ContainerFailure[] => {
-    const container = containers.find((other) => other.name === one.name);
-    const subject = `Container ${one.name} of pod ${namespace}/${name}`;
-    if (cannotPull(one)) {
+  return statuses.flatMap((containerStatus): ContainerFailure[] => {
+    const container = containers.find((other) => other.name === containerStatus.name);
+    const subject = `Container ${containerStatus.name} of pod ${namespace}/${name}`;
+    if (isImagePullFailing(containerStatus)) {
       const other = app === "kafka-agent" ? "agent.image" : "the setting of this image";
-      const remedy = imageRemedy(section === undefined ? other : imageSetting(app, one.name));
+      const remedy = imagePullRemedy(section === undefined ? other : imageSettingPath(app, containerStatus.name));
       return [{ text: `${subject} cannot pull "${container?.image ?? ""}". ${remedy} ${STOP_FIRST}`, isUrgent: true }];
     }
-    if (ranOutOfMemory(one)) {
+    if (ranOutOfMemory(containerStatus)) {
       const limit = container?.resources?.limits?.["memory"] ?? "none";
-      const remedy = `${memoryRemedy(section, one.name)}, and deploy again.`;
+      const remedy = `${memoryRemedy(section, containerStatus.name)}, and deploy again.`;
       return [{ text: `${subject} was OOMKilled (memory limit: ${limit}). ${remedy} ${STOP_FIRST}`, isUrgent: true }];
     }
     // Other components may crash until the brokers are up.
-    if (section === undefined || !keepsCrashing(one)) return [];
-    const logs = `\`kubectl -n ${namespace} logs ${name} -c ${one.name} --previous\` shows why.`;
-    const flags = one.name === "kafka" ? `, such as ${section}.jvmOptions,` : "";
+    if (section === undefined || !isCrashLooping(containerStatus)) return [];
+    const logs = `\`kubectl -n ${namespace} logs ${name} -c ${containerStatus.name} --previous\` shows why.`;
+    const flags = containerStatus.name === "kafka" ? `, such as ${section}.jvmOptions,` : "";
     const remedy = `If a setting${flags} is the cause, correct it and deploy again.`;
     return [{ text: `${subject} keeps crashing. ${logs} ${remedy} ${STOP_FIRST}`, isUrgent: false }];
   });

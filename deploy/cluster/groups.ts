@@ -1,51 +1,62 @@
-/** Consumer groups of a running stack: their lag with the teams that own them, and resets of their offsets. */
+/** Lists the consumer groups of a running stack with their lag and owning team, and resets their offsets. */
 
-import { groupsRole } from "../../components/groups/job.ts";
-import type { GroupLag, GroupsOrder, GroupsReport, Move, PartitionReset } from "../../components/groups/order.ts";
+import { consumerGroupsCommand } from "../../components/groups/job/index.ts";
+import type {
+  ConsumerGroupLag,
+  ConsumerGroupsInput,
+  ConsumerGroupsReport,
+  OffsetChange,
+  PartitionOffsetReset,
+} from "../../components/groups/job/input.ts";
 import type { Settings } from "../../components/settings.ts";
-import { ownersOf } from "../../components/teams/request/owner.ts";
+import { createTeamOwnerLookup } from "../../components/teams/request/owner.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
-import { adminPod, reportOf, type StackPlace, WHOLE_LOG } from "./adminRun.ts";
-import { runOnce } from "./cluster.ts";
+import { buildAdminPodSpec, type DeployedStack, FULL_LOG_LINES, parseJobReport } from "./adminPod.ts";
+import { runOneOffJob } from "./cluster.ts";
 
-/** Carries out one order. */
-export type GroupsAgent = (order: GroupsOrder) => Promise<GroupsReport>;
+/** Runs the agent's `groups` command once with the given input. */
+export type ConsumerGroupsAgent = (input: ConsumerGroupsInput) => Promise<ConsumerGroupsReport>;
 
-/** Nothing was changed. */
-export class ResetRefusedError extends Error {}
+/** The agent rejected an offset reset, and nothing was changed. */
+export class OffsetResetRejectedError extends Error {}
 
-const SECONDS = 120;
+const JOB_DEADLINE_SECONDS = 120;
 
-export const groupsAgent =
-  (place: StackPlace): GroupsAgent =>
-  async (order) => {
-    const pod = await adminPod(place, groupsRole.order(order));
-    const run = { namespace: place.settings.namespace.name, name: "kafka-groups", pod, seconds: SECONDS };
-    return reportOf(await runOnce(place.access, { ...run, tailLines: WHOLE_LOG, remove: true })) as GroupsReport;
+export const createConsumerGroupsAgent =
+  (stack: DeployedStack): ConsumerGroupsAgent =>
+  async (input) => {
+    const pod = await buildAdminPodSpec(stack, consumerGroupsCommand.withInput(input));
+    const run = { namespace: stack.settings.namespace.name, name: "kafka-groups", pod, seconds: JOB_DEADLINE_SECONDS };
+    return parseJobReport(
+      await runOneOffJob(stack.access, { ...run, tailLines: FULL_LOG_LINES, remove: true }),
+    ) as ConsumerGroupsReport;
   };
 
-async function answer<Outcome extends GroupsReport["outcome"]>(
-  agent: GroupsAgent,
-  order: GroupsOrder,
+async function expectOutcome<Outcome extends ConsumerGroupsReport["outcome"]>(
+  agent: ConsumerGroupsAgent,
+  input: ConsumerGroupsInput,
   outcome: Outcome,
-): Promise<Extract<GroupsReport, { outcome: Outcome }>> {
-  const report = await agent(order);
-  if (report.outcome === "refused") throw new ResetRefusedError(`${report.reason} Nothing was changed.`);
+): Promise<Extract<ConsumerGroupsReport, { outcome: Outcome }>> {
+  const report = await agent(input);
+  if (report.outcome === "refused") throw new OffsetResetRejectedError(`${report.reason} Nothing was changed.`);
   if (report.outcome !== outcome) throw new Error(`The agent answered ${report.outcome}, expected ${outcome}.`);
-  return report as Extract<GroupsReport, { outcome: Outcome }>;
+  return report as Extract<ConsumerGroupsReport, { outcome: Outcome }>;
 }
 
-export interface TeamGroup extends GroupLag {
-  /** The team whose prefixes or names cover the group's name; null for none. */
+export interface TeamGroupLag extends ConsumerGroupLag {
+  /** The team whose prefixes or names match the group's name, or null if no team matches. */
   readonly team: string | null;
 }
 
-/** Sorted by team and name, those without a team last. */
-export async function groupLags(agent: GroupsAgent, { teams }: Pick<Settings, "teams">): Promise<TeamGroup[]> {
-  const ownerOf = ownersOf(Object.values(teams?.items ?? {}));
-  const { groups } = await answer(agent, { action: "list" }, "listed");
+/** Returns the lag of all groups, sorted by team and name. Groups without a team come last. */
+export async function listGroupLags(
+  agent: ConsumerGroupsAgent,
+  { teams }: Pick<Settings, "teams">,
+): Promise<TeamGroupLag[]> {
+  const ownerOf = createTeamOwnerLookup(Object.values(teams?.items ?? {}));
+  const { groups } = await expectOutcome(agent, { action: "list" }, "listed");
   return groups
-    .map((one) => ({ team: ownerOf(one.group)?.name ?? null, ...one }))
+    .map((lag) => ({ team: ownerOf(lag.group)?.name ?? null, ...lag }))
     .sort(
       (a, b) =>
         Number(a.team === null) - Number(b.team === null) ||
@@ -54,16 +65,29 @@ export async function groupLags(agent: GroupsAgent, { teams }: Pick<Settings, "t
     );
 }
 
-export type ResetChoice = Omit<Extract<GroupsOrder, { action: "plan" }>, "action">;
+export type OffsetResetRequest = Omit<Extract<ConsumerGroupsInput, { action: "plan" }>, "action">;
 
-/** What a reset would do; changes nothing. @throws ResetRefusedError */
-export const planReset = async (agent: GroupsAgent, choice: ResetChoice): Promise<readonly PartitionReset[]> =>
-  (await answer(agent, { action: "plan", ...choice }, "planned")).partitions;
+/**
+ * Returns what a reset would do, without changing anything.
+ * @throws OffsetResetRejectedError
+ */
+export const planOffsetReset = async (
+  agent: ConsumerGroupsAgent,
+  choice: OffsetResetRequest,
+): Promise<readonly PartitionOffsetReset[]> =>
+  (await expectOutcome(agent, { action: "plan", ...choice }, "planned")).partitions;
 
-/** Commits the offsets of a plan, however many records have arrived since. @throws ResetRefusedError */
-export async function applyReset(agent: GroupsAgent, group: string, plan: readonly PartitionReset[]): Promise<void> {
+/**
+ * Commits exactly the planned offsets, even if more records have arrived since the plan was made.
+ * @throws OffsetResetRejectedError
+ */
+export async function applyOffsetReset(
+  agent: ConsumerGroupsAgent,
+  group: string,
+  plan: readonly PartitionOffsetReset[],
+): Promise<void> {
   const moves = [...groupBy(plan, ({ topic }) => topic)].map(
-    ([topic, own]) => [topic, own.map(({ partition, from, to }): Move => [partition, from, to])] as const,
+    ([topic, resets]) => [topic, resets.map(({ partition, from, to }): OffsetChange => [partition, from, to])] as const,
   );
-  await answer(agent, { action: "reset", group, moves: Object.fromEntries(moves) }, "reset");
+  await expectOutcome(agent, { action: "reset", group, moves: Object.fromEntries(moves) }, "reset");
 }

@@ -9,7 +9,7 @@ export interface JobLog {
   readonly lines: readonly string[];
 }
 
-/** An inner line of `JSON.stringify(report, null, 2)`: a key, a string, a bracket or a scalar. */
+/** Matches an inner line of `JSON.stringify(report, null, 2)`: a key, a string, a bracket or a scalar. */
 const REPORT_LINE = /^(?: {2})+(?:".*|[[\]{}]+,?|[-+.\de]+,?|(?:true|false|null),?)$/;
 
 export function splitJobLog(log: string): JobLog {

@@ -1,30 +1,30 @@
-/** Kafka's own command-line tools, run in a node's pod with the admin's login. */
+/** Runs Kafka's command-line tools in a broker or controller pod, with the admin's credentials. */
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { KubeConfig, V1Pod } from "@kubernetes/client-node";
-import { adminFile } from "../../components/brokers/config/adminProperties.ts";
+import { adminConfigPath } from "../../components/brokers/config/adminProperties.ts";
 import type { Settings } from "../../components/settings.ts";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { isReady, podsOfApp } from "./cluster.ts";
-import { type Container, execIn, execStreaming, type Streams } from "./podExec.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { isPodReadyOrDone, listPodsByApp } from "./cluster.ts";
+import { type ContainerRef, type ExecStreams, execInContainer, streamPodExec } from "./podExec.ts";
 
-export interface NodeChoice {
-  /** Default: the first one that is ready. */
+export interface ToolPodOptions {
+  /** The pod's name. Defaults to the first ready pod. */
   readonly pod?: string | undefined;
-  /** Whether the tool asks a controller, which works while no broker does. */
+  /** Whether the tool connects to a controller, which works even when all brokers are down. */
   readonly controller?: boolean | undefined;
 }
 
-/** Where tools run. */
-export interface ToolHost extends Container {
+/** The container in which Kafka's tools run. */
+export interface KafkaToolTarget extends ContainerRef {
   readonly kubeconfig: KubeConfig;
   readonly controller: boolean;
 }
 
-/** What tools had in place of `--command-config` before Kafka 4.2 (KIP-1147). */
-const FORMER_LOGIN_FLAGS: Readonly<Record<string, string>> = {
+/** The flags that tools used instead of `--command-config` before Kafka 4.2 (KIP-1147). */
+const LEGACY_CONFIG_FLAGS: Readonly<Record<string, string>> = {
   "kafka-cluster": "--config",
   "kafka-console-consumer": "--consumer.config",
   "kafka-console-producer": "--producer.config",
@@ -37,38 +37,45 @@ const FORMER_LOGIN_FLAGS: Readonly<Record<string, string>> = {
   "kafka-verifiable-consumer": "--consumer.config",
   "kafka-verifiable-producer": "--producer.config",
 };
-/** Tools that work on files, or connect in a way of their own. */
-const WITHOUT_LOGIN =
+/** These tools work on files or have their own way to connect. */
+const TOOLS_WITHOUT_CREDENTIALS =
   /^(?:kafka-(?:dump-log|e2e-latency|jmx|metadata-shell|replica-verification|run-class|storage)|zookeeper-.*)$/;
-/** It reads the address from the properties file, and has no flag for it before Kafka 4.2. */
-const WITHOUT_ADDRESS = "kafka-producer-perf-test";
+/** This tool reads the bootstrap address from the properties file, and has no flag for it before Kafka 4.2. */
+const TOOL_WITHOUT_BOOTSTRAP_FLAG = "kafka-producer-perf-test";
 
-/** The command for the pod. An address or a login among the arguments takes the place of ours. */
-export function toolCommand(tool: string, args: readonly string[], controller: boolean): string[] {
+/** Builds the command to run in the pod. A bootstrap address or client config in `args` overrides the default. */
+export function buildKafkaToolCommand(tool: string, args: readonly string[], controller: boolean): string[] {
   const name = tool.replace(/\.sh$/, "");
   if (!/^(?:kafka|zookeeper)-[a-z0-9-]+$/.test(name) || /-server-(?:start|stop)$/.test(name))
     throw new Error(`Found ${JSON.stringify(tool)}, expected one of Kafka's client tools, such as kafka-topics.sh.`);
   const has = (...flags: readonly string[]) => args.some((arg) => flags.includes(arg.replace(/=.*/s, "")));
-  const former = FORMER_LOGIN_FLAGS[name] ?? "";
-  const hasAddress = name === WITHOUT_ADDRESS || has("--bootstrap-server", "--bootstrap-controller");
+  const legacyFlag = LEGACY_CONFIG_FLAGS[name] ?? "";
+  const hasAddress = name === TOOL_WITHOUT_BOOTSTRAP_FLAG || has("--bootstrap-server", "--bootstrap-controller");
   const address = controller ? "--bootstrap-controller" : "--bootstrap-server";
-  const file = WITHOUT_LOGIN.test(name) ? "" : adminFile(controller ? "CONTROLLER" : "CLIENT");
-  const login = has("--command-config", ...(former === "" ? [] : [former])) ? "own" : former;
+  const file = TOOLS_WITHOUT_CREDENTIALS.test(name) ? "" : adminConfigPath(controller ? "CONTROLLER" : "CLIENT");
+  const configFlag = has("--command-config", ...(legacyFlag === "" ? [] : [legacyFlag])) ? "own" : legacyFlag;
   const script = readFileSync(join(import.meta.dirname, "kafkaTool.sh"), "utf8");
-  return ["sh", "-c", script, "sh", file, hasAddress ? "" : address, login, tool, ...args];
+  return ["sh", "-c", script, "sh", file, hasAddress ? "" : address, configFlag, tool, ...args];
 }
 
 /**
- * The pod that a tool runs in. A controller need not be ready: it isn't while the quorum is lost, which is when people ask it.
- * @throws Error that lists the pods where none will do
+ * Returns the name of the pod to run a tool in. A controller does not have to be ready, because controllers are unready
+ * while the quorum is lost, and that is when operators need to query them.
+ * @throws Error that lists the pods if none is suitable
  */
-export function chosenPod(pods: readonly V1Pod[], namespace: string, { pod, controller = false }: NodeChoice): string {
-  const nameOf = (one: V1Pod) => one.metadata?.name ?? "";
-  const running = pods.filter((one) => one.status?.phase === "Running" && !one.metadata?.deletionTimestamp);
+export function selectToolPod(
+  pods: readonly V1Pod[],
+  namespace: string,
+  { pod, controller = false }: ToolPodOptions,
+): string {
+  const nameOf = (candidate: V1Pod) => candidate.metadata?.name ?? "";
+  const running = pods.filter(
+    (candidate) => candidate.status?.phase === "Running" && !candidate.metadata?.deletionTimestamp,
+  );
   const chosen =
     pod === undefined
-      ? (running.find(isReady) ?? (controller ? running[0] : undefined))
-      : pods.find((one) => nameOf(one) === pod);
+      ? (running.find(isPodReadyOrDone) ?? (controller ? running[0] : undefined))
+      : pods.find((candidate) => nameOf(candidate) === pod);
   if (chosen) return nameOf(chosen);
   const kind = controller ? "controller" : "broker";
   if (pods.length === 0)
@@ -80,38 +87,46 @@ export function chosenPod(pods: readonly V1Pod[], namespace: string, { pod, cont
   throw new Error(`No ${kind} in namespace ${namespace} is ready: ${found}. Name one by --pod to try it anyway.`);
 }
 
-export async function toolHost(access: ClusterAccess, settings: Settings, choice: NodeChoice = {}): Promise<ToolHost> {
-  const { core, kubeconfig } = apiServer(access);
+export async function resolveKafkaToolTarget(
+  access: KubeconfigSource,
+  settings: Settings,
+  choice: ToolPodOptions = {},
+): Promise<KafkaToolTarget> {
+  const { core, kubeconfig } = createKubernetesClient(access);
   const { controller = false } = choice;
   const namespace = settings.namespace.name;
-  const dedicated = controller ? await podsOfApp(core, namespace, "kafka-controller") : [];
-  // Combined nodes are brokers and controllers in one; they stay so while dedicated controllers take over.
-  const hasAll = dedicated.some(({ metadata }) => choice.pod === undefined || metadata?.name === choice.pod);
-  const pods = hasAll ? dedicated : [...dedicated, ...(await podsOfApp(core, namespace, "kafka"))];
-  return { kubeconfig, namespace, pod: chosenPod(pods, namespace, choice), container: "kafka", controller };
+  const dedicated = controller ? await listPodsByApp(core, namespace, "kafka-controller") : [];
+  // Combined nodes are both broker and controller, and they keep both roles while dedicated controllers take over.
+  const useDedicated = dedicated.some(({ metadata }) => choice.pod === undefined || metadata?.name === choice.pod);
+  const pods = useDedicated ? dedicated : [...dedicated, ...(await listPodsByApp(core, namespace, "kafka"))];
+  return { kubeconfig, namespace, pod: selectToolPod(pods, namespace, choice), container: "kafka", controller };
 }
 
-/** Ends the processes that have the first argument in their environment. */
-const STOP = 'for p in /proc/[0-9]*; do ! grep -qs "$1" "$p/environ" || kill "${p#/proc/}"; done';
-const STOP_SECONDS = 10;
+/** Kills every process whose environment contains the script's first argument. */
+const KILL_SCRIPT = 'for p in /proc/[0-9]*; do ! grep -qs "$1" "$p/environ" || kill "${p#/proc/}"; done';
+const KILL_TIMEOUT_SECONDS = 10;
 
 /**
+ * Runs a Kafka tool and streams its input and output.
  * @returns the tool's exit code
- * @throws Error where `signal` or a lost connection ended the wait; the tool is stopped then, as Kubernetes would leave it running
+ * @throws Error if `signal` aborts or the connection is lost. The tool is then killed, because Kubernetes would leave
+ * it running.
  */
-export async function runTool(
-  host: ToolHost,
+export async function runKafkaTool(
+  host: KafkaToolTarget,
   tool: string,
   args: readonly string[],
-  streams: Streams,
+  streams: ExecStreams,
 ): Promise<number> {
   const mark = `KAFKA_PLATFORM_TOOL=${randomUUID()}`;
-  const command = ["env", mark, ...toolCommand(tool, args, host.controller)];
+  const command = ["env", mark, ...buildKafkaToolCommand(tool, args, host.controller)];
   try {
-    return await execStreaming(host.kubeconfig, host, command, streams);
+    return await streamPodExec(host.kubeconfig, host, command, streams);
   } catch (error) {
-    // The first failure says more than one of this attempt.
-    await execIn(host.kubeconfig, host, ["sh", "-c", STOP, "sh", mark], STOP_SECONDS).catch(() => undefined);
+    // A failed kill is ignored, because the original error is more informative.
+    await execInContainer(host.kubeconfig, host, ["sh", "-c", KILL_SCRIPT, "sh", mark], KILL_TIMEOUT_SECONDS).catch(
+      () => undefined,
+    );
     throw error;
   }
 }

@@ -1,4 +1,7 @@
-/** What `next <stack> volumes` does in the cluster: runs of the role `new-volumes`, and the StatefulSet that has to be made anew. */
+/**
+ * The cluster operations behind `next <stack> volumes`. They run the agent's `new-volumes` command and delete the
+ * StatefulSet so that it can be recreated.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   StorageV1Api,
@@ -10,76 +13,87 @@ import {
   type V1Volume,
   type V1VolumeMount,
 } from "@kubernetes/client-node";
-import { newVolumesRole } from "../../components/newVolumes/job.ts";
-import { podNames, type VolumesOrder, type VolumesReport } from "../../components/newVolumes/order.ts";
+import { replaceVolumesCommand } from "../../components/newVolumes/job/index.ts";
+import {
+  brokerPodNames,
+  type VolumeReplacementInput,
+  type VolumeReplacementReport,
+} from "../../components/newVolumes/job/input.ts";
 import type { Settings } from "../../components/settings.ts";
-import { API_MOUNT, apiAccess } from "../../components/shared/jobs/agentPod.ts";
+import { API_TOKEN_MOUNT, API_TOKEN_VOLUME } from "../../components/shared/jobs/agentPod.ts";
 import { JOB_OVERHEAD_MS } from "../../components/shared/jobs/rebalance.ts";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { ignoring } from "../../stacks/apiServer/retry.ts";
-import { adminPod, reportOf, WHOLE_LOG } from "./adminRun.ts";
-import { runOnce, sameRun, watchRun } from "./cluster.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import { buildAdminPodSpec, FULL_LOG_LINES, parseJobReport } from "./adminPod.ts";
+import { findIdenticalRunningJob, runOneOffJob, waitForJobResult } from "./cluster.ts";
 
-/** The cluster of a stack, as far as a change of its volumes needs it. */
-export interface VolumesCluster {
-  /** Whether a Job of an earlier command carries out this order. @throws Error where one carries out another */
-  isRunning(order: VolumesOrder): Promise<boolean>;
-  /** Starts a Job, or follows the one that runs. It goes on when the command ends. */
-  run(order: VolumesOrder): Promise<VolumesReport>;
-  /** True where the account may not see StorageClasses. */
+/** The cluster operations that are needed to replace the brokers' volumes. */
+export interface VolumeReplacementClient {
+  /**
+   * Checks whether an earlier command's Job is running with the same input.
+   * @throws Error if a Job is running with different input
+   */
+  isRunning(input: VolumeReplacementInput): Promise<boolean>;
+  /** Starts a Job, or follows the Job that is already running. The Job continues after the CLI exits. */
+  run(input: VolumeReplacementInput): Promise<VolumeReplacementReport>;
+  /** Checks whether a StorageClass exists. Returns true if the account is not allowed to read StorageClasses. */
   hasClass(name: string): Promise<boolean>;
-  /** The brokers' StatefulSet; undefined where there is none. */
+  /** Returns the brokers' StatefulSet, or undefined if it does not exist. */
   readSet(): Promise<V1StatefulSet | undefined>;
-  /** Deletes it, and leaves its pods running. */
+  /** Deletes the StatefulSet but leaves its pods running. */
   orphanPods(): Promise<void>;
 }
 
-/** Of the Job, and of the ServiceAccount with its Role that exist while it runs. */
-const NAMES = { check: "kafka-volume-check", replace: "kafka-new-volumes" } as const;
-const CHECK_MS = 30_000;
-const GONE_MS = 60_000;
+/** Each name is used for the Job, and for the ServiceAccount and Role that exist while the Job runs. */
+const JOB_NAMES = { check: "kafka-volume-check", replace: "kafka-new-volumes" } as const;
+const CHECK_TIMEOUT_MS = 30_000;
+const DELETION_TIMEOUT_MS = 60_000;
 
-/** These objects by name, and nothing else; a check may only read them. */
-export function rulesOf(order: VolumesOrder): V1PolicyRule[] {
-  const pods = podNames(order);
-  const claims = pods.flatMap((pod) => Object.keys(order.sizes).map((volume) => `${volume}-${pod}`));
+/** Returns RBAC rules that grant access only to the affected objects, by name. A check gets read-only access. */
+export function volumeReplacementRbacRules(input: VolumeReplacementInput): V1PolicyRule[] {
+  const pods = brokerPodNames(input);
+  const claims = pods.flatMap((pod) => Object.keys(input.sizes).map((volume) => `${volume}-${pod}`));
   const rule = (resource: string, resourceNames: string[], verb: string, group = "") => {
     const plain: unknown = { apiGroups: [group], resources: [resource], resourceNames, verbs: [verb] };
     return plain as V1PolicyRule;
   };
   const changes = [rule("persistentvolumeclaims", claims, "delete"), rule("pods/eviction", pods, "create")];
   return [
-    rule("statefulsets", [order.set], "get", "apps"),
+    rule("statefulsets", [input.set], "get", "apps"),
     rule("pods", pods, "get"),
     rule("persistentvolumeclaims", claims, "get"),
-    ...(order.action === "replace" ? changes : []),
+    ...(input.action === "replace" ? changes : []),
   ];
 }
 
-export function volumesCluster(access: ClusterAccess, settings: Settings, say: (line: string) => void): VolumesCluster {
-  const { core, apps, rbac, kubeconfig } = apiServer(access);
+export function createVolumeReplacementClient(
+  access: KubeconfigSource,
+  settings: Settings,
+  say: (line: string) => void,
+): VolumeReplacementClient {
+  const { core, apps, rbac, kubeconfig } = createKubernetesClient(access);
   const { name: namespace, imagePullSecrets } = settings.namespace;
   const set = { namespace, name: settings.names.brokers };
-  const readSet = () => apps.readNamespacedStatefulSet(set).catch(ignoring(404));
+  const readSet = () => apps.readNamespacedStatefulSet(set).catch(ignoreStatus(404));
 
-  const jobOf = async (order: VolumesOrder) => {
-    const name = NAMES[order.action];
-    const timeout = order.action === "check" ? CHECK_MS : order.replicas * settings.kafka.rebalance.timeout;
-    const pod = await adminPod({ access, settings }, newVolumesRole.order(order, timeout));
+  const prepareJob = async (input: VolumeReplacementInput) => {
+    const name = JOB_NAMES[input.action];
+    const timeout = input.action === "check" ? CHECK_TIMEOUT_MS : input.replicas * settings.kafka.rebalance.timeout;
+    const pod = await buildAdminPodSpec({ access, settings }, replaceVolumesCommand.withInput(input, timeout));
     pod.serviceAccountName = name;
-    const [volume, mount]: unknown[] = [apiAccess, API_MOUNT];
+    const [volume, mount]: unknown[] = [API_TOKEN_VOLUME, API_TOKEN_MOUNT];
     pod.volumes?.push(volume as V1Volume);
     pod.containers[0]?.volumeMounts?.push(mount as V1VolumeMount);
     const command = pod.containers[0]?.command ?? [];
-    const running = await sameRun(access, { namespace, name, command }, () => "works on other volumes");
+    const running = await findIdenticalRunningJob(access, { namespace, name, command }, () => "works on other volumes");
     return { namespace, name, pod, running, seconds: (timeout + JOB_OVERHEAD_MS) / 1000 };
   };
 
   const revoke = async (name: string) => {
-    await rbac.deleteNamespacedRoleBinding({ namespace, name }).catch(ignoring(404));
-    await rbac.deleteNamespacedRole({ namespace, name }).catch(ignoring(404));
-    await core.deleteNamespacedServiceAccount({ namespace, name }).catch(ignoring(404));
+    await rbac.deleteNamespacedRoleBinding({ namespace, name }).catch(ignoreStatus(404));
+    await rbac.deleteNamespacedRole({ namespace, name }).catch(ignoreStatus(404));
+    await core.deleteNamespacedServiceAccount({ namespace, name }).catch(ignoreStatus(404));
   };
 
   const grant = async (name: string, rules: V1PolicyRule[]) => {
@@ -95,37 +109,41 @@ export function volumesCluster(access: ClusterAccess, settings: Settings, say: (
       roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name },
       subjects: [{ kind: "ServiceAccount", name, namespace }],
     };
-    await core.createNamespacedServiceAccount({ namespace, body: account as V1ServiceAccount }).catch(ignoring(409));
-    await rbac.createNamespacedRole({ namespace, body: role as V1Role }).catch(ignoring(409));
-    await rbac.createNamespacedRoleBinding({ namespace, body: binding as V1RoleBinding }).catch(ignoring(409));
+    await core
+      .createNamespacedServiceAccount({ namespace, body: account as V1ServiceAccount })
+      .catch(ignoreStatus(409));
+    await rbac.createNamespacedRole({ namespace, body: role as V1Role }).catch(ignoreStatus(409));
+    await rbac.createNamespacedRoleBinding({ namespace, body: binding as V1RoleBinding }).catch(ignoreStatus(409));
   };
 
   return {
     readSet,
-    isRunning: async (order) => (await jobOf(order)).running !== undefined,
-    async run(order) {
-      const { running, ...job } = await jobOf(order);
-      const watch = { ...job, say, heard: newLines(say), tailLines: WHOLE_LOG };
+    isRunning: async (input) => (await prepareJob(input)).running !== undefined,
+    async run(input) {
+      const { running, ...job } = await prepareJob(input);
+      const watch = { ...job, say, heard: createLineForwarder(say), tailLines: FULL_LOG_LINES };
       if (running === undefined) {
-        // What a command has left that ended before its Job; no Job replaces volumes while another is started.
-        for (const name of Object.values(NAMES)) await revoke(name);
-        await grant(job.name, rulesOf(order));
+        // Removes permissions left by a command that exited before its Job. This is safe because no Job is replacing
+        // volumes at this point.
+        for (const name of Object.values(JOB_NAMES)) await revoke(name);
+        await grant(job.name, volumeReplacementRbacRules(input));
       }
-      const ended = await (running === undefined
-        ? runOnce(access, { ...watch, remove: order.action === "check" })
-        : watchRun(access, { ...watch, job: running }));
+      const result = await (running === undefined
+        ? runOneOffJob(access, { ...watch, remove: input.action === "check" })
+        : waitForJobResult(access, { ...watch, job: running }));
       await revoke(job.name);
-      watch.heard(ended.log);
-      return reportOf(ended) as VolumesReport;
+      watch.heard(result.log);
+      return parseJobReport(result) as VolumeReplacementReport;
     },
     async hasClass(name) {
-      const read = kubeconfig.makeApiClient(StorageV1Api).readStorageClass({ name }).catch(ignoring(404));
-      return (await read.then((found) => found !== undefined, ignoring(403))) ?? true;
+      const read = kubeconfig.makeApiClient(StorageV1Api).readStorageClass({ name }).catch(ignoreStatus(404));
+      return (await read.then((found) => found !== undefined, ignoreStatus(403))) ?? true;
     },
     async orphanPods() {
-      await apps.deleteNamespacedStatefulSet({ ...set, propagationPolicy: "Orphan" }).catch(ignoring(404));
-      // It stays until its pods no longer name it as their owner, and an `up` would take it for the new one.
-      const limit = Date.now() + GONE_MS;
+      await apps.deleteNamespacedStatefulSet({ ...set, propagationPolicy: "Orphan" }).catch(ignoreStatus(404));
+      // The StatefulSet remains until its pods drop their owner references, and a deployment would mistake it for the
+      // new StatefulSet.
+      const limit = Date.now() + DELETION_TIMEOUT_MS;
       while ((await readSet()) !== undefined) {
         if (Date.now() > limit) throw new Error(`StatefulSet ${set.name} is still there a minute after its deletion.`);
         await sleep(250);
@@ -134,12 +152,15 @@ export function volumesCluster(access: ClusterAccess, settings: Settings, say: (
   };
 }
 
-/** Passes each line of a growing log on once, but for the report and what the kubelet says before the pod has begun. */
-function newLines(say: (line: string) => void): (log: string) => void {
-  let said = 0;
+/**
+ * Forwards each new line of a growing log once. It skips the JSON report and the kubelet's messages from before the pod
+ * started.
+ */
+function createLineForwarder(say: (line: string) => void): (log: string) => void {
+  let printedLines = 0;
   return (log) => {
     const lines = log.split("\n").filter((line) => /^(?:waiting:|- claim) /.test(line));
-    for (const line of lines.slice(said)) say(line);
-    said = Math.max(said, lines.length);
+    for (const line of lines.slice(printedLines)) say(line);
+    printedLines = Math.max(printedLines, lines.length);
   };
 }

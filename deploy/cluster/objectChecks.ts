@@ -1,34 +1,49 @@
-/** The checks of `deploy verify` that ask the API server. They run in the command, because the verification's pod has no token. */
+/**
+ * The checks of `deploy verify` that query the API server. They run in the CLI, because the verification pod has no
+ * ServiceAccount token.
+ */
 import type { CoreV1Api } from "@kubernetes/client-node";
-import { type Claim, nextStep } from "../../components/rollout/volumes/claims.ts";
-import type { HealthExpectations } from "../../components/verify/health.ts";
-import type { CheckResult } from "../../components/verify/results.ts";
-import { count } from "../../kafka/values/words.ts";
-import { ignoring, problemOf } from "../../stacks/apiServer/retry.ts";
+import { nextClaimExpansionStep, type VolumeClaim } from "../../components/rollout/job/volumes/claims.ts";
+import type { HealthCheckExpectations } from "../../components/verify/health.ts";
+import type { VerifyCheckResult } from "../../components/verify/job/results.ts";
+import { pluralize } from "../../kafka/values/messageText.ts";
+import { describeApiError, ignoreStatus } from "../../stacks/apiServer/retry.ts";
 
-type Outcome = Pick<CheckResult, "state" | "detail">;
+type Outcome = Pick<VerifyCheckResult, "state" | "detail">;
 
-export function checkObjects(core: CoreV1Api, namespace: string, expected: HealthExpectations): Promise<CheckResult[]> {
+export function checkKubernetesObjects(
+  core: CoreV1Api,
+  namespace: string,
+  expected: HealthCheckExpectations,
+): Promise<VerifyCheckResult[]> {
   return Promise.all([
-    timed("broker services", "Services of the brokers exist", () => servicesExist(core, namespace, expected)),
-    timed("data claims", "data claims have their size", () => claimsHaveTheirSize(core, namespace, expected)),
+    runTimedCheck("broker services", "Services of the brokers exist", () =>
+      checkServicesExist(core, namespace, expected),
+    ),
+    runTimedCheck("data claims", "data claims have their size", () => checkClaimSizes(core, namespace, expected)),
   ]);
 }
 
-async function timed(id: string, title: string, check: () => Promise<Outcome>): Promise<CheckResult> {
+async function runTimedCheck(id: string, title: string, check: () => Promise<Outcome>): Promise<VerifyCheckResult> {
   const start = Date.now();
-  const outcome = await check().catch((error: unknown): Outcome => ({ state: "FAIL", detail: problemOf(error) }));
+  const outcome = await check().catch(
+    (error: unknown): Outcome => ({ state: "FAIL", detail: describeApiError(error) }),
+  );
   return { id, title, ...outcome, milliseconds: Date.now() - start };
 }
 
 /** An account that may run the verification's pod but not list these objects can still verify everything else. */
-function forbidden(resource: string): Outcome {
+function skipForbidden(resource: string): Outcome {
   return { state: "skip", detail: `this account may not list ${resource}` };
 }
 
-async function servicesExist(core: CoreV1Api, namespace: string, { services }: HealthExpectations): Promise<Outcome> {
-  const list = await core.listNamespacedService({ namespace }).catch(ignoring(403));
-  if (!list) return forbidden("services");
+async function checkServicesExist(
+  core: CoreV1Api,
+  namespace: string,
+  { services }: HealthCheckExpectations,
+): Promise<Outcome> {
+  const list = await core.listNamespacedService({ namespace }).catch(ignoreStatus(403));
+  if (!list) return skipForbidden("services");
   const existing = new Set(list.items.map(({ metadata }) => metadata?.name));
   const missing = services.filter((name) => !existing.has(name));
   if (missing.length === 0) return { state: "ok", detail: `${services.length}/${services.length}` };
@@ -38,22 +53,24 @@ async function servicesExist(core: CoreV1Api, namespace: string, { services }: H
   };
 }
 
-async function claimsHaveTheirSize(
+async function checkClaimSizes(
   core: CoreV1Api,
   namespace: string,
-  { dataClaims, dataSize }: HealthExpectations,
+  { dataClaims, dataSize }: HealthCheckExpectations,
 ): Promise<Outcome> {
-  const list = await core.listNamespacedPersistentVolumeClaim({ namespace }).catch(ignoring(403));
-  if (!list) return forbidden("persistentvolumeclaims");
-  const claims = new Map(list.items.map(({ metadata, spec, status }) => [metadata?.name, { spec, status } as Claim]));
+  const list = await core.listNamespacedPersistentVolumeClaim({ namespace }).catch(ignoreStatus(403));
+  if (!list) return skipForbidden("persistentvolumeclaims");
+  const claims = new Map(
+    list.items.map(({ metadata, spec, status }) => [metadata?.name, { spec, status } as VolumeClaim]),
+  );
   const patch = JSON.stringify({ spec: { resources: { requests: { storage: dataSize } } } });
   const problems = dataClaims.flatMap((name) => {
-    const step = nextStep({ name, size: dataSize }, claims.get(name));
+    const step = nextClaimExpansionStep({ name, size: dataSize }, claims.get(name));
     if (step.kind === "done") return [];
     if (step.kind === "wait") return [`${name}: ${step.why}`];
     const remedy = `kubectl -n ${namespace} patch pvc ${name} -p '${patch}'`;
     return [`${name}: found ${step.from}, expected ${dataSize} (kafka.storage.data). Expand it with: ${remedy}`];
   });
   if (problems.length > 0) return { state: "FAIL", detail: problems.join("; ") };
-  return { state: "ok", detail: `${count(dataClaims.length, "claim")} of at least ${dataSize}` };
+  return { state: "ok", detail: `${pluralize(dataClaims.length, "claim")} of at least ${dataSize}` };
 }

@@ -2,32 +2,35 @@
 import { PassThrough, type Readable, type Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ApiException, Exec, type KubeConfig, type V1Status } from "@kubernetes/client-node";
-import { retried } from "../../stacks/apiServer/retry.ts";
+import { retryApiRequest } from "../../stacks/apiServer/retry.ts";
 
-/** The exit status comes on a stream of its own, and may overtake the last output by this much. */
-const LAST_OUTPUT_MS = 2_000;
-/** Load balancers close a connection that is silent for a minute. */
+/** The exit status arrives on a separate stream, and can arrive this much earlier than the last output. */
+const OUTPUT_DRAIN_MS = 2_000;
+/** The interval between pings, because load balancers close connections that are idle for a minute. */
 const PING_MS = 20_000;
-/** The first protocol that can close standard input alone; Kubernetes has it from 1.30 on. */
-const CLOSES_STDIN = "v5.channel.k8s.io";
+/** The first protocol version that can close standard input separately. Kubernetes supports it since 1.30. */
+const STDIN_CLOSE_PROTOCOL = "v5.channel.k8s.io";
 
-export interface Executed {
+export interface ExecResult {
   readonly code: number;
-  /** Standard output and standard error as they came. */
+  /** Standard output and standard error, interleaved in order of arrival. */
   readonly output: string;
 }
 
-export interface Container {
+export interface ContainerRef {
   readonly namespace: string;
   readonly pod: string;
   readonly container: string;
 }
 
-/** Milliseconds for which a connection is tried again: an API server that is busy, or ends, has begun no command. */
-const CONNECTING_MS = 3_000;
+/**
+ * How long to retry the connection. Retrying is safe, because a busy or stopping API server has not started the
+ * command.
+ */
+const CONNECT_RETRY_MS = 3_000;
 
-/** What the client throws where no connection comes about is an event of its socket. */
-function refusal(event: unknown): Error {
+/** Converts a connection failure to an Error, because the client throws a socket event instead. */
+function toConnectionError(event: unknown): Error {
   const { error = event } = event as { readonly error?: unknown };
   const cause = error instanceof Error ? error : new Error(String(error));
   const [, status] = /^Unexpected server response: (\d+)$/.exec(cause.message) ?? [];
@@ -37,15 +40,15 @@ function refusal(event: unknown): Error {
     : new ApiException(Number(status), "no command was begun", body, {});
 }
 
-export interface Streams {
+export interface ExecStreams {
   readonly stdin?: Readable | undefined;
   readonly stdout: (chunk: Buffer) => void;
   readonly stderr: (chunk: Buffer) => void;
-  /** Closes the connection. That doesn't end the command. */
+  /** Closes the connection, but does not stop the command. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What is used of the client's WebSocket, whose package brings no types. */
+/** The members of the client's WebSocket that this file uses, because its package has no type declarations. */
 interface Socket extends EventTarget {
   readonly protocol: string;
   ping(): void;
@@ -53,14 +56,15 @@ interface Socket extends EventTarget {
 }
 
 /**
- * @returns the command's exit code; -1 where it could not be started, with the reason on `stderr`
- * @throws Error where the connection ends before the command does
+ * Runs a command in a container and streams its input and output.
+ * @returns the command's exit code, or -1 if it could not be started, in which case the reason is written to `stderr`
+ * @throws Error if the connection closes before the command exits
  */
-export async function execStreaming(
+export async function streamPodExec(
   kubeconfig: KubeConfig,
-  { namespace, pod, container }: Container,
+  { namespace, pod, container }: ContainerRef,
   command: readonly string[],
-  { stdin, stdout, stderr, signal }: Streams,
+  { stdin, stdout, stderr, signal }: ExecStreams,
 ): Promise<number> {
   let exited: (code: number) => void = () => undefined;
   const exit = new Promise<number>((resolve) => {
@@ -71,15 +75,15 @@ export async function execStreaming(
     if (status !== "Success" && code === undefined) stderr(Buffer.from(`${message}\n`));
     exited(status === "Success" ? 0 : Number(code ?? -1));
   };
-  // The client ends its streams with the exit status, and a real one would drop the output that comes after it.
-  const sink = (write: Streams["stdout"]) => ({ write, end: () => undefined }) as unknown as Writable;
+  // The client ends its streams when the exit status arrives, so a real Writable would drop any later output.
+  const sink = (write: ExecStreams["stdout"]) => ({ write, end: () => undefined }) as unknown as Writable;
   const input = new PassThrough();
   const streams = [sink(stdout), sink(stderr), stdin ? input : null, false] as const;
   const connect = () =>
     new Exec(kubeconfig).exec(namespace, pod, container, [...command], ...streams, onStatus).catch((event: unknown) => {
-      throw refusal(event);
+      throw toConnectionError(event);
     });
-  const socket = (await retried(connect, { retryMs: CONNECTING_MS })) as unknown as Socket;
+  const socket = (await retryApiRequest(connect, { retryMs: CONNECT_RETRY_MS })) as unknown as Socket;
   const closed = new Promise<void>((resolve) => {
     for (const [target, event] of [
       [socket, "close"],
@@ -90,8 +94,8 @@ export async function execStreaming(
       });
     if (signal?.aborted) resolve();
   });
-  // With an older protocol the client closes the whole connection at the end of the input: not for an empty one.
-  stdin?.pipe(input, { end: socket.protocol === CLOSES_STDIN });
+  // With an older protocol, ending the input closes the whole connection, so an empty input is never ended.
+  stdin?.pipe(input, { end: socket.protocol === STDIN_CLOSE_PROTOCOL });
   stdin?.once("data", () => stdin.once("end", () => input.end()));
   const pings = setInterval(() => {
     socket.ping();
@@ -99,7 +103,7 @@ export async function execStreaming(
   try {
     const code = await Promise.race([exit, closed]);
     if (code === undefined) throw new Error(`The connection to pod ${pod} ended before the command did.`);
-    await Promise.race([closed, sleep(LAST_OUTPUT_MS, undefined, { ref: false })]);
+    await Promise.race([closed, sleep(OUTPUT_DRAIN_MS, undefined, { ref: false })]);
     return code;
   } finally {
     clearInterval(pings);
@@ -108,18 +112,21 @@ export async function execStreaming(
   }
 }
 
-/** @throws Error where the command runs longer than that many seconds */
-export async function execIn(
+/**
+ * Runs a command in a container and returns its exit code and output.
+ * @throws Error if the command runs longer than `seconds`
+ */
+export async function execInContainer(
   kubeconfig: KubeConfig,
-  container: Container,
+  container: ContainerRef,
   command: readonly string[],
   seconds: number,
-): Promise<Executed> {
+): Promise<ExecResult> {
   const chunks: Buffer[] = [];
-  const keep = (chunk: Buffer) => chunks.push(chunk);
+  const collect = (chunk: Buffer) => chunks.push(chunk);
   const signal = AbortSignal.timeout(seconds * 1000);
   try {
-    const code = await execStreaming(kubeconfig, container, command, { stdout: keep, stderr: keep, signal });
+    const code = await streamPodExec(kubeconfig, container, command, { stdout: collect, stderr: collect, signal });
     return { code, output: Buffer.concat(chunks).toString() };
   } catch (error) {
     if (!signal.aborted) throw error;

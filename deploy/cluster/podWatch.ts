@@ -1,64 +1,69 @@
-/** While an operation waits for objects in the cluster: looks at their pods, tells what cannot pass by itself, and whom it waits for. */
+/**
+ * Polls pods while an operation waits for Kubernetes objects. It reports problems that need intervention, and which
+ * pods are not ready.
+ */
 
 import type { DeployEvent, Message } from "../engine/results.ts";
-import type { PodLook } from "./podLook.ts";
+import type { PodDiagnosis } from "./podDiagnosis.ts";
 
-/** Milliseconds between two looks. What takes less is never looked at. */
-const PERIOD = 15_000;
+/** Steps that finish within one interval are never checked. */
+const POLL_INTERVAL_MS = 15_000;
 
-export interface PodWatch {
+export interface StuckPodWatcher {
   readonly onEvent: (event: DeployEvent) => void;
-  /** Pods that the last look found stuck, a line each. */
-  readonly found: () => readonly string[];
+  /** Returns one line for each pod that was stuck at the last poll. */
+  readonly stuckPods: () => readonly string[];
   readonly stop: () => void;
 }
 
 /**
- * @param look looks at the pods in these namespaces
- * @param tell receives one warning for each stuck pod. A failed pull or an OOMKilled container is reported at once, and other problems
- * at the second check, because an autoscaler needs time to add a node. It also receives the progress of topics and the pods that are
- * not ready whenever these change, because the provider's last message may be out of date.
+ * Starts watching the pods of slow steps.
+ * @param diagnose checks the pods in the given namespaces
+ * @param report receives one warning for each stuck pod. A failed pull or an OOMKilled container is reported at once,
+ * and other problems at the second check, because an autoscaler needs time to add a node. It also receives the progress
+ * of topics and the pods that are not ready whenever these change, because the provider's last message may be out of
+ * date.
  */
-export function podWatch(
-  look: (namespaces: readonly string[]) => Promise<PodLook>,
-  tell: (message: Message) => void,
-  period = PERIOD,
-): PodWatch {
-  const underWay = new Map<string, { readonly namespace: string; readonly since: number }>();
-  const told = new Set<string>();
-  let last: readonly string[] = [];
-  let awaited = "";
+export function watchForStuckPods(
+  diagnose: (namespaces: readonly string[]) => Promise<PodDiagnosis>,
+  report: (message: Message) => void,
+  period = POLL_INTERVAL_MS,
+): StuckPodWatcher {
+  const runningSteps = new Map<string, { readonly namespace: string; readonly since: number }>();
+  const reported = new Set<string>();
+  let lastStuck: readonly string[] = [];
+  let lastStatusText = "";
   let isStopped = false;
-  const lookAgain = async (): Promise<void> => {
-    const long = [...underWay].filter(([, { since }]) => Date.now() - since >= period);
-    const namespaces = [...new Set(long.map(([, { namespace }]) => namespace))];
-    // It helps the reader, so that a cluster that does not tell is no failure.
-    const found = namespaces.length > 0 ? await look(namespaces).catch(() => undefined) : undefined;
+  const poll = async (): Promise<void> => {
+    const slowSteps = [...runningSteps].filter(([, { since }]) => Date.now() - since >= period);
+    const namespaces = [...new Set(slowSteps.map(([, { namespace }]) => namespace))];
+    // The diagnosis is only informational, so a failed query must not fail the operation.
+    const found = namespaces.length > 0 ? await diagnose(namespaces).catch(() => undefined) : undefined;
     if (isStopped) return;
-    const { stuck, urgent = [], unready, progress }: PodLook = found ?? { stuck: [], unready: [] };
+    const { stuck, urgent = [], unready, progress }: PodDiagnosis = found ?? { stuck: [], unready: [] };
     for (const text of stuck) {
-      if (!(last.includes(text) || urgent.includes(text)) || told.has(text)) continue;
-      told.add(text);
-      tell({ severity: "warning", text });
+      if (!(lastStuck.includes(text) || urgent.includes(text)) || reported.has(text)) continue;
+      reported.add(text);
+      report({ severity: "warning", text });
     }
-    last = stuck;
-    const [urn] = long[0] ?? [];
+    lastStuck = stuck;
+    const [urn] = slowSteps[0] ?? [];
     const pods = unready.length > 0 ? [`not ready: ${unready.join(", ")}`] : [];
     const text = [progress ?? [], pods].flat().join("; ");
-    if (found && urn !== undefined && text !== awaited) {
-      awaited = text;
-      tell({ severity: "info", text: text || "all pods are ready", urn });
+    if (found && urn !== undefined && text !== lastStatusText) {
+      lastStatusText = text;
+      report({ severity: "info", text: text || "all pods are ready", urn });
     }
-    timer = setTimeout(() => void lookAgain(), period);
+    timer = setTimeout(() => void poll(), period);
   };
-  let timer = setTimeout(() => void lookAgain(), period);
+  let timer = setTimeout(() => void poll(), period);
   return {
     onEvent: (event) => {
       if (event.kind === "started" && event.step.namespace !== undefined)
-        underWay.set(event.step.urn, { namespace: event.step.namespace, since: Date.now() });
-      if (event.kind === "done") underWay.delete(event.step.urn);
+        runningSteps.set(event.step.urn, { namespace: event.step.namespace, since: Date.now() });
+      if (event.kind === "done") runningSteps.delete(event.step.urn);
     },
-    found: () => last,
+    stuckPods: () => lastStuck,
     stop: () => {
       isStopped = true;
       clearTimeout(timer);

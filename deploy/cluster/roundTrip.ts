@@ -1,38 +1,40 @@
-/** Proof that Kafka works, each time anew: the cluster checked, records written to a topic and read back by a pod in it. */
+/**
+ * Proves that Kafka works by running a new pod that checks the cluster, writes records to a topic and reads them back.
+ */
 import type { V1PodSpec } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
-import { platformSecrets } from "../../kafka/access/secrets.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { type AppliedSettings, settingsOf } from "../../stacks/lastUp/appliedSettings.ts";
-import { readApplied } from "../../stacks/lastUp/read.ts";
+import { platformSecretNames } from "../../kafka/access/secrets.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { type AppliedSettings, toAppliedSettings } from "../../stacks/state/appliedSettings.ts";
+import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import type { Outputs } from "../engine/results.ts";
-import { agentPodOf, runOnce } from "./cluster.ts";
+import { readJobPodSpec, runOneOffJob } from "./cluster.ts";
 
-/** Where a pod like that of the verification can run. */
-export interface Place {
+/** The names that are needed to run a copy of the verification Job's pod. */
+export interface VerifyJobLocation {
   readonly namespace: string;
-  /** Name of the broker StatefulSet: its pods are `<name>-0` … */
+  /** The name of the brokers' StatefulSet. Its pods are `<name>-0`, `<name>-1` and so on. */
   readonly brokerSet: string;
-  /** Name of the verification Job before its hash. */
+  /** The name of the verification Job, without its hash suffix. */
   readonly verifyJob: string;
 }
 
-/** Where a platform is, as its stack's outputs say. */
-export interface Platform extends Place {
-  /** Every broker, `host:port` separated by commas. */
+/** The addresses and settings of a platform, taken from its stack's outputs. */
+export interface DeployedPlatform extends VerifyJobLocation {
+  /** A comma-separated list of `host:port` for all brokers. */
   readonly brokers: string;
-  /** The one client Service, `host:port`. */
+  /** The `host:port` of the client Service. */
   readonly bootstrap: string;
-  /** Whether there is a web UI. */
+  /** Whether the web UI is deployed. */
   readonly ui: boolean;
-  /** Path that the web UI is below; default none. */
+  /** The base path of the web UI. Defaults to the root. */
   readonly uiPath?: string;
-  /** The settings that it was brought up with. */
+  /** The settings that the platform was deployed with. */
   readonly settings: AppliedSettings;
 }
 
-/** What of it a stack's settings say, before there are outputs. */
-export const placeOf = ({ namespace, names }: Settings): Place => ({
+/** Derives the location from the stack's settings, for use before the stack has outputs. */
+export const verifyJobLocation = ({ namespace, names }: Settings): VerifyJobLocation => ({
   namespace: namespace.name,
   brokerSet: names.brokers,
   verifyJob: names.verifyJob,
@@ -41,14 +43,14 @@ export const placeOf = ({ namespace, names }: Settings): Place => ({
 /**
  * @throws Error when an output is missing
  */
-export function platformOf(outputs: Outputs): Platform {
+export function parsePlatformOutputs(outputs: Outputs): DeployedPlatform {
   const text = (key: string, value: unknown): string => {
     if (typeof value !== "string") throw new Error(`The stack has no output "${key}": bring it up first (npm start).`);
     return value;
   };
-  const applied = readApplied(outputs["appliedShape"]);
+  const applied = parseAppliedOutput(outputs["appliedShape"]);
   if (applied === undefined) throw new Error(`The stack has no output "appliedShape": bring it up first (npm start).`);
-  const settings = settingsOf(applied);
+  const settings = toAppliedSettings(applied);
   const { names } = settings;
   return {
     namespace: text("namespace", outputs["namespace"]),
@@ -63,33 +65,34 @@ export function platformOf(outputs: Outputs): Platform {
 }
 
 /**
- * Has the verification's pod write to a topic too. Its own login may write to no other than its own; whoever starts pods here may use
- * any Secret of the namespace, so the pod gets the admin's.
+ * Changes the verification pod so that it also writes records to a topic. The pod gets the admin's credentials, because
+ * the verification user can write only to its own topic. This grants nothing new, because anyone who can create pods
+ * here can mount any Secret in the namespace.
  */
-export function addRecords(pod: V1PodSpec, brokerSet: string, topic: string, records: number): void {
-  const { admin, verify } = platformSecrets(brokerSet);
+export function addRoundTripToPod(pod: V1PodSpec, brokerSet: string, topic: string, records: number): void {
+  const { admin, verify } = platformSecretNames(brokerSet);
   for (const { secret } of pod.volumes ?? []) if (secret?.secretName === verify) secret.secretName = admin;
   for (const container of pod.containers) {
-    // The last of a repeated option counts.
+    // If an option is repeated, the last value wins.
     container.command = [...(container.command ?? []), "--round-trip", topic, "--records", String(records)];
   }
 }
 
 /**
- * Checks the cluster, writes records and reads them back, in a pod like that of the stack's verification Job.
+ * Checks the cluster, writes records and reads them back, in a copy of the verification Job's pod.
  *
- * @returns what the pod said, a line a check
- * @throws Error with the pod's words when a check fails
+ * @returns the pod's log, with one line per check
+ * @throws Error with the pod's log if a check fails
  */
-export async function roundTrip(
-  access: ClusterAccess,
-  { namespace, verifyJob, brokerSet }: Place,
+export async function runRoundTripCheck(
+  access: KubeconfigSource,
+  { namespace, verifyJob, brokerSet }: VerifyJobLocation,
   topic: string,
   records: number,
 ): Promise<string> {
-  const pod = await agentPodOf(access, namespace, verifyJob);
-  addRecords(pod, brokerSet, topic, records);
-  const run = await runOnce(access, { namespace, name: "kafka-round-trip", pod, seconds: 120 });
+  const pod = await readJobPodSpec(access, namespace, verifyJob);
+  addRoundTripToPod(pod, brokerSet, topic, records);
+  const run = await runOneOffJob(access, { namespace, name: "kafka-round-trip", pod, seconds: 120 });
   if (!run.succeeded) throw new Error(`Writing to ${topic} and reading back failed. The pod's log:\n${run.log}`);
   return run.log;
 }

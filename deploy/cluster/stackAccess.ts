@@ -1,13 +1,16 @@
-/** How the cluster of a stack is reached without its engine: as its stack file says, else as kubectl does. */
-import { type ClusterAccess, clusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
+/**
+ * Resolves how to reach a stack's cluster without the Pulumi engine. It uses the stack file, and falls back to
+ * kubectl's defaults.
+ */
+import { type KubeconfigSource, resolveKubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import type { LoadedSettings } from "../../stacks/settings/load.ts";
-import { type EngineOptions, settingsFile } from "../engine/engine.ts";
-import { stackSettings } from "../stackSettings.ts";
+import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
+import { loadStackSettings } from "../stackSettings.ts";
 
-export function stackAccess(
+export function resolveStackAccess(
   stack: string,
   { workDir, configFile, env }: EngineOptions,
-): Pick<LoadedSettings, "settings" | "warnings"> & { readonly access: ClusterAccess } {
-  const { settings, warnings } = stackSettings(stack, { dir: workDir, file: settingsFile(stack, configFile) });
-  return { settings, warnings, access: clusterAccess(settings.kubernetes, { ...process.env, ...env }) };
+): Pick<LoadedSettings, "settings" | "warnings"> & { readonly access: KubeconfigSource } {
+  const { settings, warnings } = loadStackSettings(stack, { dir: workDir, file: requireStackFile(stack, configFile) });
+  return { settings, warnings, access: resolveKubeconfigSource(settings.kubernetes, { ...process.env, ...env }) };
 }

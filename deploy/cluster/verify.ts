@@ -1,71 +1,83 @@
-/** Whether a running platform is healthy: its verification, run again as the last `up` left it. No engine takes part. */
+/**
+ * Checks the health of a running platform by rerunning the verification from its last deployment. It does not need the
+ * Pulumi engine.
+ */
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { formatProblem } from "../../components/shared/settings/problem.ts";
-import { HEALTH_FLAG, type HealthExpectations } from "../../components/verify/health.ts";
-import type { VerifyOrder } from "../../components/verify/job.ts";
-import { withResults } from "../../components/verify/results.ts";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import { problemOf } from "../../stacks/apiServer/retry.ts";
+import { type HealthCheckExpectations, VERIFY_HEALTH_FLAG } from "../../components/verify/health.ts";
+import type { VerifyInput } from "../../components/verify/job/index.ts";
+import { addResultsToVerifyLog } from "../../components/verify/job/results.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import { describeApiError } from "../../stacks/apiServer/retry.ts";
 import type { EngineOptions } from "../engine/engine.ts";
-import { agentPodOf, runOnce } from "./cluster.ts";
-import { checkObjects } from "./objectChecks.ts";
-import { lookAtPods } from "./podLook.ts";
-import { refusedRoutes } from "./refusedRoutes.ts";
-import { stackAccess } from "./stackAccess.ts";
-import { failingParts, waitingParts } from "./waitingParts.ts";
+import { filterWaitingWarnings, findFailingComponents } from "./blockedComponents.ts";
+import { readJobPodSpec, runOneOffJob } from "./cluster.ts";
+import { checkKubernetesObjects } from "./objectChecks.ts";
+import { diagnosePods } from "./podDiagnosis.ts";
+import { describeRejectedRoutes } from "./rejectedRoutes.ts";
+import { resolveStackAccess } from "./stackAccess.ts";
 
 export interface Verification {
   readonly stack: string;
   readonly healthy: boolean;
-  /** A line a check, and their sum. */
+  /** One line per check, followed by a summary. */
   readonly lines: readonly string[];
-  /** Pods that cannot run before something is done, and what parts beside the brokers cannot do yet. */
+  /** Pods that need intervention before they can run, and optional components that do not work yet. */
   readonly warnings: readonly string[];
 }
 
-/** Longer than the Job gives its checks. */
-const SECONDS = 330;
-const WHOLE_LOG = 10_000;
-/** What is not there on a dead node does not come while the checks wait for it. */
-const SHORT = ["--timeout", "10s"];
-const EARLIER_RELEASE =
+/** This is longer than the timeout of the checks inside the Job. */
+const JOB_DEADLINE_SECONDS = 330;
+const FULL_LOG_LINES = 10_000;
+/** Used when pods are stuck, because a pod on a dead Kubernetes node will not come back while the checks wait. */
+const SHORT_TIMEOUT_ARGS = ["--timeout", "10s"];
+const EARLIER_RELEASE_WARNING =
   "Disks, throttling, internal topics, claims and the brokers' Services were not checked, because an earlier release deployed this stack. Run `up` to enable these checks.";
 
 /**
- * Runs every check of the verification once, in the cluster, by the login that the platform has for it. Adds the checks that a
- * deployment leaves out, see components/verify/health.ts.
+ * Runs every verification check once in the cluster, with the platform's verification credentials. It adds the checks
+ * that a deployment skips (see components/verify/health.ts).
  *
- * @throws Error where the stack has no verification: it is not up, or `verify.enabled` is false
+ * @throws Error if the stack has no verification Job, because it is not deployed or `verify.enabled` is false
  */
 export async function verify(stack: string, options: EngineOptions = {}): Promise<Verification> {
-  const { access, settings, warnings } = stackAccess(stack, options);
+  const { access, settings, warnings } = resolveStackAccess(stack, options);
   const { namespace, names } = settings;
-  const pod = await agentPodOf(access, namespace.name, names.verifyJob);
-  const expected = healthExpectationsOf(pod);
-  const look = await lookAtPods(access, [namespace.name]).then(
+  const pod = await readJobPodSpec(access, namespace.name, names.verifyJob);
+  const expected = readHealthExpectations(pod);
+  const diagnosis = await diagnosePods(access, [namespace.name]).then(
     ({ stuck }) => ({ stuck, warnings: stuck }),
-    // The look only helps the reader, so an account that may not list pods can still verify.
-    (error: unknown) => ({ stuck: [], warnings: [`Pods that cannot start were not looked for: ${problemOf(error)}`] }),
+    // The diagnosis is only informational, so an account that cannot list pods can still verify.
+    (error: unknown) => ({
+      stuck: [],
+      warnings: [`Pods that cannot start were not looked for: ${describeApiError(error)}`],
+    }),
   );
-  // The agent of an earlier release has no expectations in its order, and would reject the flag.
-  const flags = [...(expected ? [HEALTH_FLAG] : []), ...(look.stuck.length > 0 ? SHORT : [])];
-  for (const one of pod.containers) one.command = [...(one.command ?? []), ...flags];
-  const job = { namespace: namespace.name, name: "verify", pod, seconds: SECONDS, tailLines: WHOLE_LOG };
+  // The agent of an earlier release has no health expectations in its input, and would reject the flag.
+  const flags = [...(expected ? [VERIFY_HEALTH_FLAG] : []), ...(diagnosis.stuck.length > 0 ? SHORT_TIMEOUT_ARGS : [])];
+  for (const container of pod.containers) container.command = [...(container.command ?? []), ...flags];
+  const job = {
+    namespace: namespace.name,
+    name: "verify",
+    pod,
+    seconds: JOB_DEADLINE_SECONDS,
+    tailLines: FULL_LOG_LINES,
+  };
   const [{ succeeded, log }, failing, objects] = await Promise.all([
-    runOnce(access, job),
-    failingParts(stack, options),
-    expected ? checkObjects(apiServer(access).core, namespace.name, expected) : [],
+    runOneOffJob(access, job),
+    findFailingComponents(stack, options),
+    expected ? checkKubernetesObjects(createKubernetesClient(access).core, namespace.name, expected) : [],
   ]);
-  const waiting = waitingParts(warnings.map(formatProblem));
-  // The checks run inside the cluster, and don't pass the gateway.
-  const refused = settings.externalAccess.gateway ? await refusedRoutes(access, [namespace.name]) : [];
-  const lines = [...withResults(log.split("\n"), objects), ...refused.map((line) => `failed: ${line}`)];
-  const others = [...look.warnings, ...waiting, ...failing].filter((line) => !refused.includes(line));
-  const healthy = succeeded && refused.length === 0 && objects.every(({ state }) => state !== "FAIL");
-  return { stack, healthy, lines, warnings: expected ? others : [...others, EARLIER_RELEASE] };
+  const waiting = filterWaitingWarnings(warnings.map(formatProblem));
+  // Routes are checked separately, because the checks run inside the cluster and do not go through the gateway.
+  const routeProblems = settings.externalAccess.gateway ? await describeRejectedRoutes(access, [namespace.name]) : [];
+  const lines = [...addResultsToVerifyLog(log.split("\n"), objects), ...routeProblems.map((line) => `failed: ${line}`)];
+  const others = [...diagnosis.warnings, ...waiting, ...failing].filter((line) => !routeProblems.includes(line));
+  const healthy = succeeded && routeProblems.length === 0 && objects.every(({ state }) => state !== "FAIL");
+  return { stack, healthy, lines, warnings: expected ? others : [...others, EARLIER_RELEASE_WARNING] };
 }
 
-function healthExpectationsOf(pod: V1PodSpec): HealthExpectations | undefined {
-  const order = pod.containers[0]?.command?.find((argument) => argument.startsWith("{"));
-  return order === undefined ? undefined : (JSON.parse(order) as VerifyOrder).health;
+function readHealthExpectations(pod: V1PodSpec): HealthCheckExpectations | undefined {
+  const inputJson = pod.containers[0]?.command?.find((argument) => argument.startsWith("{"));
+  return inputJson === undefined ? undefined : (JSON.parse(inputJson) as VerifyInput).health;
 }

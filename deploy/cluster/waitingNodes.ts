@@ -1,24 +1,32 @@
-/** Says of nodes whose server is not started yet why, in the words of the script that prepares them: for Kubernetes their pods just run. */
+/**
+ * Explains why a Kafka or ZooKeeper server has not started, by quoting its startup script's log. Kubernetes shows such
+ * pods as running.
+ */
 import type { CoreV1Api, V1Pod } from "@kubernetes/client-node";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 
-/** Containers in which it runs: a Kafka node's own, and one before a ZooKeeper member's. */
-const PREPARING = ["kafka", "prepare"];
+/** The containers that run the startup script: Kafka's main container and ZooKeeper's init container. */
+const STARTUP_CONTAINERS = ["kafka", "prepare"];
 
-/** A line for each pod of the namespaces whose server waits for something that somebody has to do. */
-export async function waitingNodes(access: ClusterAccess, namespaces: readonly string[]): Promise<string[]> {
-  const { core } = apiServer(access);
+/** Returns one line for each pod whose server is waiting for an operator to act. */
+export async function describeWaitingServers(
+  access: KubeconfigSource,
+  namespaces: readonly string[],
+): Promise<string[]> {
+  const { core } = createKubernetesClient(access);
   const labelSelector = "app.kubernetes.io/part-of=kafka-platform";
   const lists = await Promise.all(namespaces.map((namespace) => core.listNamespacedPod({ namespace, labelSelector })));
-  const lines = lists.flatMap(({ items }) => items).map((pod) => whyWaiting(core, pod));
+  const lines = lists.flatMap(({ items }) => items).map((pod) => readWaitReason(core, pod));
   return (await Promise.all(lines)).flat();
 }
 
-async function whyWaiting(core: CoreV1Api, { metadata, status }: V1Pod): Promise<string[]> {
+async function readWaitReason(core: CoreV1Api, { metadata, status }: V1Pod): Promise<string[]> {
   const [name, namespace] = [metadata?.name ?? "", metadata?.namespace ?? ""];
   const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-  const preparing = containers.find((one) => PREPARING.includes(one.name) && one.state?.running && !one.started);
+  const preparing = containers.find(
+    (container) => STARTUP_CONTAINERS.includes(container.name) && container.state?.running && !container.started,
+  );
   if (!preparing) return [];
   const log = await core.readNamespacedPodLog({ name, namespace, container: preparing.name, tailLines: 1 });
   return /^waits /.test(log) ? [`Pod ${namespace}/${name} ${log.trimEnd()}`] : [];

@@ -1,46 +1,49 @@
-/** What the command lines here share. */
+/** Helpers that all CLI commands share. */
 import { type Command, CommanderError, InvalidArgumentError } from "commander";
-import { durationMs } from "../../kafka/values/units.ts";
+import { parseDurationMs } from "../../kafka/values/units.ts";
 
-/** For all but a command's result, so that standard output can go to a program. */
-export const say = (text: string): void => {
+/** Use this for everything except a command's result, so that standard output can be piped to another program. */
+export const printStderr = (text: string): void => {
   process.stderr.write(`${text}\n`);
 };
 
-/** Parser of an option that takes a whole number from 1. */
-export function count(text: string): number {
+/** Parses an option's value as a positive integer. */
+export function parsePositiveIntOption(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError("Expected a whole number from 1.");
   return Number(text);
 }
 
-/** Parser of an option that takes a duration; gives milliseconds. */
-export function duration(text: string): number {
-  const value = durationMs(text);
+/** Parses an option's value as a duration, and returns milliseconds. */
+export function parseDurationOption(text: string): number {
+  const value = parseDurationMs(text);
   if (value === undefined) throw new InvalidArgumentError('Expected a duration such as "60s".');
   return value;
 }
 
-/** Kubernetes' client says "fetch failed", or prints a whole response. It is loaded by then, and not for other failures. */
-async function failureText(error: unknown): Promise<string> {
+/**
+ * Rewords errors from the Kubernetes client, which says only "fetch failed" or dumps the whole response. The import is
+ * lazy so that other failures do not load the client.
+ */
+async function describeFailure(error: unknown): Promise<string> {
   if (!(error instanceof Error)) return String(error);
   if (!/^(?:fetch failed$|HTTP-Code: )/.test(error.message)) return error.message;
-  const { problemOf } = await import("../../stacks/apiServer/retry.ts");
-  return `A request to the cluster failed: ${problemOf(error)}. Check the kubeconfig, its context and your permissions.`;
+  const { describeApiError } = await import("../../stacks/apiServer/retry.ts");
+  return `A request to the cluster failed: ${describeApiError(error)}. Check the kubeconfig, its context and your permissions.`;
 }
 
-/** Runs a program that has `exitOverride()`. A failure is printed without its stack trace. */
-export async function runProgram(program: Command, codeOf: (error: unknown) => number = () => 1): Promise<void> {
+/** Runs a commander program that uses `exitOverride()`, and prints any failure without its stack trace. */
+export async function runCliProgram(program: Command, toExitCode: (error: unknown) => number = () => 1): Promise<void> {
   try {
     await program.parseAsync();
   } catch (error) {
-    // commander has printed its own errors, and ends its help by one.
-    if (!(error instanceof CommanderError)) say(await failureText(error));
-    process.exitCode = error instanceof CommanderError && error.exitCode === 0 ? 0 : codeOf(error);
+    // Commander has already printed its own errors, and it also throws after printing help.
+    if (!(error instanceof CommanderError)) printStderr(await describeFailure(error));
+    process.exitCode = error instanceof CommanderError && error.exitCode === 0 ? 0 : toExitCode(error);
   }
 }
 
-/** Rows as lines, each column as wide as its longest cell. */
-export function table(rows: readonly (readonly string[])[]): string[] {
+/** Formats rows as lines, padding each column to its longest cell. */
+export function alignTableRows(rows: readonly (readonly string[])[]): string[] {
   const width = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
   return rows.map((row) =>
     row

@@ -1,10 +1,13 @@
-/** `npm run deploy -- balance`: shows how uneven the brokers are and the smallest plan, asks, and moves replicas. Needs no engine. */
+/**
+ * Implements `npm run deploy -- balance`, which shows the brokers' imbalance and the smallest plan, asks for
+ * confirmation and moves replicas. It does not need the Pulumi engine.
+ */
 import { type Command, Option } from "commander";
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
-import { type BalanceTarget, followBalance, runBalance, stopBalance } from "../cluster/balance.ts";
-import { say } from "./arguments.ts";
-import { type ClusterFlags, stackCluster, withClusterFlags } from "./clusterFlags.ts";
-import { REFUSED } from "./exitCodes.ts";
+import { type BalanceTarget, followBalanceJob, runBalanceJob, stopBalanceJobs } from "../cluster/balance.ts";
+import { printStderr } from "./arguments.ts";
+import { addClusterFlags, type ClusterFlags, resolveStackCluster } from "./clusterFlags.ts";
+import { EXIT_REFUSED } from "./exitCodes.ts";
 
 interface Flags extends ClusterFlags {
   readonly dryRun?: true;
@@ -13,59 +16,66 @@ interface Flags extends ClusterFlags {
   readonly json?: true;
 }
 
-/** As for `up --expect-no-changes`. */
-const WOULD_MOVE = 4;
-const CODES: Readonly<Record<BalanceReport["outcome"], number>> = {
+/** `up --expect-no-changes` uses the same exit code. */
+const EXIT_WOULD_MOVE = 4;
+const EXIT_CODES: Readonly<Record<BalanceReport["outcome"], number>> = {
   even: 0,
   done: 0,
-  planned: WOULD_MOVE,
-  refused: REFUSED,
-  paused: REFUSED,
-  cancelled: REFUSED,
+  planned: EXIT_WOULD_MOVE,
+  refused: EXIT_REFUSED,
+  paused: EXIT_REFUSED,
+  cancelled: EXIT_REFUSED,
 };
-const CODES_HELP = `
+const EXIT_CODES_HELP = `
 Exit codes:
     0  done, or nothing to move
     1  any other failure
     2  wrong usage, or not confirmed
-    ${REFUSED}  refused or stopped early, as a broker is down or an \`up\` runs; the same command goes on later
-    ${WOULD_MOVE}  --dry-run: something would move`;
+    ${EXIT_REFUSED}  refused or stopped early, as a broker is down or an \`up\` runs; the same command goes on later
+    ${EXIT_WOULD_MOVE}  --dry-run: something would move`;
 
-/** @param confirm throws unless the answer is yes */
+/**
+ * Adds the `balance` subcommand.
+ * @param confirm throws unless the user answers yes
+ */
 export function addBalanceCommand(program: Command, confirm: (question: string, flags: Flags) => Promise<void>): void {
-  withClusterFlags(program.command("balance"))
+  addClusterFlags(program.command("balance"))
     .description("Even out disk usage and traffic of the brokers, copying as few bytes as possible.")
     .argument("<stack>", "name of the stack")
     .option("--dry-run", "show the plan and change nothing")
     .addOption(new Option("--pause", "begin no more moves; those that run are finished").conflicts("dryRun"))
     .option("--yes", "don't ask for confirmation")
     .option("--json", "print the result as JSON on standard output; progress goes to standard error")
-    .addHelpText("after", CODES_HELP)
+    .addHelpText("after", EXIT_CODES_HELP)
     .action(async (stack: string, flags: Flags) => {
       const print = (line: string) => process.stdout.write(`${line}\n`);
-      const target = { ...(await stackCluster(stack, flags)), say: flags.json ? say : print };
-      const report = await balanced(target, flags, () => confirm(`Balance stack "${stack}" like this?`, flags));
+      const target = { ...(await resolveStackCluster(stack, flags)), say: flags.json ? printStderr : print };
+      const report = await runBalanceFlow(target, flags, () => confirm(`Balance stack "${stack}" like this?`, flags));
       if (flags.json) print(JSON.stringify(report, null, 2));
-      process.exitCode = CODES[report.outcome];
+      process.exitCode = EXIT_CODES[report.outcome];
     });
 }
 
-async function balanced(target: BalanceTarget, flags: Flags, confirm: () => Promise<void>): Promise<BalanceReport> {
-  if (flags.dryRun) return runBalance(target, "plan");
+async function runBalanceFlow(
+  target: BalanceTarget,
+  flags: Flags,
+  confirm: () => Promise<void>,
+): Promise<BalanceReport> {
+  if (flags.dryRun) return runBalanceJob(target, "plan");
   if (flags.pause) {
-    const stopped = await stopBalance(target);
+    const stopped = await stopBalanceJobs(target);
     target.say(stopped.length > 0 ? `Stopped Job ${stopped.join(", ")}.` : "No Job is balancing.");
-    return runBalance(target, "finish");
+    return runBalanceJob(target, "finish");
   }
-  const running = await followBalance(target);
+  const running = await followBalanceJob(target);
   if (running) return running;
   if (!flags.yes) {
-    const planned = await runBalance(target, "plan");
+    const planned = await runBalanceJob(target, "plan");
     if (planned.outcome === "refused") return planned;
-    // A run that was killed after its last move had begun has left throttles behind.
-    if (planned.outcome === "even") return runBalance(target, "finish");
+    // A run that was killed after starting its last move leaves throttles behind, and `finish` removes them.
+    if (planned.outcome === "even") return runBalanceJob(target, "finish");
     await confirm();
   }
-  say("Ctrl-C leaves the balance running; --pause stops it.");
-  return runBalance(target, "move");
+  printStderr("Ctrl-C leaves the balance running; --pause stops it.");
+  return runBalanceJob(target, "move");
 }

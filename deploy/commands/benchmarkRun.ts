@@ -1,11 +1,11 @@
-/** What a benchmark of a stack runs: its settings, and the flags that say otherwise. */
+/** Plans and runs a benchmark, using the stack's settings and any flags that override them. */
 
 import type { Settings } from "../../components/settings.ts";
 import { containerResources } from "../../components/shared/pod.ts";
-import { humanBytes, quantityBytes } from "../../kafka/values/units.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { agentPodOf, type PodRun, runOnce } from "../cluster/cluster.ts";
-import { commandOf } from "../cluster/roleCommand.ts";
+import { formatBytes, parseQuantityBytes } from "../../kafka/values/units.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { replaceAgentCommand } from "../cluster/agentCommand.ts";
+import { type PodRunResult, readJobPodSpec, runOneOffJob } from "../cluster/cluster.ts";
 
 export interface BenchmarkFlags {
   readonly rate?: number;
@@ -18,43 +18,49 @@ export interface BenchmarkFlags {
   readonly like?: string;
 }
 
-/** Of each broker's volume: a benchmark is no reason for a disk to run full. */
-const SHARE_OF_DISK = 0.1;
-/** Where neither a target nor an expected load is stated. */
-const SOME_RATE = 100;
-/** What a run takes beside its writing: its pod, its topic and user, a warm start and the last answers. */
-const BESIDE_MS = 120_000;
+/** The share of each broker's volume that a benchmark may fill, so that it never fills a disk. */
+const MAX_DISK_SHARE = 0.1;
+/** The rate in records per second if the settings specify neither a target nor an expected load. */
+const DEFAULT_RATE = 100;
+/**
+ * The time a run needs in addition to writing: starting the pod, creating its topic and user, warming up and awaiting
+ * the last responses.
+ */
+const RUN_OVERHEAD_MS = 120_000;
 
-export interface BenchmarkRun {
+export interface BenchmarkJobPlan {
   readonly args: readonly string[];
-  /** Longest time that its pod may take, in seconds. */
+  /** The pod's deadline in seconds. */
   readonly seconds: number;
 }
 
-/** @throws Error that names the flag, and what would do */
-export function benchmarkRun(settings: Settings, flags: BenchmarkFlags): BenchmarkRun {
+/**
+ * Returns the benchmark's arguments and deadline.
+ * @throws Error that specifies the invalid flag and a valid value
+ */
+export function planBenchmarkJob(settings: Settings, flags: BenchmarkFlags): BenchmarkJobPlan {
   const { benchmark, kafka, clients } = settings;
   const { target } = benchmark;
-  const rate = flags.rate ?? target?.messagesPerSecond ?? kafka.load?.messagesPerSecond ?? SOME_RATE;
+  const rate = flags.rate ?? target?.messagesPerSecond ?? kafka.load?.messagesPerSecond ?? DEFAULT_RATE;
   const size = flags.size ?? benchmark.recordBytes;
   const like = flags.like ?? busiestTopic(settings);
   if (like === undefined)
     throw new Error("The stack declares no topic whose settings the benchmark could have: name one by --like <topic>.");
   const codec: string | undefined = benchmark.compression ?? clients.producer["compression.type"];
 
-  const room = (quantityBytes(kafka.storage.data) ?? 0) * SHARE_OF_DISK * kafka.replicas;
-  const most = Math.max(1, Math.floor(room / (size * kafka.replicationFactor)));
+  const usableBytes = (parseQuantityBytes(kafka.storage.data) ?? 0) * MAX_DISK_SHARE * kafka.replicas;
+  const maxRecords = Math.max(1, Math.floor(usableBytes / (size * kafka.replicationFactor)));
   const wanted = Math.max(1, Math.round((rate * (flags.duration ?? benchmark.duration)) / 1_000));
-  if (flags.records !== undefined && flags.records > most) {
+  if (flags.records !== undefined && flags.records > maxRecords) {
     throw new Error(
-      `--records ${flags.records}: expected at most ${most}, which take a tenth of each broker's ${kafka.storage.data} (${humanBytes(room / kafka.replicas)}).`,
+      `--records ${flags.records}: expected at most ${maxRecords}, which take a tenth of each broker's ${kafka.storage.data} (${formatBytes(usableBytes / kafka.replicas)}).`,
     );
   }
-  const records = flags.records ?? Math.min(wanted, most);
+  const records = flags.records ?? Math.min(wanted, maxRecords);
   const compression = flags.compression ?? codec ?? "none";
   const runs = compression.split(",").length;
-  const seconds = Math.ceil((runs * ((records / rate) * 1_000 + BESIDE_MS)) / 1_000);
-  const said = {
+  const seconds = Math.ceil((runs * ((records / rate) * 1_000 + RUN_OVERHEAD_MS)) / 1_000);
+  const options = {
     like,
     rate,
     records,
@@ -67,43 +73,47 @@ export function benchmarkRun(settings: Settings, flags: BenchmarkFlags): Benchma
     "volume-throughput": benchmark.volumeThroughput ?? undefined,
     timeout: `${seconds}s`,
   };
-  const args = Object.entries(said).flatMap(([name, value]) =>
+  const args = Object.entries(options).flatMap(([name, value]) =>
     value === undefined ? [] : [`--${name}`, String(value)],
   );
   return { args, seconds };
 }
 
-/** The declared topic with the most partitions. */
+/** Returns the declared topic with the most partitions. */
 const busiestTopic = ({ topics }: Settings): string | undefined =>
   topics.items.filter(({ state }) => state === "present").toSorted((a, b) => b.partitions - a.partitions)[0]?.name;
 
-/** What the benchmark changes of a pod. */
-interface PodOfAgent {
+/** The pod fields that the benchmark overrides. */
+interface AgentPodSpec {
   containers: { command?: string[]; resources?: object }[];
 }
 
-/** Has the pod of another Job of the agent run the benchmark. */
-export function toBenchmark(pod: PodOfAgent, { args }: BenchmarkRun, settings: Settings): void {
+/** Changes a pod spec from another agent Job so that it runs the benchmark. */
+export function configureBenchmarkPod(pod: AgentPodSpec, { args }: BenchmarkJobPlan, settings: Settings): void {
   const [container] = pod.containers;
   if (!container) throw new Error("The agent's pod has no container.");
-  container.command = commandOf(container.command ?? [], "benchmark", args);
+  container.command = replaceAgentCommand(container.command ?? [], "benchmark", args);
   container.resources = containerResources(settings.benchmark.resources, settings.namespace.limitRange?.max);
 }
 
-/** A whole log of it. */
-const LINES = 10_000;
+/** This is enough for a benchmark's whole log. */
+const FULL_LOG_LINES = 10_000;
 
-/** Runs the benchmark of a stack in its cluster, and takes the Job away again. */
-export async function runBenchmark(access: ClusterAccess, settings: Settings, run: BenchmarkRun): Promise<PodRun> {
+/** Runs a benchmark in the stack's cluster, and deletes the Job afterwards. */
+export async function runBenchmarkJob(
+  access: KubeconfigSource,
+  settings: Settings,
+  run: BenchmarkJobPlan,
+): Promise<PodRunResult> {
   const { namespace, names } = settings;
-  const pod = await agentPodOf(access, namespace.name, names.topicsJob);
-  toBenchmark(pod, run, settings);
-  return runOnce(access, {
+  const pod = await readJobPodSpec(access, namespace.name, names.topicsJob);
+  configureBenchmarkPod(pod, run, settings);
+  return runOneOffJob(access, {
     namespace: namespace.name,
     name: "kafka-benchmark",
     pod,
     seconds: run.seconds,
-    tailLines: LINES,
+    tailLines: FULL_LOG_LINES,
     remove: true,
   });
 }

@@ -1,12 +1,12 @@
-/** On which cluster and namespace a command acts that needs no engine, by the flags that say so. */
+/** The flags that select a cluster and namespace, for commands that do not need the Pulumi engine. */
 import { type Command, Option } from "commander";
 import type { Settings } from "../../components/settings.ts";
-import { ensureOwnCluster } from "../../local/index.ts";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import { type ClusterAccess, clusterAccess, loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
-import { podsOfApp } from "../cluster/cluster.ts";
-import { say } from "./arguments.ts";
-import { namedSettings } from "./settingsFlags.ts";
+import { ensureLocalCluster } from "../../local/index.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import { type KubeconfigSource, loadKubeconfig, resolveKubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { listPodsByApp } from "../cluster/cluster.ts";
+import { printStderr } from "./arguments.ts";
+import { loadSettingsByNameOrPath } from "./settingsFlags.ts";
 
 export interface ClusterFlags {
   readonly kubeconfig?: string;
@@ -19,17 +19,17 @@ export interface PlatformFlags extends ClusterFlags {
   readonly namespace: string;
 }
 
-/** A platform runs there already. */
-const NOTHING = { images: [], certManager: false };
+/** The local cluster needs nothing new, because a platform is already running on it. */
+const NO_REQUIREMENTS = { images: [], certManager: false };
 
-export const withClusterFlags = (command: Command): Command =>
+export const addClusterFlags = (command: Command): Command =>
   command
     .option("--kubeconfig <path>", "default: the stack file's, else $KUBECONFIG, else ~/.kube/config")
     .option("--context <name>", "context of that kubeconfig; default: the stack file's, else the current one")
     .addOption(new Option("--local", "the cluster of `npm start` on this machine").conflicts("kubeconfig"));
 
-export const withPlatformFlags = (command: Command): Command =>
-  withClusterFlags(
+export const addPlatformFlags = (command: Command): Command =>
+  addClusterFlags(
     command
       .option("--stack <name>", "the stack to act on: namespace and cluster come from Pulumi.<name>.yaml")
       .addOption(
@@ -39,33 +39,39 @@ export const withPlatformFlags = (command: Command): Command =>
       ),
   );
 
-/** A flag wins over the stack file, whose context belongs to its own kubeconfig. */
-async function accessOf(flags: ClusterFlags, stated?: Settings["kubernetes"]): Promise<ClusterAccess> {
-  if (flags.local) return { kubeconfig: (await ensureOwnCluster(say, NOTHING)).kubeconfig };
-  const { kubeconfig = null, context = null } = flags.kubeconfig === undefined ? { ...stated, ...flags } : flags;
-  return clusterAccess({ kubeconfig, context });
+/**
+ * Flags override the stack file. `--kubeconfig` also discards the stack file's context, because that belongs to a
+ * different kubeconfig.
+ */
+async function resolveAccess(flags: ClusterFlags, configured?: Settings["kubernetes"]): Promise<KubeconfigSource> {
+  if (flags.local) return { kubeconfig: (await ensureLocalCluster(printStderr, NO_REQUIREMENTS)).kubeconfig };
+  const { kubeconfig = null, context = null } = flags.kubeconfig === undefined ? { ...configured, ...flags } : flags;
+  return resolveKubeconfigSource({ kubeconfig, context });
 }
 
-/** A stack's settings, and the way to its cluster. */
-export async function stackCluster(
+/** Returns a stack's settings and the access to its cluster. */
+export async function resolveStackCluster(
   stack: string,
   flags: ClusterFlags,
-): Promise<{ readonly settings: Settings; readonly access: ClusterAccess }> {
-  const { settings } = namedSettings(stack);
-  // An ESC environment may have the stack's $KUBECONFIG: without it the command would act on another cluster.
+): Promise<{ readonly settings: Settings; readonly access: KubeconfigSource }> {
+  const { settings } = loadSettingsByNameOrPath(stack);
+  // An ESC environment may set the stack's $KUBECONFIG. Without it, the command would act on the wrong cluster.
   if (!flags.local && flags.kubeconfig === undefined)
     await (await import("../engine/esc.ts")).importEscVariables(stack);
-  const access = await accessOf(flags, settings.kubernetes);
-  if (flags.context === undefined) await refuseOtherEnvironment(stack, settings, access);
+  const access = await resolveAccess(flags, settings.kubernetes);
+  if (flags.context === undefined) await assertSameEnvironment(stack, settings, access);
   return { settings, access };
 }
 
-/** Stack files need not name a context, and those of dev and prod may name the same namespace. */
-async function refuseOtherEnvironment(stack: string, settings: Settings, access: ClusterAccess): Promise<void> {
-  const { core, kubeconfig } = apiServer(access);
+/**
+ * Guards against the wrong cluster, because stack files do not have to specify a context, and dev and prod may use the
+ * same namespace.
+ */
+async function assertSameEnvironment(stack: string, settings: Settings, access: KubeconfigSource): Promise<void> {
+  const { core, kubeconfig } = createKubernetesClient(access);
   const namespace = settings.namespace.name;
   const expected = settings.environment;
-  const pods = await podsOfApp(core, namespace, "kafka");
+  const pods = await listPodsByApp(core, namespace, "kafka");
   const found = pods.flatMap(({ metadata }) => metadata?.labels?.["kafka-platform/environment"] ?? []);
   if (found.length === 0 || found.includes(expected)) return;
   throw new Error(
@@ -74,20 +80,24 @@ async function refuseOtherEnvironment(stack: string, settings: Settings, access:
   );
 }
 
-/** Says where a command acts before it does: the current context may be another one than its user thinks. */
-export function announce(access: ClusterAccess, namespace: string, pod?: string): void {
-  say(`Context ${loadKubeconfig(access).getCurrentContext()}, namespace ${namespace}${pod ? `, pod ${pod}` : ""}.`);
+/**
+ * Prints the target before a command acts, because the current context may not be the context that the user expects.
+ */
+export function printClusterTarget(access: KubeconfigSource, namespace: string, pod?: string): void {
+  printStderr(
+    `Context ${loadKubeconfig(access).getCurrentContext()}, namespace ${namespace}${pod ? `, pod ${pod}` : ""}.`,
+  );
 }
 
-export interface Platform {
-  readonly access: ClusterAccess;
+export interface NamespaceTarget {
+  readonly access: KubeconfigSource;
   readonly namespace: string;
 }
 
-export async function announcedPlatform(flags: PlatformFlags): Promise<Platform> {
-  const ofStack = flags.stack === undefined ? undefined : await stackCluster(flags.stack, flags);
-  const access = ofStack?.access ?? (await accessOf(flags));
-  const namespace = ofStack?.settings.namespace.name ?? flags.namespace;
-  announce(access, namespace);
+export async function resolveAndPrintTarget(flags: PlatformFlags): Promise<NamespaceTarget> {
+  const stackTarget = flags.stack === undefined ? undefined : await resolveStackCluster(flags.stack, flags);
+  const access = stackTarget?.access ?? (await resolveAccess(flags));
+  const namespace = stackTarget?.settings.namespace.name ?? flags.namespace;
+  printClusterTarget(access, namespace);
   return { access, namespace };
 }

@@ -1,8 +1,8 @@
-/** The questions that a command asks before it changes something. `--yes` answers all of them. */
+/** The confirmation prompts that commands show before they change anything. `--yes` answers all of them. */
 import { basename } from "node:path";
 import { createInterface } from "node:readline/promises";
 
-export class Unconfirmed extends Error {}
+export class NotConfirmedError extends Error {}
 
 interface Flags {
   readonly yes?: true;
@@ -10,22 +10,22 @@ interface Flags {
 
 async function ask(question: string, isAccepted: (answer: string) => boolean, { yes }: Flags): Promise<void> {
   if (yes) return;
-  if (!process.stdin.isTTY) throw new Unconfirmed("Not a terminal: confirm with --yes.");
+  if (!process.stdin.isTTY) throw new NotConfirmedError("Not a terminal: confirm with --yes.");
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const answer = await terminal.question(question);
   terminal.close();
-  if (!isAccepted(answer.trim())) throw new Unconfirmed("Nothing was done.");
+  if (!isAccepted(answer.trim())) throw new NotConfirmedError("Nothing was done.");
 }
 
-export const confirm = (question: string, flags: Flags): Promise<void> =>
+export const requireConfirmation = (question: string, flags: Flags): Promise<void> =>
   ask(`${question} [y/N] `, (answer) => /^y(es)?$/i.test(answer), flags);
 
 /**
- * Asks for the stack's name, because people type "y" out of habit.
- * @param stack its name, or `organization/project/name`
- * @param warning what will be deleted
+ * Asks the user to type the stack's name, because people type "y" out of habit.
+ * @param stack the stack's name, or `organization/project/name`
+ * @param warning describes what will be deleted
  */
-export function confirmByName(stack: string, warning: string, flags: Flags): Promise<void> {
+export function confirmByTypingStackName(stack: string, warning: string, flags: Flags): Promise<void> {
   const name = basename(stack);
   const question = `${warning}\nType the name of the stack, ${name}, to continue: `;
   return ask(question, (answer) => answer === name || answer === stack, flags);

@@ -1,17 +1,20 @@
 #!/usr/bin/env node
-/** `npm run deploy`: the deploy library on the command line. It asks, shows and exits; the library does the work. */
+/**
+ * Implements `npm run deploy`, the CLI for the deploy library. It handles prompts, output and exit codes, and the
+ * library does the work.
+ */
 import "../engine/lightSdk.ts";
 import { resolve } from "node:path";
 import { Command, Option } from "commander";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { connections, connectionsText } from "../cluster/connections.ts";
+import { filterWaitingWarnings, findFailingComponents, formatComponentProblems } from "../cluster/blockedComponents.ts";
+import { connections, formatConnections } from "../cluster/connections.ts";
 import { verify } from "../cluster/verify.ts";
-import { failingParts, waitingParts, waitingText } from "../cluster/waitingParts.ts";
-import { type EngineOptions, settingsFile } from "../engine/engine.ts";
+import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import * as operations from "../engine/operations.ts";
-import { withProgram } from "../engine/programProcess.ts";
-import { stepTimes } from "../engine/stepTimes.ts";
+import { withProgramProcess } from "../engine/programProcess.ts";
+import { openStepDurationCache } from "../engine/stepTimes.ts";
 import {
   CancelledError,
   DataLossError,
@@ -22,23 +25,30 @@ import {
   reviewMarkdown,
   type UpOptions,
 } from "../index.ts";
-import { liveProgress } from "../plan/liveProgress.ts";
-import { losses, lossLines } from "../plan/notices.ts";
-import { doneText, outputsText, planText } from "../plan/progress.ts";
-import { cutsClientsOff } from "../plan/reading.ts";
-import { previewRelease, releaseJson, releaseText } from "../release/preview.ts";
-import { count, runProgram, say } from "./arguments.ts";
+import { startProgressDisplay } from "../plan/liveProgress.ts";
+import { formatPlanLosses, losses } from "../plan/notices.ts";
+import { planClosesListener } from "../plan/planParts.ts";
+import { formatDeployPlan, formatOperationSummary, formatStackOutputs } from "../plan/progress.ts";
+import { formatReleasePreview, previewRelease, releasePreviewToJson } from "../release/preview.ts";
+import { parsePositiveIntOption, printStderr, runCliProgram } from "./arguments.ts";
 import { addBalanceCommand } from "./balance.ts";
-import { confirm, confirmByName, Unconfirmed } from "./confirm.ts";
-import { exitCode, exitCodeHelp, REFUSED, STOPPED, UNCONFIRMED, UNHEALTHY } from "./exitCodes.ts";
+import { confirmByTypingStackName, NotConfirmedError, requireConfirmation } from "./confirm.ts";
+import {
+  DEPLOY_EXIT_CODE_HELP,
+  EXIT_INTERRUPTED,
+  EXIT_REFUSED,
+  EXIT_UNCONFIRMED,
+  EXIT_UNHEALTHY,
+  exitCodeForError,
+} from "./exitCodes.ts";
 import { addGroupsCommand } from "./groups.ts";
-import { addKafkaCommands } from "./kafkaCommands.ts";
+import { addKafkaToolCommands } from "./kafkaCommands.ts";
 import * as next from "./next.ts";
-import { nextVolumes, VolumesRefusedError } from "./nextVolumes.ts";
-import { whenOrphaned } from "./orphaned.ts";
-import { parseSet, setOption } from "./settingsFlags.ts";
-import { stackTarget } from "./stackTarget.ts";
-import { withSettings } from "./whatIf.ts";
+import { replaceStackVolumes, VolumeChangeRejectedError } from "./nextVolumes.ts";
+import { onParentProcessExit } from "./orphaned.ts";
+import { createSetOption, parseSetOverrides } from "./settingsFlags.ts";
+import { withOverriddenSettings } from "./settingsOverrides.ts";
+import { resolveEngineOptions } from "./stackTarget.ts";
 
 interface Flags {
   readonly yes?: true;
@@ -58,45 +68,53 @@ interface Flags {
   readonly release?: string;
 }
 
-/** One Ctrl-C arrives twice: from the terminal, and passed on by npm. */
-const SAME_MS = 1_000;
-let stopped: number | undefined;
+/** A single Ctrl-C arrives twice, once from the terminal and once forwarded by npm. */
+const DUPLICATE_SIGINT_MS = 1_000;
+let interruptedAt: number | undefined;
 
-/** Ctrl-C reaches the engine by itself on a terminal; elsewhere it is passed on. A second one ends this process. */
-function stopSignal(): AbortSignal {
+/**
+ * On a terminal the engine receives Ctrl-C directly. Otherwise the returned signal forwards it. A second Ctrl-C exits
+ * this process.
+ */
+function createStopSignal(): AbortSignal {
   const controller = new AbortController();
   process.on("SIGINT", () => {
-    if (stopped !== undefined && Date.now() - stopped < SAME_MS) return;
-    if (stopped !== undefined) process.exit(STOPPED);
-    stopped = Date.now();
-    say("Stopping after the steps under way …");
+    if (interruptedAt !== undefined && Date.now() - interruptedAt < DUPLICATE_SIGINT_MS) return;
+    if (interruptedAt !== undefined) process.exit(EXIT_INTERRUPTED);
+    interruptedAt = Date.now();
+    printStderr("Stopping after the steps under way …");
     if (!process.stdin.isTTY) controller.abort("SIGINT");
   });
   process.on("SIGTERM", () => {
     controller.abort("SIGTERM");
   });
-  whenOrphaned(() => {
+  onParentProcessExit(() => {
     controller.abort("SIGTERM");
   });
   return controller.signal;
 }
 
-async function options(stack: string, flags: Flags): Promise<UpOptions> {
+async function buildUpOptions(stack: string, flags: Flags): Promise<UpOptions> {
   const { expectNoChanges, refresh, parallel } = flags;
   return {
-    ...(await target(stack, flags)),
+    ...(await resolveTarget(stack, flags)),
     ...(expectNoChanges ? { expectNoChanges } : {}),
     ...(refresh ? { refresh } : {}),
     ...(parallel === undefined ? {} : { parallel }),
-    signal: stopSignal(),
+    signal: createStopSignal(),
   };
 }
 
-const target = (stack: string, flags: Flags): Promise<EngineOptions> => stackTarget(stack, flags, say);
+const resolveTarget = (stack: string, flags: Flags): Promise<EngineOptions> =>
+  resolveEngineOptions(stack, flags, printStderr);
 
 /** Runs one operation under live progress (on standard error, so that --json stays clean). */
-async function live<T>(stack: string, base: UpOptions, operation: (options: UpOptions) => Promise<T>): Promise<T> {
-  const progress = liveProgress(process.stderr, stepTimes(stack));
+async function withLiveProgress<T>(
+  stack: string,
+  base: UpOptions,
+  operation: (options: UpOptions) => Promise<T>,
+): Promise<T> {
+  const progress = startProgressDisplay(process.stderr, openStepDurationCache(stack));
   try {
     return await operation({ ...base, onEvent: progress.onEvent });
   } finally {
@@ -104,150 +122,167 @@ async function live<T>(stack: string, base: UpOptions, operation: (options: UpOp
   }
 }
 
-function show(result: unknown, text: string, flags: Flags): void {
+function printResult(result: unknown, text: string, flags: Flags): void {
   process.stdout.write(flags.json ? `${JSON.stringify(result, null, 2)}\n` : `${text}\n`);
 }
 
-/** Who loses a connection by this plan. It helps the reader, so that a cluster that does not tell is no failure. */
-async function cutOff(stack: string, plan: OperationResult, engine: EngineOptions): Promise<string> {
-  if (!cutsClientsOff(plan)) return "";
+/** Lists the clients that this plan disconnects. The list is only informational, so a failed query is not an error. */
+async function describeCutOffClients(stack: string, plan: OperationResult, engine: EngineOptions): Promise<string> {
+  if (!planClosesListener(plan)) return "";
   const found = await connections(stack, engine).catch(() => undefined);
   const closing = found?.filter(({ closes }) => closes);
   if (closing === undefined) return "\nWho is connected to what closes could not be seen.";
-  return `\nConnected to what closes:\n${connectionsText(closing)}`;
+  return `\nConnected to what closes:\n${formatConnections(closing)}`;
 }
 
-/** Flags as they were typed, for another release's command in another folder. */
-function typed({ kubeconfig, ...others }: Flags): string[] {
-  return Object.entries({ ...others, kubeconfig: kubeconfig && resolve(kubeconfig) }).flatMap(([key, given]) => {
+/** Converts parsed flags back to arguments, for another release's command that runs in a different folder. */
+function toCliArgs({ kubeconfig, ...others }: Flags): string[] {
+  return Object.entries({ ...others, kubeconfig: kubeconfig && resolve(kubeconfig) }).flatMap(([key, flagValue]) => {
     const flag = `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-    return [given ?? []].flat().map((value) => (value === true ? flag : `${flag}=${value}`));
+    return [flagValue ?? []].flat().map((value) => (value === true ? flag : `${flag}=${value}`));
   });
 }
 
 async function runReleasePreview(stack: string, release: string, flags: Flags): Promise<void> {
-  // Before an install that takes a minute.
-  settingsFile(stack);
-  const project = { cwd: PROJECT_ROOT, signal: stopSignal() };
-  // A closed terminal would end this process without its exit handlers, which remove the copy.
-  process.once("SIGHUP", () => process.exit(STOPPED));
-  const seen = await previewRelease(project, release, [stack, ...typed(flags)], say).catch((error: unknown) => {
-    throw project.signal.aborted || stopped !== undefined ? new CancelledError(stack) : error;
-  });
-  show(flags.json && releaseJson(stack, seen), releaseText(seen), flags);
-  process.stderr.write(seen.stderr);
-  process.exitCode = stopped === undefined ? seen.code : STOPPED;
+  // Checks that the stack file exists before starting an install that takes a minute.
+  requireStackFile(stack);
+  const project = { cwd: PROJECT_ROOT, signal: createStopSignal() };
+  // Closing the terminal would otherwise kill this process without running the exit handlers that remove the temporary
+  // copy.
+  process.once("SIGHUP", () => process.exit(EXIT_INTERRUPTED));
+  const result = await previewRelease(project, release, [stack, ...toCliArgs(flags)], printStderr).catch(
+    (error: unknown) => {
+      throw project.signal.aborted || interruptedAt !== undefined ? new CancelledError(stack) : error;
+    },
+  );
+  printResult(flags.json && releasePreviewToJson(stack, result), formatReleasePreview(result), flags);
+  process.stderr.write(result.stderr);
+  process.exitCode = interruptedAt === undefined ? result.code : EXIT_INTERRUPTED;
 }
 
 async function runPreview(stack: string, { release, ...flags }: Flags): Promise<void> {
-  const set = parseSet(flags.set ?? []);
+  const set = parseSetOverrides(flags.set ?? []);
   if (release !== undefined) return runReleasePreview(stack, release, flags);
-  const base = await options(stack, flags);
+  const base = await buildUpOptions(stack, flags);
   const preview = async (engine: UpOptions) => {
     if (flags.markdown) {
-      const seen = await review(stack, engine);
-      process.stdout.write(reviewMarkdown(seen));
-      if (seen.outcome === "refused") process.exitCode = REFUSED;
+      const result = await review(stack, engine);
+      process.stdout.write(reviewMarkdown(result));
+      if (result.outcome === "refused") process.exitCode = EXIT_REFUSED;
       return;
     }
     const result = await operations.preview(stack, engine);
-    show(
+    printResult(
       { ...losses(result), ...result },
-      planText(result) + (flags.json ? "" : await cutOff(stack, result, engine)),
+      formatDeployPlan(result) + (flags.json ? "" : await describeCutOffClients(stack, result, engine)),
       flags,
     );
   };
   if (set.length === 0) return preview(base);
-  const file = settingsFile(stack, base.configFile);
-  return withSettings(stack, file, set, (configFile) => preview({ ...base, configFile }));
+  const file = requireStackFile(stack, base.configFile);
+  return withOverriddenSettings(stack, file, set, (configFile) => preview({ ...base, configFile }));
 }
 
-/** Shows what an `up` would do, and asks. */
-async function asked(stack: string, flags: Flags, base: UpOptions): Promise<OperationResult> {
+/** Prints the plan and asks the user to confirm it. */
+async function previewAndConfirm(stack: string, flags: Flags, base: UpOptions): Promise<OperationResult> {
   const plan = await operations.preview(stack, base);
-  say(planText(plan) + (await cutOff(stack, plan, base)));
+  printStderr(formatDeployPlan(plan) + (await describeCutOffClients(stack, plan, base)));
   const dangerous = losesData(plan.steps);
   if (dangerous.length > 0 && !flags.confirmReplace) throw new DataLossError(stack, dangerous);
   // The losses are repeated, because the beginning of a long plan has scrolled out of sight.
-  if (losses(plan).losesData) await confirmByName(stack, ["", ...lossLines(plan)].join("\n"), flags);
-  else if (plan.steps.length > 0) await confirm(`Bring stack "${stack}" to this?`, flags);
+  if (losses(plan).losesData) await confirmByTypingStackName(stack, ["", ...formatPlanLosses(plan)].join("\n"), flags);
+  else if (plan.steps.length > 0) await requireConfirmation(`Bring stack "${stack}" to this?`, flags);
   return plan;
 }
 
-/** @param begun called before anything changes */
-async function runUp(stack: string, flags: Flags, begun?: () => void): Promise<void> {
-  const base = await options(stack, flags);
-  const up = (own: UpOptions) => previewedUp(stack, flags, own, begun);
-  // An approved `up` starts a program process of its own.
-  await (flags.approved === undefined ? withProgram(base, up) : up(base));
+/**
+ * Previews and deploys a stack.
+ * @param onStart is called before anything changes
+ */
+async function runUp(stack: string, flags: Flags, onStart?: () => void): Promise<void> {
+  const base = await buildUpOptions(stack, flags);
+  const up = (options: UpOptions) => confirmAndDeploy(stack, flags, options, onStart);
+  // An approved deployment starts its own program process.
+  await (flags.approved === undefined ? withProgramProcess(base, up) : up(base));
 }
 
-async function previewedUp(stack: string, flags: Flags, base: UpOptions, begun?: () => void): Promise<void> {
+async function confirmAndDeploy(stack: string, flags: Flags, base: UpOptions, onStart?: () => void): Promise<void> {
   const { approved } = flags;
-  // Whoever has approved a plan has seen it, and was asked.
-  const seen: UpOptions =
+  // An approved plan needs no prompt, because the approver has already seen and confirmed it.
+  const approval: UpOptions =
     approved === undefined
-      ? { plan: await asked(stack, flags, base), dataLoss: "allow" }
+      ? { plan: await previewAndConfirm(stack, flags, base), dataLoss: "allow" }
       : { approved, dataLoss: flags.confirmReplace ? "allow" : "refuse" };
-  begun?.();
-  const result = await live(stack, base, (live) => operations.up(stack, { ...live, ...seen }));
-  // Last, where people look: what was said at the beginning of a long run is out of sight.
-  const warnings = [...waitingParts(result.warnings.map(({ text }) => text)), ...(await failingParts(stack, base))];
-  show(
+  onStart?.();
+  const result = await withLiveProgress(stack, base, (liveOptions) =>
+    operations.up(stack, { ...liveOptions, ...approval }),
+  );
+  // The warnings are printed last, because the start of a long run has scrolled out of sight.
+  const warnings = [
+    ...filterWaitingWarnings(result.warnings.map(({ text }) => text)),
+    ...(await findFailingComponents(stack, base)),
+  ];
+  printResult(
     { ...losses(result), ...result, waiting: warnings },
-    [doneText(result), outputsText(result.outputs), ...lossLines(result)].join("\n") + waitingText(warnings),
+    [formatOperationSummary(result), formatStackOutputs(result.outputs), ...formatPlanLosses(result)].join("\n") +
+      formatComponentProblems(warnings),
     flags,
   );
 }
 
 async function runDestroy(stack: string, flags: Flags): Promise<void> {
-  const base = await options(stack, flags);
+  const base = await buildUpOptions(stack, flags);
   const plan = await operations.previewDestroy(stack, base);
-  say(planText(plan));
-  for (const line of destroyedData(plan.steps)) say(`  ! ${line}`);
-  await confirmByName(stack, `This deletes all of stack "${stack}".`, flags);
-  const result = await live(stack, base, (live) => operations.destroy(stack, live));
-  show(result, doneText(result), flags);
+  printStderr(formatDeployPlan(plan));
+  for (const line of destroyedData(plan.steps)) printStderr(`  ! ${line}`);
+  await confirmByTypingStackName(stack, `This deletes all of stack "${stack}".`, flags);
+  const result = await withLiveProgress(stack, base, (liveOptions) => operations.destroy(stack, liveOptions));
+  printResult(result, formatOperationSummary(result), flags);
 }
 
 async function runVolumes(stack: string, flags: Flags): Promise<void> {
   if (flags.back) throw new Error("volumes: there is no step back; write the former volumes into the stack file.");
-  // Only the engine is stopped with care. Before and after it a signal ends this process, and a Job goes on.
+  // Only the engine is stopped gracefully. Before and after it runs, a signal exits this process and any Job keeps
+  // running.
   const up = (base: UpOptions) =>
-    live(stack, { ...base, signal: stopSignal() }, (own) => operations.up(stack, own)).then(() => {
-      process.removeAllListeners("SIGINT").removeAllListeners("SIGTERM");
-      if (stopped !== undefined) throw new Error("Stopped.");
-    });
-  const dialogue = { say, confirm: (question: string) => confirm(question, flags) };
-  const replaced = await nextVolumes(stack, await target(stack, flags), dialogue, up);
-  show({ stack, replaced }, "The brokers have the volumes that the stack file names.", flags);
+    withLiveProgress(stack, { ...base, signal: createStopSignal() }, (options) => operations.up(stack, options)).then(
+      () => {
+        process.removeAllListeners("SIGINT").removeAllListeners("SIGTERM");
+        if (interruptedAt !== undefined) throw new Error("Stopped.");
+      },
+    );
+  const dialogue = { say: printStderr, confirm: (question: string) => requireConfirmation(question, flags) };
+  const replaced = await replaceStackVolumes(stack, await resolveTarget(stack, flags), dialogue, up);
+  printResult({ stack, replaced }, "The brokers have the volumes that the stack file names.", flags);
 }
 
-/** Where long changes stand, or the next step of one. */
+/** Prints the status of all multi-step changes, or runs the next step of the named change. */
 async function runNext(stack: string, name: string | undefined, flags: Flags): Promise<void> {
   if (name === "volumes") return runVolumes(stack, flags);
-  const { appliedShape } = await operations.outputs(stack, await target(stack, flags));
-  const all = next.standing(stack, appliedShape, flags.to);
+  const { appliedShape } = await operations.outputs(stack, await resolveTarget(stack, flags));
+  const statuses = next.readProcedureStatuses(stack, appliedShape, flags.to);
   if (name === undefined) {
-    show(all, next.standingText(stack, all), flags);
+    printResult(statuses, next.formatProcedureStatuses(stack, statuses), flags);
     return;
   }
-  const step = next.chosenStep(all, { name, back: flags.back });
-  say(`${step.does}:\n${next.changesText(step.changes)}`);
-  await next.takeStep(stack, step, (begun) => runUp(stack, flags, begun));
+  const step = next.selectNextStep(statuses, { name, back: flags.back });
+  printStderr(`${step.does}:\n${next.formatSettingChanges(step.changes)}`);
+  await next.applyProcedureStep(stack, step, (onStart) => runUp(stack, flags, onStart));
 }
 
 async function runRefresh(stack: string, flags: Flags): Promise<void> {
-  const base = await options(stack, flags);
-  const result: OperationResult = await live(stack, base, (live) => operations.refresh(stack, live));
-  show(result, doneText(result), flags);
+  const base = await buildUpOptions(stack, flags);
+  const result: OperationResult = await withLiveProgress(stack, base, (liveOptions) =>
+    operations.refresh(stack, liveOptions),
+  );
+  printResult(result, formatOperationSummary(result), flags);
 }
 
 const program = new Command("deploy")
   .description("Preview, deploy, inspect and destroy a stack.")
   .showHelpAfterError()
   .exitOverride()
-  .addHelpText("after", exitCodeHelp);
+  .addHelpText("after", DEPLOY_EXIT_CODE_HELP);
 
 const FLAGS = {
   yes: new Option("--yes", "don't ask for confirmation, even if topics or records are deleted"),
@@ -272,30 +307,35 @@ const FLAGS = {
     "--release <release>",
     "preview with another release of kafka-platform, without installing it: a tag, a git address or an archive",
   ),
-  parallel: new Option("--parallel <n>", "how many resources are changed at a time").argParser(count),
+  parallel: new Option("--parallel <n>", "how many resources are changed at a time").argParser(parsePositiveIntOption),
 };
 
-/** A command with the flags that say which stack, and how its result is printed. */
-function ofStack(name: string, text: string, flags: readonly Option[]): Command {
-  const added = program.command(`${name} <stack>`).description(text).addHelpText("after", exitCodeHelp);
+/** Adds a command with the flags that select the stack and the output format. */
+function addStackCommand(name: string, text: string, flags: readonly Option[]): Command {
+  const added = program.command(`${name} <stack>`).description(text).addHelpText("after", DEPLOY_EXIT_CODE_HELP);
   for (const flag of [...flags, FLAGS.json, FLAGS.local, FLAGS.kubeconfig, FLAGS.context]) added.addOption(flag);
   return added;
 }
 
-function command(name: string, text: string, flags: readonly Option[], run: (s: string, f: Flags) => Promise<void>) {
-  // Commander hands on itself as well, which would stand for an argument that a command has beside these.
-  ofStack(name, text, flags).action((stack: string, given: Flags) => run(stack, given));
+function addSimpleCommand(
+  name: string,
+  text: string,
+  flags: readonly Option[],
+  run: (s: string, f: Flags) => Promise<void>,
+) {
+  // Commander also passes the command itself, which `run` would mistake for its optional third parameter.
+  addStackCommand(name, text, flags).action((stack: string, parsedFlags: Flags) => run(stack, parsedFlags));
 }
 
 const { yes, refresh, expect, replace, approved, parallel } = FLAGS;
-command(
+addSimpleCommand(
   "preview",
   "Show what `up` would change. Changes nothing.",
-  [setOption(), FLAGS.release, FLAGS.markdown, refresh, expect, parallel],
+  [createSetOption(), FLAGS.release, FLAGS.markdown, refresh, expect, parallel],
   runPreview,
 );
-command("up", "Create or update the stack.", [yes, refresh, expect, replace, approved, parallel], runUp);
-ofStack(
+addSimpleCommand("up", "Create or update the stack.", [yes, refresh, expect, replace, approved, parallel], runUp);
+addStackCommand(
   "next",
   "Show changes that take several `up`s (security mode, CA, passwords, KRaft, controllers, upgrades, other volumes), or take the next step of one.",
   [
@@ -312,38 +352,43 @@ ofStack(
 )
   .argument("[name]", "security, ca, passwords, user/<name>, kraft, quorum, controllers, upgrade or volumes")
   .action((stack: string, name: string | undefined, flags: Flags) => runNext(stack, name, flags));
-command("refresh", "Update Pulumi's state from the cluster.", [expect, parallel], runRefresh);
-command(
+addSimpleCommand("refresh", "Update Pulumi's state from the cluster.", [expect, parallel], runRefresh);
+addSimpleCommand(
   "destroy",
   "Delete the stack. A namespace that it created is deleted with all volumes. Refused while deletionProtection is on.",
   [yes, parallel],
   runDestroy,
 );
-command("verify", "Check that the running platform is healthy; changes nothing.", [], async (stack, flags) => {
-  const result = await verify(stack, await target(stack, flags));
-  show(result, result.lines.join("\n") + waitingText(result.warnings), flags);
-  if (!result.healthy) process.exitCode = UNHEALTHY;
+addSimpleCommand("verify", "Check that the running platform is healthy; changes nothing.", [], async (stack, flags) => {
+  const result = await verify(stack, await resolveTarget(stack, flags));
+  printResult(result, result.lines.join("\n") + formatComponentProblems(result.warnings), flags);
+  if (!result.healthy) process.exitCode = EXIT_UNHEALTHY;
 });
-command("connections", "Show who is connected to the brokers, by listener.", [], async (stack, flags) => {
-  const found = await connections(stack, await target(stack, flags));
-  show(found, connectionsText(found), flags);
+addSimpleCommand("connections", "Show who is connected to the brokers, by listener.", [], async (stack, flags) => {
+  const found = await connections(stack, await resolveTarget(stack, flags));
+  printResult(found, formatConnections(found), flags);
 });
-command("outputs", "Print the stack's outputs; secrets stay hidden.", [], async (stack, flags) => {
-  const result = await operations.outputs(stack, await options(stack, flags));
-  show(result, outputsText(result), flags);
+addSimpleCommand("outputs", "Print the stack's outputs; secrets stay hidden.", [], async (stack, flags) => {
+  const result = await operations.outputs(stack, await buildUpOptions(stack, flags));
+  printResult(result, formatStackOutputs(result), flags);
 });
-command("cancel", "Release the state lock that a killed operation left behind.", [yes], async (stack, flags) => {
-  await confirm(`Release the lock of stack "${stack}"? Only if its operation is dead.`, flags);
-  await operations.cancel(stack, await options(stack, flags));
-  show({ stack, cancelled: true }, `The lock of stack "${stack}" is released.`, flags);
-});
+addSimpleCommand(
+  "cancel",
+  "Release the state lock that a killed operation left behind.",
+  [yes],
+  async (stack, flags) => {
+    await requireConfirmation(`Release the lock of stack "${stack}"? Only if its operation is dead.`, flags);
+    await operations.cancel(stack, await buildUpOptions(stack, flags));
+    printResult({ stack, cancelled: true }, `The lock of stack "${stack}" is released.`, flags);
+  },
+);
 
-addKafkaCommands(program);
-addGroupsCommand(program, confirm);
-addBalanceCommand(program, confirm);
+addKafkaToolCommands(program);
+addGroupsCommand(program, requireConfirmation);
+addBalanceCommand(program, requireConfirmation);
 
-await runProgram(program, (error) => {
-  if (error instanceof Unconfirmed) return UNCONFIRMED;
-  if (error instanceof VolumesRefusedError) return REFUSED;
-  return stopped === undefined ? exitCode(error) : STOPPED;
+await runCliProgram(program, (error) => {
+  if (error instanceof NotConfirmedError) return EXIT_UNCONFIRMED;
+  if (error instanceof VolumeChangeRejectedError) return EXIT_REFUSED;
+  return interruptedAt === undefined ? exitCodeForError(error) : EXIT_INTERRUPTED;
 });

@@ -1,14 +1,14 @@
 #!/usr/bin/env node
 /**
- * `npm run dr`: clients change over from another cluster to a stack whose MirrorMaker copies it, and back. The work is done by a pod in the
- * cluster, so that neither brokers nor workers have to be reached from here.
+ * Implements `npm run dr`, which switches clients from a source cluster to the stack that mirrors it, and back. A pod
+ * in the cluster does the work, so this machine does not need access to the brokers or the MirrorMaker workers.
  */
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { Command } from "commander";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { runOnce, sameRun, scheduledPodsOf, watchRun } from "../cluster/cluster.ts";
-import { count, duration, runProgram, say } from "./arguments.ts";
-import { announcedPlatform, type PlatformFlags, withPlatformFlags } from "./clusterFlags.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { findIdenticalRunningJob, listCronJobPodSpecs, runOneOffJob, waitForJobResult } from "../cluster/cluster.ts";
+import { parseDurationOption, parsePositiveIntOption, printStderr, runCliProgram } from "./arguments.ts";
+import { addPlatformFlags, type PlatformFlags, resolveAndPrintTarget } from "./clusterFlags.ts";
 
 interface Flags extends PlatformFlags {
   readonly cluster?: string;
@@ -21,61 +21,67 @@ interface Flags extends PlatformFlags {
   readonly yes?: true;
 }
 
-/** On the way back a copy of days may have to arrive first. */
-const LONGEST = { "dr-status": 600, "dr-rehearse": 6 * 3600, "dr-switch": 7 * 24 * 3600 } as const;
-type Role = keyof typeof LONGEST;
-const WHOLE_LOG = 100_000;
+/** A switch has a long deadline, because a failback may first have to mirror several days of records. */
+const DEADLINE_SECONDS = { "dr-status": 600, "dr-rehearse": 6 * 3600, "dr-switch": 7 * 24 * 3600 } as const;
+type DrCommand = keyof typeof DEADLINE_SECONDS;
+const FULL_LOG_LINES = 100_000;
 
-/** Writes each line once, as it comes. */
-function teller(): (log: string) => void {
-  let told = 0;
+/** Returns a function that prints each new line of a growing log once. */
+function createLogPrinter(): (log: string) => void {
+  let printedLines = 0;
   return (log) => {
     const lines = log === "" ? [] : log.split("\n");
-    for (const line of lines.slice(told)) process.stdout.write(`${line}\n`);
-    told = Math.max(told, lines.length);
+    for (const line of lines.slice(printedLines)) process.stdout.write(`${line}\n`);
+    printedLines = Math.max(printedLines, lines.length);
   };
 }
 
-async function podOf(access: ClusterAccess, namespace: string, role: Role): Promise<V1PodSpec> {
+async function readDrPodSpec(access: KubeconfigSource, namespace: string, role: DrCommand): Promise<V1PodSpec> {
   const host = role === "dr-switch" ? role : "dr-status";
-  const [pod, another] = await scheduledPodsOf(access, namespace, host);
+  const [pod, another] = await listCronJobPodSpecs(access, namespace, host);
   if (pod && !another) return pod;
   throw new Error(
     `Namespace ${namespace} has ${pod ? "several stacks" : "no stack"} with mirrorMaker; expected one with mirrorMaker.enabled and an entry in its clusters: name it by --stack.`,
   );
 }
 
-async function run(role: Role, args: readonly string[], flags: Flags): Promise<void> {
-  const { access, namespace } = await announcedPlatform(flags);
+async function runDrCommand(role: DrCommand, args: readonly string[], flags: Flags): Promise<void> {
+  const { access, namespace } = await resolveAndPrintTarget(flags);
   const { cluster, topics } = flags;
-  const pod = await podOf(access, namespace, role);
+  const pod = await readDrPodSpec(access, namespace, role);
   const [container] = pod.containers;
-  const [node = "", program = "", , ...told] = (container?.command ?? []).filter((word) => word !== "--note");
-  const named = Object.entries({ cluster, topics }).flatMap(([key, value]) =>
+  const [node = "", program = "", , ...baseArgs] = (container?.command ?? []).filter((word) => word !== "--note");
+  const selectionArgs = Object.entries({ cluster, topics }).flatMap(([key, value]) =>
     value === undefined ? [] : [`--${key}`, value],
   );
-  const byHand = flags.sharedHost === false ? ["--no-shared-host"] : [];
-  const command = [node, program, role, ...told, ...named, ...byHand, ...args];
+  const sharedHostArgs = flags.sharedHost === false ? ["--no-shared-host"] : [];
+  const command = [node, program, role, ...baseArgs, ...selectionArgs, ...sharedHostArgs, ...args];
   if (container) container.command = command;
-  const heard = teller();
-  const about = { namespace, seconds: LONGEST[role], tailLines: WHOLE_LOG, say, heard };
+  const heard = createLogPrinter();
+  const watchOptions = {
+    namespace,
+    seconds: DEADLINE_SECONDS[role],
+    tailLines: FULL_LOG_LINES,
+    say: printStderr,
+    heard,
+  };
   const name = `kafka-${role}`;
-  // Of two at a time, one would remove the DENY ACLs that the other relies on.
+  // Only one switch may run at a time, because one Job would remove the DENY ACLs that the other relies on.
   const job =
     role === "dr-switch"
-      ? await sameRun(access, { namespace, name, command }, () => "changes clients over")
+      ? await findIdenticalRunningJob(access, { namespace, name, command }, () => "changes clients over")
       : undefined;
-  if (job !== undefined) say(`Job ${job} does this already; waiting for its end.`);
-  const ended = await (job === undefined
-    ? runOnce(access, { ...about, name, pod })
-    : watchRun(access, { ...about, job }));
-  heard(ended.log);
-  process.exitCode = ended.succeeded ? 0 : (ended.exitCode ?? 1);
+  if (job !== undefined) printStderr(`Job ${job} does this already; waiting for its end.`);
+  const result = await (job === undefined
+    ? runOneOffJob(access, { ...watchOptions, name, pod })
+    : waitForJobResult(access, { ...watchOptions, job }));
+  heard(result.log);
+  process.exitCode = result.succeeded ? 0 : (result.exitCode ?? 1);
 }
 
-/** The agent gets it as it was typed. */
-function within(text: string): string {
-  duration(text);
+/** Validates a duration but returns the original text, because the agent parses it again. */
+function validateDuration(text: string): string {
+  parseDurationOption(text);
   return text;
 }
 
@@ -86,33 +92,39 @@ const program = new Command("dr")
   .showHelpAfterError()
   .exitOverride();
 
-function verb(name: string, text: string): Command {
+function addSubcommand(name: string, text: string): Command {
   const command = program
     .command(name)
     .description(text)
     .option("--cluster <alias>", "the source cluster, as mirrorMaker.clusters names it; default: the only one")
     .option("--no-shared-host", "clients don't move by externalAccess.sharedHost, as in a migration: skip its steps");
-  return withPlatformFlags(command);
+  return addPlatformFlags(command);
 }
-const TOPICS = ["--topics <patterns>", "only these replicated topics, separated by commas; default: all"] as const;
-const WITHIN = [
+const TOPICS_OPTION = [
+  "--topics <patterns>",
+  "only these replicated topics, separated by commas; default: all",
+] as const;
+const WITHIN_OPTION = [
   "--within <duration>",
   "longest time for which writes are blocked; after it clients stay on their cluster; default: 2m",
 ] as const;
-const withinOf = ({ within }: Flags): string[] => (within === undefined ? [] : ["--within", within]);
+const withinArgs = ({ within }: Flags): string[] => (within === undefined ? [] : ["--within", within]);
 
-verb("status", "Show the replication lag of each topic; exit code 2 unless all are in sync.")
-  .option(...TOPICS)
-  .action((flags: Flags) => run("dr-status", [], flags));
-verb("rehearse", "Compare the records of both clusters, by count, key and checksum; exit code 2 where they differ.")
-  .option(...TOPICS)
-  .option("--records <n>", "how many of the last records of each partition; default: 10000", count)
+addSubcommand("status", "Show the replication lag of each topic; exit code 2 unless all are in sync.")
+  .option(...TOPICS_OPTION)
+  .action((flags: Flags) => runDrCommand("dr-status", [], flags));
+addSubcommand(
+  "rehearse",
+  "Compare the records of both clusters, by count, key and checksum; exit code 2 where they differ.",
+)
+  .option(...TOPICS_OPTION)
+  .option("--records <n>", "how many of the last records of each partition; default: 10000", parsePositiveIntOption)
   .action((flags: Flags) =>
-    run("dr-rehearse", flags.records === undefined ? [] : ["--records", String(flags.records)], flags),
+    runDrCommand("dr-rehearse", flags.records === undefined ? [] : ["--records", String(flags.records)], flags),
   );
-verb("switch", "Switchover: show the steps that move clients to this stack; with --yes, take them.")
-  .option(...TOPICS)
-  .option(WITHIN[0], WITHIN[1], within)
+addSubcommand("switch", "Switchover: show the steps that move clients to this stack; with --yes, take them.")
+  .option(...TOPICS_OPTION)
+  .option(WITHIN_OPTION[0], WITHIN_OPTION[1], validateDuration)
   .option("--undo", "return clients to the source cluster, as long as nobody has written to this stack")
   .option(
     "--source-lost",
@@ -122,16 +134,18 @@ verb("switch", "Switchover: show the steps that move clients to this stack; with
   .action((flags: Flags) => {
     if (flags.undo && flags.sourceLost) program.error("--undo needs the cluster that --source-lost says is gone");
     if (flags.sourceLost && flags.topics !== undefined) program.error("--source-lost is about all topics");
-    const asked = [flags.undo && "--undo", flags.sourceLost && "--source-lost", flags.yes && "--yes"];
-    return run("dr-switch", [...withinOf(flags), ...asked.filter((flag) => flag !== undefined)], flags);
+    const modeFlags = [flags.undo && "--undo", flags.sourceLost && "--source-lost", flags.yes && "--yes"];
+    return runDrCommand("dr-switch", [...withinArgs(flags), ...modeFlags.filter((flag) => flag !== undefined)], flags);
   });
-verb(
+addSubcommand(
   "back",
   "Failback: show the steps that return clients and new records to the source cluster; with --yes, take them.",
 )
   .option("--topics <patterns>", "also replicate these topics, which the source cluster never had")
-  .option(WITHIN[0], WITHIN[1], within)
+  .option(WITHIN_OPTION[0], WITHIN_OPTION[1], validateDuration)
   .option("--yes", "take the steps; without it nothing is changed")
-  .action((flags: Flags) => run("dr-switch", ["--back", ...withinOf(flags), ...(flags.yes ? ["--yes"] : [])], flags));
+  .action((flags: Flags) =>
+    runDrCommand("dr-switch", ["--back", ...withinArgs(flags), ...(flags.yes ? ["--yes"] : [])], flags),
+  );
 
-await runProgram(program);
+await runCliProgram(program);

@@ -1,42 +1,52 @@
-/** `npm run deploy -- groups`: lag by team, and resets of a group's offsets after saying what they do. Needs no engine. */
+/**
+ * Implements `npm run deploy -- groups`, which shows consumer lag by team, and previews and resets a group's offsets.
+ * It does not need the Pulumi engine.
+ */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { PartitionReset, Position, TopicChoice } from "../../components/groups/order.ts";
+import type {
+  OffsetResetTarget,
+  PartitionOffsetReset,
+  TopicPartitionSelection,
+} from "../../components/groups/job/input.ts";
 import type { Settings } from "../../components/settings.ts";
-import { durationMs } from "../../kafka/values/units.ts";
-import { count } from "../../kafka/values/words.ts";
+import { pluralize } from "../../kafka/values/messageText.ts";
+import { parseDurationMs } from "../../kafka/values/units.ts";
 import {
-  applyReset,
-  type GroupsAgent,
-  groupLags,
-  groupsAgent,
-  planReset,
-  type ResetChoice,
-  ResetRefusedError,
-  type TeamGroup,
+  applyOffsetReset,
+  type ConsumerGroupsAgent,
+  createConsumerGroupsAgent,
+  listGroupLags,
+  OffsetResetRejectedError,
+  type OffsetResetRequest,
+  planOffsetReset,
+  type TeamGroupLag,
 } from "../cluster/groups.ts";
-import { say, table } from "./arguments.ts";
-import { announce, type ClusterFlags, stackCluster, withClusterFlags } from "./clusterFlags.ts";
-import { REFUSED } from "./exitCodes.ts";
+import { alignTableRows, printStderr } from "./arguments.ts";
+import { addClusterFlags, type ClusterFlags, printClusterTarget, resolveStackCluster } from "./clusterFlags.ts";
+import { EXIT_REFUSED } from "./exitCodes.ts";
 
 interface Flags extends ClusterFlags {
   readonly team?: string;
-  readonly to?: Position;
-  readonly topic?: readonly TopicChoice[];
+  readonly to?: OffsetResetTarget;
+  readonly topic?: readonly TopicPartitionSelection[];
   readonly dryRun?: true;
   readonly yes?: true;
   readonly json?: true;
 }
 
-/** With its zone: that of this machine need not be the one of the log that somebody has read the time in. */
-const TIME = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d)$/;
+/**
+ * The time zone is required, because this machine's zone may differ from the zone of the log that the time was taken
+ * from.
+ */
+const TIMESTAMP_WITH_ZONE = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d)$/;
 
-export function parsePosition(text: string, now = Date.now()): Position {
+export function parseResetPosition(text: string, now = Date.now()): OffsetResetTarget {
   if (text === "earliest" || text === "latest") return text;
   if (/^\d{1,15}$/.test(text)) return { offset: Number(text) };
-  const [, day] = TIME.exec(text) ?? [];
-  // Date.parse takes February 30 for a day in March.
+  const [, day] = TIMESTAMP_WITH_ZONE.exec(text) ?? [];
+  // The day is checked separately, because Date.parse accepts February 30 as a day in March.
   const isTime = day !== undefined && new Date(day).getUTCDate() === Number(day.slice(-2));
-  const time = isTime ? Date.parse(text) : now - (durationMs(text) ?? Number.NaN);
+  const time = isTime ? Date.parse(text) : now - (parseDurationMs(text) ?? Number.NaN);
   if (time > now) throw new InvalidArgumentError("Expected a time that has passed; latest skips all records.");
   if (time >= 0) return { time };
   throw new InvalidArgumentError(
@@ -44,7 +54,10 @@ export function parsePosition(text: string, now = Date.now()): Position {
   );
 }
 
-export function parseTopic(text: string, before: readonly TopicChoice[] = []): TopicChoice[] {
+export function parseTopicOption(
+  text: string,
+  before: readonly TopicPartitionSelection[] = [],
+): TopicPartitionSelection[] {
   const [, topic, partitions] = /^([\w.-]+)(?::(\d+(?:,\d+)*))?$/.exec(text) ?? [];
   if (topic === undefined) throw new InvalidArgumentError("Expected a topic, or with partitions such as orders:0,3.");
   return [...before, { topic, partitions: partitions?.split(",").map(Number) }];
@@ -60,21 +73,28 @@ Exit codes:
     0  done
     1  any other failure
     2  wrong usage, or not confirmed
-    ${REFUSED}  the reset is refused, as the group has members; nothing was changed`;
+    ${EXIT_REFUSED}  the reset is refused, as the group has members; nothing was changed`;
 
 type Confirm = (question: string, flags: Pick<Flags, "yes">) => Promise<void>;
 
-/** @param confirm throws unless the answer is yes */
+/**
+ * Adds the `groups` subcommand.
+ * @param confirm throws unless the user answers yes
+ */
 export function addGroupsCommand(program: Command, confirm: Confirm): void {
-  const command = withClusterFlags(program.command("groups"))
+  const command = addClusterFlags(program.command("groups"))
     .description("Show the lag of consumer groups by team, or reset the offsets of a group that has no members.")
     .argument("<stack>", "name of the stack")
     .argument("[group]", "show or reset this group alone")
     .addOption(new Option("--team <name>", "show the groups of this team alone").conflicts("to"))
     .option("--to <position>", "reset to earliest, latest, an offset, a time, or so long ago", (text) =>
-      parsePosition(text),
+      parseResetPosition(text),
     )
-    .option("--topic <topic[:partitions]>", "reset these alone; repeatable; default all that it has read", parseTopic)
+    .option(
+      "--topic <topic[:partitions]>",
+      "reset these alone; repeatable; default all that it has read",
+      parseTopicOption,
+    )
     .option("--dry-run", "show what the reset would do, and change nothing")
     .option("--yes", "don't ask for confirmation")
     .option("--json", "print the result as JSON")
@@ -83,69 +103,79 @@ export function addGroupsCommand(program: Command, confirm: Confirm): void {
       const { to, topic: topics = [] } = flags;
       if (to !== undefined && group === undefined) command.error("error: --to needs the group to reset");
       if (to === undefined && (flags.topic || flags.dryRun)) command.error("error: --topic and --dry-run go with --to");
-      const place = await stackCluster(stack, flags);
-      announce(place.access, place.settings.namespace.name);
-      const agent = groupsAgent(place);
-      if (to === undefined || group === undefined) await show(agent, place.settings, group, flags);
-      else await reset(agent, { group, topics, to }, flags, confirm).catch(refused);
+      const deployedStack = await resolveStackCluster(stack, flags);
+      printClusterTarget(deployedStack.access, deployedStack.settings.namespace.name);
+      const agent = createConsumerGroupsAgent(deployedStack);
+      if (to === undefined || group === undefined) await printLags(agent, deployedStack.settings, group, flags);
+      else await runReset(agent, { group, topics, to }, flags, confirm).catch(handleRejectedReset);
     });
 }
 
-function refused(error: unknown): void {
-  if (!(error instanceof ResetRefusedError)) throw error;
-  say(error.message);
-  process.exitCode = REFUSED;
+function handleRejectedReset(error: unknown): void {
+  if (!(error instanceof OffsetResetRejectedError)) throw error;
+  printStderr(error.message);
+  process.exitCode = EXIT_REFUSED;
 }
 
 const print = (text: string) => process.stdout.write(`${text}\n`);
 
-async function show(agent: GroupsAgent, settings: Settings, group: string | undefined, { team, json }: Flags) {
+async function printLags(
+  agent: ConsumerGroupsAgent,
+  settings: Settings,
+  group: string | undefined,
+  { team, json }: Flags,
+) {
   const teams = Object.keys(settings.teams?.items ?? {});
   if (team !== undefined && !teams.includes(team))
     throw new Error(
       `--team: found ${JSON.stringify(team)}, expected a team of the stack: ${teams.join(", ") || "none"}.`,
     );
-  const all = await groupLags(agent, settings);
-  const groups = all.filter((one) => one.group === (group ?? one.group) && one.team === (team ?? one.team));
+  const all = await listGroupLags(agent, settings);
+  const groups = all.filter((entry) => entry.group === (group ?? entry.group) && entry.team === (team ?? entry.team));
   if (group !== undefined && groups.length === 0) throw new Error(`There is no group ${JSON.stringify(group)}.`);
-  print(json ? JSON.stringify(groups, null, 2) : lagText(groups));
+  print(json ? JSON.stringify(groups, null, 2) : formatGroupLags(groups));
 }
 
-async function reset(agent: GroupsAgent, choice: ResetChoice, flags: Flags, confirm: Confirm): Promise<void> {
+async function runReset(
+  agent: ConsumerGroupsAgent,
+  choice: OffsetResetRequest,
+  flags: Flags,
+  confirm: Confirm,
+): Promise<void> {
   const { group } = choice;
-  const partitions = await planReset(agent, choice);
-  (flags.json ? say : print)(resetText(group, partitions));
+  const partitions = await planOffsetReset(agent, choice);
+  (flags.json ? printStderr : print)(formatOffsetReset(group, partitions));
   const commits = !flags.dryRun && partitions.some(({ from, to }) => from !== to);
   if (commits) {
     await confirm(`Reset group ${group} like this?`, flags);
-    await applyReset(agent, group, partitions);
+    await applyOffsetReset(agent, group, partitions);
   }
   if (flags.json) print(JSON.stringify({ group, committed: commits, partitions }, null, 2));
   else print(commits ? "The offsets are committed." : "Nothing was changed.");
 }
 
-export function lagText(groups: readonly TeamGroup[]): string {
+export function formatGroupLags(groups: readonly TeamGroupLag[]): string {
   if (groups.length === 0) return "There is no consumer group.";
   const rows = groups.flatMap(({ team, group, state, members, topics }) => {
     const lags = topics.map(({ topic, lag }) => [topic, String(lag ?? "no leader")]);
     return (lags.length > 0 ? lags : [["-", "-"]]).map((lag) => [team ?? "-", group, state, String(members), ...lag]);
   });
-  return table([["TEAM", "GROUP", "STATE", "MEMBERS", "TOPIC", "LAG"], ...rows]).join("\n");
+  return alignTableRows([["TEAM", "GROUP", "STATE", "MEMBERS", "TOPIC", "LAG"], ...rows]).join("\n");
 }
 
-export function resetText(group: string, partitions: readonly PartitionReset[]): string {
+export function formatOffsetReset(group: string, partitions: readonly PartitionOffsetReset[]): string {
   const rows = partitions.map(({ topic, partition, from, to, readTwice, skipped, lag }) =>
     [topic, partition, from ?? "-", to, readTwice, skipped, lag].map(String),
   );
   const sum = (key: "readTwice" | "skipped") =>
-    count(
-      partitions.reduce((all, one) => all + one[key], 0),
+    pluralize(
+      partitions.reduce((all, partition) => all + partition[key], 0),
       "record",
     );
   const unread = partitions.filter(({ from }) => from === null).length;
   return [
-    ...table([["TOPIC", "PARTITION", "OFFSET", "NEW OFFSET", "READ TWICE", "SKIPPED", "NEW LAG"], ...rows]),
+    ...alignTableRows([["TOPIC", "PARTITION", "OFFSET", "NEW OFFSET", "READ TWICE", "SKIPPED", "NEW LAG"], ...rows]),
     `Group ${group} will read up to ${sum("readTwice")} twice, and skip up to ${sum("skipped")}.`,
-    ...(unread > 0 ? [`Not counted: ${count(unread, "partition")} without a committed offset.`] : []),
+    ...(unread > 0 ? [`Not counted: ${pluralize(unread, "partition")} without a committed offset.`] : []),
   ].join("\n");
 }

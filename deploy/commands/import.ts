@@ -1,12 +1,12 @@
-/** `kafka-platform import`: a stack file for what another Kafka has. */
+/** Implements `kafka-platform import`, which writes a stack file that matches an existing Kafka cluster. */
 
 import { existsSync, writeFileSync } from "node:fs";
 import { Command } from "commander";
-import { parseBrokers } from "../../kafka/client/clientConfig.ts";
-import { messageOf } from "../../kafka/values/words.ts";
-import { readBrokers } from "../import/brokers.ts";
-import { stackFileOf } from "../import/stackFile.ts";
-import { readStrimzi } from "../import/strimzi.ts";
+import { parseBrokerList } from "../../kafka/client/clientConfig.ts";
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import { readClusterFromBrokers } from "../import/brokers.ts";
+import { generateImportedStackFile } from "../import/stackFile.ts";
+import { readClusterFromStrimzi } from "../import/strimzi.ts";
 
 interface Flags {
   readonly brokers?: string;
@@ -40,9 +40,9 @@ if (existsSync(file) && !force)
 try {
   const source =
     strimzi === undefined
-      ? await readBrokers(parseBrokers(brokers ?? ""), clientConfig)
-      : readStrimzi(strimzi, cluster);
-  const { text, notes, changes, errors } = stackFileOf(source);
+      ? await readClusterFromBrokers(parseBrokerList(brokers ?? ""), clientConfig)
+      : readClusterFromStrimzi(strimzi, cluster);
+  const { text, notes, changes, errors } = generateImportedStackFile(source);
   writeFileSync(file, text);
   const { topics, users } = source;
   console.log(`wrote ${file}: ${source.brokers} brokers, ${topics.length} topics, ${users.length} users`);
@@ -52,6 +52,6 @@ try {
   console.log(`\nnpm run config -- check ${stack}    # what the file says, checked`);
   process.exitCode = errors.length === 0 ? 0 : 1;
 } catch (error) {
-  console.error(messageOf(error));
+  console.error(getErrorMessage(error));
   process.exitCode = 1;
 }

@@ -1,21 +1,24 @@
-/** `npm run init`: writes a first stack file. Outside a checkout it also makes the folder a Pulumi project that runs the package. */
+/**
+ * Implements `npm run init`, which writes a first stack file. Outside a checkout, it also turns the folder into a
+ * Pulumi project that runs the package.
+ */
 import { existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { parseDocument } from "yaml";
-import { PRESETS } from "../../stacks/presets/index.ts";
-import { MAIN, PACKAGE_PROGRAM } from "../engine/programProcess.ts";
+import { PRESETS_BY_NAME } from "../../stacks/presets/index.ts";
+import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../engine/programProcess.ts";
 
 interface Flags {
   readonly stack: string;
   readonly preset: string;
 }
 
-const PACKAGE = join(import.meta.dirname, "..", "..");
-const isCheckout = realpathSync(process.cwd()) === realpathSync(PACKAGE);
+const PACKAGE_ROOT = join(import.meta.dirname, "..", "..");
+const isCheckout = realpathSync(process.cwd()) === realpathSync(PACKAGE_ROOT);
 
-/** Pulumi's rule for names; this one is also part of the names of namespaces. */
-function stackName(text: string): string {
+/** Applies Pulumi's rule for stack names. The name is also used in namespace names. */
+function parseStackName(text: string): string {
   if (/^[a-z\d][\w.-]{0,99}$/i.test(text)) return text;
   throw new InvalidArgumentError(
     'Expected letters, digits, "-", "_" and ".", beginning with a letter or digit, such as shop.',
@@ -27,12 +30,12 @@ const { stack, preset }: Flags = new Command("init")
   .option(
     "--stack <name>",
     "name of the stack; staging and prod get the defaults of that environment",
-    stackName,
+    parseStackName,
     "dev",
   )
   .addOption(
     new Option("--preset <name>", "system to start from; none is one topic and one user, with TLS")
-      .choices(Object.keys(PRESETS))
+      .choices(Object.keys(PRESETS_BY_NAME))
       .default("none"),
   )
   .parse()
@@ -46,14 +49,14 @@ const label = stack
   .replace(/-$/, "");
 const stackFile = `Pulumi.${stack}.yaml`;
 
-const FOR_ENVIRONMENT: Readonly<Record<string, readonly string[]>> = {
+const ENVIRONMENT_LINES: Readonly<Record<string, readonly string[]>> = {
   dev: ["kafka-platform:kafka: { replicas: 1 }"],
   prod: ["kafka-platform:rackAwareness: { enabled: true }"],
 };
-const STARTER = [
-  // Stacks with other names are likely to share a cluster, if only that of `npm start`.
+const STARTER_LINES = [
+  // Stacks with custom names get their own namespace, because they often share a cluster, such as the local cluster.
   ...(stack === environment ? [] : [`kafka-platform:namespace: { name: kafka-${label} }`]),
-  ...(FOR_ENVIRONMENT[environment] ?? []),
+  ...(ENVIRONMENT_LINES[environment] ?? []),
   "# TLS needs cert-manager. On a cluster without it, add: kafka-platform:certificates: { certManager: install }",
   "kafka-platform:security: { mode: scram-tls }",
   "kafka-platform:topics:",
@@ -72,21 +75,24 @@ const STARTER = [
   "        - { role: consumer, topics: [orders] }",
 ];
 
-/** @returns false where the file is there already */
-function write(name: string, text: string): boolean {
+/**
+ * Writes a file unless it exists.
+ * @returns false if the file already exists
+ */
+function writeIfMissing(name: string, text: string): boolean {
   const isNew = !existsSync(name);
   if (isNew) writeFileSync(name, text, { flag: "wx" });
   console.log(`${isNew ? "wrote" : "kept "} ${name}`);
   return isNew;
 }
 
-/** The package's own Pulumi.yaml, which lists the settings, with the program that the folder has. */
+/** Copies the package's Pulumi.yaml, which declares the settings, and points it at this folder's program. */
 function writeProject(): void {
-  const project = parseDocument(readFileSync(join(PACKAGE, "Pulumi.yaml"), "utf8"));
-  project.set("main", MAIN);
-  write("Pulumi.yaml", project.toString({ lineWidth: 0 }));
-  write(MAIN, PACKAGE_PROGRAM);
-  // Else the engine takes index.mjs for a module of the older kind, which has no default.
+  const project = parseDocument(readFileSync(join(PACKAGE_ROOT, "Pulumi.yaml"), "utf8"));
+  project.set("main", PROGRAM_ENTRY_FILE);
+  writeIfMissing("Pulumi.yaml", project.toString({ lineWidth: 0 }));
+  writeIfMissing(PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE);
+  // Without "type": "module", the engine loads index.mjs as CommonJS and finds no default export.
   const manifest = existsSync("package.json")
     ? (JSON.parse(readFileSync("package.json", "utf8")) as { type?: string })
     : { private: true };
@@ -100,10 +106,10 @@ const settings = [
   'pulumi:disable-default-providers: ["kubernetes"]',
   `kafka-platform:preset: ${preset}`,
   `kafka-platform:environment: ${environment}`,
-  ...(preset === "none" ? STARTER : []),
+  ...(preset === "none" ? STARTER_LINES : []),
 ];
-const schema = relative(process.cwd(), join(PACKAGE, "stacks", "stack.schema.json"));
-const isWritten = write(
+const schema = relative(process.cwd(), join(PACKAGE_ROOT, "stacks", "stack.schema.json"));
+const isWritten = writeIfMissing(
   stackFile,
   `# yaml-language-server: $schema=${schema}\nconfig:\n${settings.map((line) => `  ${line}\n`).join("")}`,
 );
@@ -112,15 +118,15 @@ if (isWritten && preset === "none")
     `It has the topic orders and the user app, whose Secret kafka-client-app arrives in namespace ${label}-apps.`,
   );
 
-const run = (name: string) =>
+const commandPrefix = (name: string) =>
   isCheckout ? `npm ${name === "start" ? "" : "run "}${name} --` : `npx kafka-platform ${name}`;
-// The other environments spread three brokers over several nodes.
-if (environment === "dev") console.log(`\nBring it up on this machine:\n  ${run("start")} --stack ${stack}`);
+// Only dev fits on one machine, because the other environments spread three brokers over several Kubernetes nodes.
+if (environment === "dev") console.log(`\nBring it up on this machine:\n  ${commandPrefix("start")} --stack ${stack}`);
 console.log(`
 On the cluster of your kubeconfig:
   pulumi login    # without an account: pulumi login --local, and export PULUMI_CONFIG_PASSPHRASE=<a passphrase>
   pulumi stack init ${stack}
-  ${run("deploy")} up ${stack}
+  ${commandPrefix("deploy")} up ${stack}
 
 After an edit of ${stackFile}, check it without a cluster:
-  ${run("config")} check ${stack}`);
+  ${commandPrefix("config")} check ${stack}`);

@@ -1,62 +1,76 @@
 /**
- * `npm run deploy -- next`: what takes several `up`s, and its next step written into the stack file. The file is as it was before
- * where nothing of the step was applied.
+ * Implements `npm run deploy -- next`, which tracks changes that take several deployments and writes their next step
+ * into the stack file. The file is restored if no part of the step was applied.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Settings } from "../../components/settings.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
-import { settingsBefore } from "../../stacks/lastUp/appliedSettings.ts";
-import { keepKind } from "../../stacks/lastUp/kept.ts";
-import { readApplied } from "../../stacks/lastUp/read.ts";
-import { editStackFile, saysOnly } from "../../stacks/next/edit.ts";
-import { type Change, type Procedure, procedures, type Step } from "../../stacks/next/steps.ts";
-import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { settingsFile } from "../engine/engine.ts";
-import { projectName, stackSettings } from "../stackSettings.ts";
+import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
+import { restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
+import { keepAppliedQuorumKind } from "../../stacks/state/pinnedDefaults.ts";
+import { parseAppliedOutput } from "../../stacks/state/read.ts";
+import { requireStackFile } from "../engine/engine.ts";
+import { differsOnlyByChanges, editStackFile } from "../next/edit.ts";
+import {
+  listMultiStepProcedures,
+  type MultiStepProcedure,
+  type ProcedureStep,
+  type SettingChange,
+} from "../next/steps.ts";
+import { loadStackSettings, readProjectName } from "../stackSettings.ts";
 
-export interface StepChoice {
-  /** Such as `security` or `user/billing`. */
+export interface NextStepSelection {
+  /** The procedure's name, such as `security` or `user/billing`. */
   readonly name: string;
-  /** The way back in place of the way forward. */
+  /** Selects the rollback step instead of the next step. */
   readonly back?: boolean | undefined;
   readonly towards?: SecurityMode | undefined;
 }
 
-/** Where a stack stands in one of these changes. */
-export interface Standing extends Procedure {
-  /** The stack file says more than was applied: its last `up` has failed, or is still to come. */
+/** A stack's progress in a change that takes several deployments. */
+export interface ProcedureStatus extends MultiStepProcedure {
+  /** Set if the stack file is ahead of the applied settings, because the last deployment failed or has not run yet. */
   readonly isAhead?: true;
 }
 
 /**
- * Where a stack stands in each change that takes several `up`s.
- * @param applied output `appliedShape` of the stack
- * @throws Error where the stack was never brought up
+ * Returns a stack's progress in each change that takes several deployments.
+ * @param applied the stack's `appliedShape` output
+ * @throws Error if the stack has never been deployed
  */
-export function standing(
+export function readProcedureStatuses(
   stack: string,
   applied: unknown,
   towards?: SecurityMode,
-  file = settingsFile(stack),
-): readonly Standing[] {
-  const values = readApplied(applied);
+  file = requireStackFile(stack),
+): readonly ProcedureStatus[] {
+  const values = parseAppliedOutput(applied);
   if (values === undefined)
     throw new Error(`Stack "${stack}" was never brought up: its first \`up\` may take any value, without steps.`);
-  const settings = keepKind(stackSettings(stack, { file }).settings, values);
-  const previous = settingsBefore(values, settings);
+  const settings = keepAppliedQuorumKind(loadStackSettings(stack, { file }).settings, values);
+  const previous = restoreAppliedSettings(values, settings);
   if (previous instanceof Error) throw previous;
-  const former = { ...previous, kubernetes: settings.kubernetes };
-  const before = procedures(former, towards);
-  return procedures(settings, towards).map((procedure) => {
-    const last = before.find(({ name }) => name === procedure.name)?.now;
-    return last === undefined || last === procedure.now ? procedure : ahead(procedure, last, former);
+  const appliedSettings = { ...previous, kubernetes: settings.kubernetes };
+  const before = listMultiStepProcedures(appliedSettings, towards);
+  return listMultiStepProcedures(settings, towards).map((procedure) => {
+    const appliedState = before.find(({ name }) => name === procedure.name)?.now;
+    return appliedState === undefined || appliedState === procedure.now
+      ? procedure
+      : unappliedStatus(procedure, appliedState, appliedSettings);
   });
 }
 
-/** What an `up` has begun goes on by the same command. Of an upgrade the former values always do: what is raised by then stays so. */
-const ahead = ({ name, now }: Procedure, last: string, { kafka }: Settings): Standing => ({
+/**
+ * Returns the status of a step that is written but not applied, which the same command resumes. An upgrade can always
+ * return to the applied values, because anything that was already upgraded stays upgraded.
+ */
+const unappliedStatus = (
+  { name, now }: MultiStepProcedure,
+  appliedState: string,
+  { kafka }: Settings,
+): ProcedureStatus => ({
   name,
-  now: `the stack file says "${now}", applied is "${last}"`,
+  now: `the stack file says "${now}", applied is "${appliedState}"`,
   isUnderWay: true,
   isAhead: true,
   forward: { does: "applies what the stack file says", changes: [] },
@@ -64,7 +78,7 @@ const ahead = ({ name, now }: Procedure, last: string, { kafka }: Settings): Sta
     name !== "upgrade"
       ? undefined
       : {
-          does: `keeps ${last}`,
+          does: `keeps ${appliedState}`,
           changes: [
             [["kafka", "version"], kafka.version],
             [["kafka", "metadataVersion"], kafka.metadataVersion],
@@ -72,68 +86,75 @@ const ahead = ({ name, now }: Procedure, last: string, { kafka }: Settings): Sta
         },
 });
 
-/** The list for people: what is under way comes first. */
-export function standingText(stack: string, all: readonly Standing[]): string {
-  const open = [...all].sort((one, other) => Number(other.isUnderWay) - Number(one.isUnderWay));
-  const width = Math.max(...open.map(({ name }) => name.length));
-  const lines = open.flatMap(({ name, now, isUnderWay, forward, back }) => [
+/** Formats the statuses for the terminal, with changes in progress first. */
+export function formatProcedureStatuses(stack: string, statuses: readonly ProcedureStatus[]): string {
+  const sorted = [...statuses].sort((status, other) => Number(other.isUnderWay) - Number(status.isUnderWay));
+  const width = Math.max(...sorted.map(({ name }) => name.length));
+  const lines = sorted.flatMap(({ name, now, isUnderWay, forward, back }) => [
     `${name.padEnd(width)}  ${isUnderWay ? "under way: " : ""}${now}`,
-    ...(forward ? [`${" ".repeat(width)}    next: ${stepText(forward)}`] : []),
-    ...(back ? [`${" ".repeat(width)}    back: ${stepText(back)}`] : []),
+    ...(forward ? [`${" ".repeat(width)}    next: ${describeStep(forward)}`] : []),
+    ...(back ? [`${" ".repeat(width)}    back: ${describeStep(back)}`] : []),
   ]);
   return [...lines, "", `Take a step: npm run deploy -- next ${stack} <name>, or with --back`].join("\n");
 }
 
-const stepText = ({ does, forGood }: Step): string => `${does}${forGood ? "; there is no way back from it" : ""}`;
+const describeStep = ({ does, forGood }: ProcedureStep): string =>
+  `${does}${forGood ? "; there is no way back from it" : ""}`;
 
-/** @throws Error that names what there is */
-export function chosenStep(all: readonly Standing[], { name, back }: StepChoice): Step {
-  const found = all.find((one) => one.name === name);
+/**
+ * Returns the step that the user selected.
+ * @throws Error that lists the valid choices
+ */
+export function selectNextStep(statuses: readonly ProcedureStatus[], { name, back }: NextStepSelection): ProcedureStep {
+  const found = statuses.find((status) => status.name === name);
   if (found === undefined) {
-    const names = all.map((one) => one.name).join(", ");
+    const names = statuses.map((status) => status.name).join(", ");
     throw new Error(`found ${JSON.stringify(name)}, expected one of ${names}`);
   }
   const step = back ? found.back : found.forward;
-  const open = found.isAhead && step !== undefined ? undefined : all.find(({ isAhead }) => isAhead);
-  if (open) throw new Error(`${open.name}: ${open.now}. Apply it first: npm run deploy -- next <stack> ${open.name}`);
+  const unapplied = found.isAhead && step !== undefined ? undefined : statuses.find(({ isAhead }) => isAhead);
+  if (unapplied)
+    throw new Error(
+      `${unapplied.name}: ${unapplied.now}. Apply it first: npm run deploy -- next <stack> ${unapplied.name}`,
+    );
   if (step === undefined) throw new Error(`${name}: ${found.now}; there is no step ${back ? "back" : "to take"}`);
   return step;
 }
 
-/** As lines of a stack file that somebody would type. */
-export const changesText = (changes: readonly Change[]): string =>
+/** Formats changes as the lines that a user would write in the stack file. */
+export const formatSettingChanges = (changes: readonly SettingChange[]): string =>
   changes
     .map(([path, value]) => `  ${path.join(".")}: ${value === undefined ? "taken out" : JSON.stringify(value)}`)
     .join("\n");
 
 /**
  * Writes a step into the stack file and applies it.
- * @param apply brings the stack up; calls what it is given as soon as something may have changed
+ * @param apply deploys the stack, and calls its argument as soon as anything may have changed
  */
-export async function takeStep(
+export async function applyProcedureStep(
   stack: string,
-  { changes }: Step,
-  apply: (begun: () => void) => Promise<void>,
-  file = settingsFile(stack),
+  { changes }: ProcedureStep,
+  apply: (onStart: () => void) => Promise<void>,
+  file = requireStackFile(stack),
 ): Promise<void> {
   const bytes = readFileSync(file);
-  const { text } = decodeYaml(bytes);
+  const { text } = decodeYamlBytes(bytes);
   const original = bytes.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
-  const project = projectName();
+  const project = readProjectName();
   const edited = editStackFile(original, project, changes);
-  if (!saysOnly(original, edited, project, changes)) {
-    throw new Error(`${file} can't be edited; write this into it, and run \`up\`:\n${changesText(changes)}`);
+  if (!differsOnlyByChanges(original, edited, project, changes)) {
+    throw new Error(`${file} can't be edited; write this into it, and run \`up\`:\n${formatSettingChanges(changes)}`);
   }
   writeFileSync(file, edited);
   const progress = { hasBegun: false };
   try {
-    // What the file says then may be refused: by a rule of the settings, at once.
-    stackSettings(stack, { file });
+    // Validates the edited file first, so that a settings rule can refuse it before the engine starts.
+    loadStackSettings(stack, { file });
     await apply(() => {
       progress.hasBegun = true;
     });
   } catch (error) {
-    // Whoever has edited the file meanwhile keeps it.
+    // The file is not restored if someone has edited it in the meantime.
     if (!progress.hasBegun && readFileSync(file, "utf8") === edited) writeFileSync(file, bytes);
     throw error;
   }

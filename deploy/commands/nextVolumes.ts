@@ -1,71 +1,77 @@
 /**
- * `npm run deploy -- next <stack> volumes`: moves the brokers to the smaller volumes, or the StorageClass, that the stack file names.
- * It keeps no record of its own. What is left to do follows from the applied settings, the StatefulSet and the claims, so the same
- * command goes on wherever an earlier one has ended.
+ * Implements `npm run deploy -- next <stack> volumes`, which moves the brokers to the smaller volumes or the
+ * StorageClass in the stack file. It stores no progress. It derives the remaining work from the applied settings, the
+ * StatefulSet and the claims, so running it again resumes an interrupted run.
  */
 
-import { makesWanted, type VolumesReport, type WantedVolumes } from "../../components/newVolumes/order.ts";
-import { bytes } from "../../components/rule.ts";
+import {
+  claimTemplatesMatch,
+  type DesiredBrokerVolumes,
+  type VolumeReplacementReport,
+} from "../../components/newVolumes/job/input.ts";
+import { sizeInBytes } from "../../components/rule.ts";
 import type { Settings } from "../../components/settings.ts";
-import { volumes } from "../../components/shared/statefulSets.ts";
-import { isDynamic } from "../../kafka/quorum.ts";
-import { DAY, humanBytes } from "../../kafka/values/units.ts";
-import { type AppliedSettings, settingsBefore } from "../../stacks/lastUp/appliedSettings.ts";
-import { readApplied } from "../../stacks/lastUp/read.ts";
-import { type VolumesCluster, volumesCluster } from "../cluster/newVolumes.ts";
-import { stackAccess } from "../cluster/stackAccess.ts";
-import { type EngineOptions, settingsFile } from "../engine/engine.ts";
+import { listVolumeSizes } from "../../components/shared/statefulSets.ts";
+import { isDynamicQuorum } from "../../kafka/quorum.ts";
+import { DAY_MS, formatBytes } from "../../kafka/values/units.ts";
+import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
+import { parseAppliedOutput } from "../../stacks/state/read.ts";
+import { createVolumeReplacementClient, type VolumeReplacementClient } from "../cluster/newVolumes.ts";
+import { resolveStackAccess } from "../cluster/stackAccess.ts";
+import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import * as operations from "../engine/operations.ts";
 import type { OperationResult } from "../engine/results.ts";
-import { withSettings } from "./whatIf.ts";
+import { withOverriddenSettings } from "./settingsOverrides.ts";
 
-/** No claim was deleted for what it names. */
-export class VolumesRefusedError extends Error {
+/** The volume change was rejected for the listed reasons, and the affected claims were not deleted. */
+export class VolumeChangeRejectedError extends Error {
   constructor(reasons: readonly string[]) {
     super(["The brokers can't get new volumes now:", ...reasons].join("\n  "));
   }
 }
 
-export interface Dialogue {
+export interface UserPrompts {
   readonly say: (line: string) => void;
-  /** Throws unless the answer is yes. */
+  /** Throws unless the user answers yes. */
   readonly confirm: (question: string) => Promise<void>;
 }
 
-export interface VolumesChange extends Dialogue {
+export interface VolumeReplacementContext extends UserPrompts {
   readonly applied: AppliedSettings;
   readonly settings: Settings;
-  readonly cluster: VolumesCluster;
-  /** Of the stack file, with the rules allowed that refuse other volumes. */
+  readonly cluster: VolumeReplacementClient;
+  /** Previews the stack file, overriding the rules that refuse volume changes. */
   readonly preview: () => Promise<Pick<OperationResult, "settingsPlan">>;
-  /** The same, after a refresh. */
+  /** Refreshes and deploys the stack, with the same rule overrides. */
   readonly up: () => Promise<unknown>;
 }
 
-const RUNBOOK = "docs/runbooks/volumes.md has the steps by hand";
+const RUNBOOK_HINT = "docs/runbooks/volumes.md has the steps by hand";
 
-/** What the settings alone say against it. */
-function refusals(applied: AppliedSettings, { kafka: { storage } }: Settings): string[] {
+/** Returns the reasons against replacing the volumes that follow from the settings alone. */
+function findBlockers(applied: AppliedSettings, { kafka: { storage } }: Settings): string[] {
   const { coordination, controllers, kafka } = applied;
-  const votes = controllers.mode === "combined";
-  const before = new Map(volumes(kafka.storage));
-  const grows = volumes(storage).some(([volume, size]) => bytes(size) > bytes(before.get(volume) ?? size));
+  const areVoters = controllers.mode === "combined";
+  const before = new Map(listVolumeSizes(kafka.storage));
+  const grows = listVolumeSizes(storage).some(
+    ([volume, size]) => sizeInBytes(size) > sizeInBytes(before.get(volume) ?? size),
+  );
   const reasons: readonly (readonly [isSo: boolean, reason: string])[] = [
     [kafka.replicas < 2, "a single broker has no other replica to copy from; mirror it to a new stack"],
-    [coordination.mode !== "kraft", `the brokers run on ZooKeeper; ${RUNBOOK}`],
+    [coordination.mode !== "kraft", `the brokers run on ZooKeeper; ${RUNBOOK_HINT}`],
     [
       controllers.joining === true,
       "dedicated controllers are taking over; finish that first: next <stack> controllers",
     ],
     [
-      coordination.mode === "kraft" && votes && !isDynamic(applied),
+      coordination.mode === "kraft" && areVoters && !isDynamicQuorum(applied),
       "the brokers are voters of a static quorum, which can't start empty; make it dynamic first: next <stack> quorum",
     ],
     [
-      votes && coordination.emptyVoters.length > 0,
+      areVoters && coordination.emptyVoters.length > 0,
       `coordination.emptyVoters names ${coordination.emptyVoters.join(", ")}, so an empty node may start a new metadata log; take it out by an \`up\` first`,
     ],
-    [votes && kafka.replicas === 2, "the quorum of two combined nodes needs both; add a third one first"],
+    [areVoters && kafka.replicas === 2, "the quorum of two combined nodes needs both; add a third one first"],
     [
       grows,
       "kafka.storage has a larger size than was applied; keep the size for now, and raise it by an `up` afterwards",
@@ -78,19 +84,25 @@ function refusals(applied: AppliedSettings, { kafka: { storage } }: Settings): s
   return reasons.filter(([isSo]) => isSo).map(([, reason]) => reason);
 }
 
-function accepted<Outcome extends VolumesReport["outcome"]>(report: VolumesReport, outcome: Outcome) {
-  if (report.outcome === "refused") throw new VolumesRefusedError(report.reasons);
+function expectOutcome<Outcome extends VolumeReplacementReport["outcome"]>(
+  report: VolumeReplacementReport,
+  outcome: Outcome,
+) {
+  if (report.outcome === "refused") throw new VolumeChangeRejectedError(report.reasons);
   if (report.outcome !== outcome) throw new Error(`The agent answered ${report.outcome}, expected ${outcome}.`);
-  return report as Extract<VolumesReport, { outcome: Outcome }>;
+  return report as Extract<VolumeReplacementReport, { outcome: Outcome }>;
 }
 
-function planText(plan: Extract<VolumesReport, { outcome: "planned" }>, wanted: WantedVolumes): string {
+function formatVolumePlan(
+  plan: Extract<VolumeReplacementReport, { outcome: "planned" }>,
+  wanted: DesiredBrokerVolumes,
+): string {
   const { claims, bytes: copied, fewestReplicas } = plan;
   const sizes = Object.entries(wanted.sizes).map(([volume, size]) => `${volume} ${size}`);
   return [
     `These claims are deleted, one broker at a time, for new ones (${sizes.join(", ")}, class ${wanted.class ?? "default"}):`,
     ...claims.map(({ name, size, class: of }) => `  ${name} (${size}, class ${of ?? "none"})`),
-    `Kafka replicates ${humanBytes(copied)} to them, without a throttle.`,
+    `Kafka replicates ${formatBytes(copied)} to them, without a throttle.`,
     ...(fewestReplicas === 2 ? ["! Partitions with replication factor 2 have a single replica meanwhile."] : []),
     ...(claims.some(({ name }) => name.startsWith("logs-"))
       ? ["! Log files are not copied, nor is the audit log."]
@@ -98,44 +110,47 @@ function planText(plan: Extract<VolumesReport, { outcome: "planned" }>, wanted: 
   ].join("\n");
 }
 
-/** @returns the claims that it set out to replace; none where it has followed the Job of an earlier command */
-export async function changeVolumes(change: VolumesChange): Promise<readonly string[]> {
+/**
+ * Replaces the brokers' volumes.
+ * @returns the claims that were due for replacement, or none if it followed an earlier command's Job
+ */
+export async function replaceBrokerVolumes(change: VolumeReplacementContext): Promise<readonly string[]> {
   const { applied, settings, cluster, say } = change;
   const refuse = (reasons: readonly string[]) => {
-    if (reasons.length > 0) throw new VolumesRefusedError(reasons);
+    if (reasons.length > 0) throw new VolumeChangeRejectedError(reasons);
   };
-  refuse(refusals(applied, settings));
+  refuse(findBlockers(applied, settings));
   const { storage } = settings.kafka;
-  const wanted: WantedVolumes = {
+  const wanted: DesiredBrokerVolumes = {
     set: applied.names.brokers,
     replicas: applied.kafka.replicas,
     votes: applied.controllers.mode === "combined",
     class: storage.class,
-    sizes: Object.fromEntries(volumes(storage)),
+    sizes: Object.fromEntries(listVolumeSizes(storage)),
     guardFree: settings.kafka.diskGuard?.free ?? null,
   };
   const replacing = { ...wanted, action: "replace" } as const;
   if (await cluster.isRunning(replacing)) {
     say("A Job is replacing the volumes already:");
-    accepted(await cluster.run(replacing), "done");
+    expectOutcome(await cluster.run(replacing), "done");
     return [];
   }
 
-  // All that can refuse comes before the StatefulSet is deleted.
+  // Every check that can reject the change runs before the StatefulSet is deleted.
   if (storage.class && !(await cluster.hasClass(storage.class)))
     refuse([`kafka.storage.class: found ${JSON.stringify(storage.class)}, expected a StorageClass of the cluster`]);
   const { settingsPlan = [] } = await change.preview();
   const changes = settingsPlan.filter((line) => !line.startsWith("allowUnsafe:"));
   const others = changes.filter((line) => !line.startsWith("kafka.storage."));
   refuse(others.map((line) => `the stack file also changes ${line}; apply that by an \`up\` of its own`));
-  const plan = accepted(await cluster.run({ ...wanted, action: "check" }), "planned");
+  const plan = expectOutcome(await cluster.run({ ...wanted, action: "check" }), "planned");
   const set = await cluster.readSet();
   const isDue = plan.claims.length > 0 || changes.length > 0 || set === undefined;
   if (!isDue) return [];
 
-  const isOutdated = !makesWanted(set?.spec?.volumeClaimTemplates ?? [], wanted);
+  const isOutdated = !claimTemplatesMatch(set?.spec?.volumeClaimTemplates ?? [], wanted);
   if (isOutdated) say(`StatefulSet ${wanted.set} is made anew with other claim templates; its pods keep running.`);
-  if (plan.claims.length > 0) say(planText(plan, wanted));
+  if (plan.claims.length > 0) say(formatVolumePlan(plan, wanted));
   await change.confirm("Replace the brokers' volumes like this?");
   if (isOutdated) await cluster.orphanPods();
   if (isOutdated || changes.length > 0)
@@ -145,37 +160,41 @@ export async function changeVolumes(change: VolumesChange): Promise<readonly str
     });
   if (plan.claims.length > 0) {
     say("Ctrl-C leaves the Job running; the same command follows it again.");
-    accepted(await cluster.run(replacing), "done");
+    expectOutcome(await cluster.run(replacing), "done");
   }
   return plan.claims.map(({ name }) => name);
 }
 
-const ALLOWED = ["volume-shrunk", "storage-class-changed"];
+const OVERRIDDEN_RULES = ["volume-shrunk", "storage-class-changed"];
 
 /**
- * The same for a stack, by its engine. The rules are allowed in a copy of the stack file.
- * @param up runs the engine's `up`, with whatever progress the caller shows
+ * Runs {@link replaceBrokerVolumes} for a stack through the Pulumi engine. The rule overrides are written to a copy of
+ * the stack file.
+ * @param up runs the deployment, so that the caller can show progress
  */
-export async function nextVolumes(
+export async function replaceStackVolumes(
   stack: string,
   engine: EngineOptions,
-  dialogue: Dialogue,
+  dialogue: UserPrompts,
   up = (options: operations.UpOptions): Promise<unknown> => operations.up(stack, options),
 ): Promise<readonly string[]> {
-  const { settings, access } = stackAccess(stack, engine);
-  const values = readApplied((await operations.outputs(stack, engine))["appliedShape"]);
+  const { settings, access } = resolveStackAccess(stack, engine);
+  const values = parseAppliedOutput((await operations.outputs(stack, engine))["appliedShape"]);
   if (values === undefined)
     throw new Error(`Stack "${stack}" was never brought up: its first \`up\` may take any volumes.`);
-  const applied = settingsBefore(values, settings);
+  const applied = restoreAppliedSettings(values, settings);
   if (applied instanceof Error) throw applied;
-  const until = new Date(Date.now() + DAY).toISOString().slice(0, 10);
-  const allowUnsafe = [...settings.allowUnsafe, ...ALLOWED.map((rule) => ({ rule, reason: "next volumes", until }))];
-  return withSettings(stack, settingsFile(stack, engine.configFile), { allowUnsafe }, (configFile) =>
-    changeVolumes({
+  const until = new Date(Date.now() + DAY_MS).toISOString().slice(0, 10);
+  const allowUnsafe = [
+    ...settings.allowUnsafe,
+    ...OVERRIDDEN_RULES.map((rule) => ({ rule, reason: "next volumes", until })),
+  ];
+  return withOverriddenSettings(stack, requireStackFile(stack, engine.configFile), { allowUnsafe }, (configFile) =>
+    replaceBrokerVolumes({
       ...dialogue,
       applied,
       settings,
-      cluster: volumesCluster(access, { ...applied, kubernetes: settings.kubernetes }, dialogue.say),
+      cluster: createVolumeReplacementClient(access, { ...applied, kubernetes: settings.kubernetes }, dialogue.say),
       preview: () => operations.preview(stack, { ...engine, configFile }),
       up: () => up({ ...engine, configFile, refresh: true }),
     }),

@@ -1,15 +1,21 @@
-/** npm runs commands by a shell, which passes no signal on: where that shell is gone, npm was told to end, as by a cancelled CI job. */
-const LOOK_MS = 500;
+/**
+ * npm runs commands through a shell that does not forward signals. If that shell exits, npm was terminated, for example
+ * by a cancelled CI job.
+ */
+const POLL_INTERVAL_MS = 500;
 
-/** @returns ends the watch */
-export function whenOrphaned(stop: () => void): () => void {
+/**
+ * Calls `stop` when the parent process exits, if npm started this process.
+ * @returns a function that stops watching
+ */
+export function onParentProcessExit(stop: () => void): () => void {
   if (process.env["npm_lifecycle_event"] === undefined) return () => undefined;
   const parent = process.ppid;
   const watch = setInterval(() => {
     if (process.ppid === parent) return;
     clearInterval(watch);
     stop();
-  }, LOOK_MS);
+  }, POLL_INTERVAL_MS);
   watch.unref();
   return () => {
     clearInterval(watch);

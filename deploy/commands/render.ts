@@ -1,51 +1,54 @@
-/** `npm run render`: a stack as plain Kubernetes YAML, for GitOps and for whoever would rather read it than run Pulumi. */
+/**
+ * Implements `npm run render`, which writes a stack as plain Kubernetes YAML, for GitOps or for reading without running
+ * Pulumi.
+ */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import type { Settings } from "../../components/settings.ts";
-import { requireVersion } from "../../kafka/versions.ts";
+import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { formatProblem, SettingsError } from "../../stacks/settings/load.ts";
-import { CLUSTER_ID, lacksClusterId } from "../render/clusterId.ts";
-import { afterFirstStart, writeManifests } from "../render/folder.ts";
-import { type StackOptions, settingsFromOptions, stackOptions } from "./settingsFlags.ts";
+import { CLUSTER_ID_PLACEHOLDER, lacksClusterId } from "../render/clusterId.ts";
+import { filesToApplyAfterStart, writeManifests } from "../render/folder.ts";
+import { addSettingsFlags, loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
 
-interface Options extends StackOptions {
+interface Options extends SettingsFlags {
   readonly out: string;
   readonly clusterId?: string;
 }
 
-const program = stackOptions(new Command("render"))
+const program = addSettingsFlags(new Command("render"))
   .description("Writes one YAML file a Kubernetes object, and a kustomization.yaml that lists them. Secrets stay out.")
   .requiredOption("--out <folder>", "where to write; empty, missing, or written by an earlier rendering")
   .option(
     "--cluster-id <id>",
     "the KRaft cluster id; otherwise a placeholder stands in for it, under which no new node starts",
-    id,
+    parseClusterId,
   )
   .showHelpAfterError()
   .action(async (options: Options) => {
     if (options.stack === undefined && options.preset === undefined) {
       program.error("error: name a stack with --stack, or a preset with --preset and --env");
     }
-    const { settings, warnings } = settingsFromOptions(options);
+    const { settings, warnings } = loadSettingsFromFlags(options);
     for (const warning of warnings) console.error(`warning: ${formatProblem(warning)}`);
     const title = `The ${settings.preset} platform, ${settings.environment}; made by \`npm run render\`.`;
-    // Loads Pulumi's SDK, for which a refusal need not wait.
-    const { renderStack } = await import("../render/objects.ts");
-    const rendered = await renderStack(settings, options.clusterId);
+    // The import is lazy because it loads the Pulumi SDK, and invalid settings should be reported without that delay.
+    const { renderStackManifests } = await import("../render/objects.ts");
+    const rendered = await renderStackManifests(settings, options.clusterId);
     const files = writeManifests(options.out, rendered, title);
     console.log(`${files.length} files in ${options.out}`);
     if (lacksClusterId(rendered)) {
       const id = randomBytes(16).toString("base64url");
       console.log(`No node starts without a cluster id. A new cluster may have this one: --cluster-id=${id}`);
     }
-    if (mayBeDynamic(settings))
+    if (canUseDynamicQuorum(settings))
       console.log(
         "The quorum is static, as nothing here tells whether the cluster runs already. For a new one set coordination.quorum=dynamic: " +
           "then its number of controllers can change, and a lost volume is replaced.",
       );
     console.log(`kubectl apply --server-side -k ${options.out}`);
-    for (const file of afterFirstStart(rendered))
+    for (const file of filesToApplyAfterStart(rendered))
       console.log(`Once all nodes are Ready: kubectl apply --server-side -f ${join(options.out, file)}`);
   });
 
@@ -57,13 +60,20 @@ try {
   process.exitCode = 1;
 }
 
-/** Whether somebody has yet to choose the kind of quorum, which an `up` would do. */
-function mayBeDynamic({ coordination, kafka }: Settings): boolean {
-  return coordination.mode === "kraft" && coordination.quorum === null && requireVersion(kafka.version).dynamicQuorum;
+/** Checks whether the quorum type is still unset and could be dynamic. A deployment would choose it automatically. */
+function canUseDynamicQuorum({ coordination, kafka }: Settings): boolean {
+  return (
+    coordination.mode === "kraft" &&
+    coordination.quorum === null &&
+    requireKafkaVersionInfo(kafka.version).dynamicQuorum
+  );
 }
 
-/** Kafka's Uuid in text: 16 bytes of URL-safe base64 without padding; or the placeholder, for a cluster that has begun under it. */
-function id(text: string): string {
-  if (text === CLUSTER_ID || /^[\w-]{22}$/.test(text)) return text;
+/**
+ * Accepts a Kafka UUID, which is 16 bytes as unpadded URL-safe base64. The placeholder is also accepted, for a cluster
+ * that was started with it.
+ */
+function parseClusterId(text: string): string {
+  if (text === CLUSTER_ID_PLACEHOLDER || /^[\w-]{22}$/.test(text)) return text;
   throw new InvalidArgumentError("expected 22 characters of URL-safe base64, as `kafka-storage.sh random-uuid` prints");
 }

@@ -1,30 +1,30 @@
-/** `kafka-platform request`: what a team asks for, checked where there is neither a cluster nor a secret. */
+/** Implements `kafka-platform request`, which checks a team's request without access to a cluster or to secrets. */
 
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { Command } from "commander";
 import { parse } from "yaml";
 import type { Settings } from "../../components/settings.ts";
-import { formatPath } from "../../components/shared/settings/path.ts";
-import { formatProblem, type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
-import { type RequestProblem, refusal } from "../../components/teams/request/problem.ts";
-import { parseRequest } from "../../components/teams/request/request.ts";
-import { judgeByRules, type TeamRules } from "../../components/teams/request/rulesFile.ts";
-import { valueProblems } from "../../components/teams/request/valueRules.ts";
-import { messageOf } from "../../kafka/values/words.ts";
-import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
-import { teamFilesOf } from "../../stacks/settings/teams/files.ts";
-import { teamRules, withoutMistakesOfTeams } from "../../stacks/settings/teams/rules.ts";
-import { type RequestText, requestTexts } from "./requestTexts.ts";
-import { settingsFromOptions } from "./settingsFlags.ts";
+import { formatSettingPath } from "../../components/shared/settings/path.ts";
+import { formatProblem, SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { type RequestProblem, requestProblem } from "../../components/teams/request/problem.ts";
+import { parseTeamRequest } from "../../components/teams/request/request.ts";
+import { type TeamRulesFile, validateAgainstRulesFile } from "../../components/teams/request/rulesFile.ts";
+import { requestValueProblems } from "../../components/teams/request/valueRules.ts";
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
+import { readStackFileSettings } from "../../stacks/settings/files/stackFile.ts";
+import { createTeamFileReader } from "../../stacks/settings/teams/files.ts";
+import { buildTeamRules, resolveIgnoringTeamErrors } from "../../stacks/settings/teams/rules.ts";
+import { extractTeamRequestTexts, type TeamRequestText } from "./requestTexts.ts";
+import { loadSettingsFromFlags } from "./settingsFlags.ts";
 
-/** Path of a problem such as `teams/shop.yaml:2 topics["shop.orders"]`. */
+/** Matches the path of a problem in a team's file, such as `teams/shop.yaml:2 topics["shop.orders"]`. */
 const IN_TEAM_FILE = /^\S+\/(?!Pulumi\.)[^/\s]+\.ya?ml\b/;
 
-/** Without the usage that commander shows beside its own errors: nothing is wrong with the command. */
+/** Exits without commander's usage text, because the command line itself is valid. */
 function fail(error: unknown): never {
-  console.error(`error: ${messageOf(error)}`);
+  console.error(`error: ${getErrorMessage(error)}`);
   process.exit(1);
 }
 
@@ -39,11 +39,17 @@ program
   .option("--rules <file>", "rules.yaml of the team; without it names, limits and topics of others are not checked")
   .option("--json", "problems as JSON")
   .action((file: string, options: { readonly rules?: string; readonly json?: boolean }) => {
-    const { text, unreadable } = read(file);
-    const rules = options.rules === undefined ? undefined : rulesOf(options.rules);
+    const { text, unreadable } = readYamlText(file);
+    const rules = options.rules === undefined ? undefined : readTeamRules(options.rules);
     const found = unreadable
-      ? [told(file, { ...refusal("request-unreadable", [], unreadable), line: unreadable.line }, unreadable.line)]
-      : requestTexts(text).flatMap((one) => problemsOf(file, one, rules));
+      ? [
+          toFileProblem(
+            file,
+            { ...requestProblem("request-unreadable", [], unreadable), line: unreadable.line },
+            unreadable.line,
+          ),
+        ]
+      : extractTeamRequestTexts(text).flatMap((requestText) => checkRequestText(file, requestText, rules));
     const isRefused = found.some(({ severity }) => severity === "error");
     if (options.json === true) console.log(JSON.stringify(found, undefined, 2));
     else {
@@ -61,7 +67,7 @@ program
   .requiredOption("--stack <name>", "a stack of this project")
   .action((team: string, { stack }: { readonly stack: string }) => {
     try {
-      console.log(JSON.stringify(teamRules(settingsOf(stack), team), undefined, 2));
+      console.log(JSON.stringify(buildTeamRules(loadSettingsLeniently(stack), team), undefined, 2));
     } catch (error) {
       fail(error);
     }
@@ -70,44 +76,48 @@ program
 program.parse();
 
 /** A mistake in one team's file must not stop the checks of all teams. */
-function settingsOf(stack: string): Settings {
+function loadSettingsLeniently(stack: string): Settings {
   try {
-    return settingsFromOptions({ stack }).settings;
+    return loadSettingsFromFlags({ stack }).settings;
   } catch (error) {
     if (!(error instanceof SettingsError)) throw error;
     const errors = error.problems.filter(({ severity }) => severity === "error");
     if (!errors.every(({ path }) => IN_TEAM_FILE.test(path))) throw error;
     for (const problem of errors) console.error(`warning  the rules may lack this: ${formatProblem(problem)}`);
     const dir = process.cwd();
-    return withoutMistakesOfTeams(stackFileInput(dir, basename(stack)), teamFilesOf(dir, stack));
+    return resolveIgnoringTeamErrors(readStackFileSettings(dir, basename(stack)), createTeamFileReader(dir, stack));
   }
 }
 
-function problemsOf(file: string, { text, before }: RequestText, rules: TeamRules | undefined): Problem[] {
-  const { request, problems, lineOf } = parseRequest(text);
-  const judged = rules === undefined ? [] : judgeByRules(request, rules);
-  return [...problems, ...valueProblems(request), ...judged].map((problem) =>
-    told(file, problem, before + (problem.line ?? lineOf(problem.at))),
+function checkRequestText(
+  file: string,
+  { text, before }: TeamRequestText,
+  rules: TeamRulesFile | undefined,
+): SettingsProblem[] {
+  const { request, problems, lineOf } = parseTeamRequest(text);
+  const ruleProblems = rules === undefined ? [] : validateAgainstRulesFile(request, rules);
+  return [...problems, ...requestValueProblems(request), ...ruleProblems].map((problem) =>
+    toFileProblem(file, problem, before + (problem.line ?? lineOf(problem.at))),
   );
 }
 
-function told(file: string, problem: RequestProblem, line: number): Problem {
+function toFileProblem(file: string, problem: RequestProblem, line: number): SettingsProblem {
   const { at, rule, severity, found, expected, remedy } = problem;
-  const path = `${file}:${line}${at.length === 0 ? "" : ` ${formatPath(at)}`}`;
+  const path = `${file}:${line}${at.length === 0 ? "" : ` ${formatSettingPath(at)}`}`;
   return { rule, severity, path, found, expected, remedy };
 }
 
-/** As a preview reads a team's file. */
-function read(file: string): ReturnType<typeof decodeYaml> {
+/** Reads and decodes a team's file in the same way as a preview. */
+function readYamlText(file: string): ReturnType<typeof decodeYamlBytes> {
   try {
-    return decodeYaml(readFileSync(file));
+    return decodeYamlBytes(readFileSync(file));
   } catch (error) {
-    return fail(`${file} can't be read: ${messageOf(error)}`);
+    return fail(`${file} can't be read: ${getErrorMessage(error)}`);
   }
 }
 
-function rulesOf(file: string): TeamRules {
-  const rules = parse(read(file).text) as Partial<TeamRules> | null;
-  if (typeof rules?.team === "string" && Array.isArray(rules.teams) && rules.defaults) return rules as TeamRules;
+function readTeamRules(file: string): TeamRulesFile {
+  const rules = parse(readYamlText(file).text) as Partial<TeamRulesFile> | null;
+  if (typeof rules?.team === "string" && Array.isArray(rules.teams) && rules.defaults) return rules as TeamRulesFile;
   return fail(`${file}: found no rules of a team, expected rules.yaml as the platform writes it`);
 }

@@ -1,26 +1,29 @@
-/** The texts that a file has for `request check`: its own, or those of the ConfigMaps in it, as a team applies them. */
+/**
+ * Extracts the requests that `request check` validates. A file is either a request itself, or contains ConfigMaps that
+ * hold requests.
+ */
 import { isScalar, LineCounter, parseAllDocuments } from "yaml";
-import { REQUEST_KEY } from "../../components/teams/request/kubernetesObject.ts";
+import { TEAM_REQUEST_DATA_KEY } from "../../components/teams/request/kubernetesObject.ts";
 
-export interface RequestText {
+export interface TeamRequestText {
   readonly text: string;
-  /** Lines of the file before its first one. */
+  /** The number of lines in the file before the request's first line. */
   readonly before: number;
 }
 
-export function requestTexts(file: string): RequestText[] {
+export function extractTeamRequestTexts(file: string): TeamRequestText[] {
   const whole = [{ text: file, before: 0 }];
-  // Most files are no objects, and a long one takes its time.
+  // Most files contain no Kubernetes objects, so this check avoids the cost of parsing a long file.
   if (!/^\s*["']?kind["']?\s*:\s*["']?ConfigMap\b/m.test(file)) return whole;
   const lineCounter = new LineCounter();
   const documents = parseAllDocuments(file, { lineCounter, schema: "core", logLevel: "error" });
   if (!Array.isArray(documents) || documents.some(({ errors }) => errors.length > 0)) return whole;
-  const texts = documents.flatMap((document): RequestText[] => {
+  const texts = documents.flatMap((document): TeamRequestText[] => {
     if (document.get("kind") !== "ConfigMap") return [];
-    const node = document.getIn(["data", REQUEST_KEY], true);
+    const node = document.getIn(["data", TEAM_REQUEST_DATA_KEY], true);
     if (!isScalar(node) || typeof node.value !== "string") return [];
     const { line } = lineCounter.linePos(node.range?.[0] ?? 0);
-    // The text of a block begins below its sign.
+    // A block scalar's text starts on the line after its indicator.
     return [{ text: node.value, before: node.type?.startsWith("BLOCK") ? line : line - 1 }];
   });
   return texts.length === 0 ? whole : texts;

@@ -1,40 +1,46 @@
 #!/usr/bin/env node
 /**
- * `npm start`: from a machine with nothing to a running Kafka. A Kubernetes (this machine's own, or yours by --kubeconfig), a
- * Pulumi engine (yours, fetched or built), `up` of the dev stack, records written and read back, and where to connect. Each part is
- * left as it is where it already runs, so a second start is quick.
+ * Implements `npm start`, which sets up a running Kafka from scratch. It starts a local Kubernetes cluster or uses
+ * --kubeconfig, then finds, downloads or builds a Pulumi engine. It deploys the dev stack, writes and reads back
+ * records, and prints how to connect. Anything that is already running is reused, so a second start is fast.
  */
-import { messageOf } from "../../kafka/values/words.ts";
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import "../engine/lightSdk.ts";
 import { resolve } from "node:path";
 import { Command } from "commander";
 import { Listr, type ListrTask } from "listr2";
-import { ROUND_TRIP_TOPIC } from "../../kafka/access/platformUsers.ts";
-import { beginOwnCluster, type Engine, ensureOwnCluster, type OwnCluster } from "../../local/index.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { illPods } from "../cluster/cluster.ts";
-import { type Place, type Platform, placeOf, platformOf, roundTrip } from "../cluster/roundTrip.ts";
-import { ResourceFailedError } from "../engine/errors.ts";
-import * as operations from "../engine/operations.ts";
-import { remediesFor } from "../engine/remedies.ts";
-import type { DeployEvent } from "../engine/results.ts";
-import { uninterrupted } from "../engine/uninterrupted.ts";
-import { lossLines } from "../plan/notices.ts";
-import { counts, line } from "../plan/progress.ts";
-import { connectionGuide } from "../start/connectionGuide.ts";
-import { leftOutText } from "../start/leftOut.ts";
+import { VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
+import { ensureLocalCluster, type LocalCluster, type PulumiEngine, startLocalCluster } from "../../local/index.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { describeUnreadyPods } from "../cluster/cluster.ts";
 import {
-  engineFor,
-  engineOptions,
-  laterParts,
-  missingHere,
-  needsOf,
-  settingsOf,
-  stateFolder,
-  targetOf,
+  type DeployedPlatform,
+  parsePlatformOutputs,
+  runRoundTripCheck,
+  type VerifyJobLocation,
+  verifyJobLocation,
+} from "../cluster/roundTrip.ts";
+import { ResourceFailedError } from "../engine/errors.ts";
+import { withGracefulStop } from "../engine/gracefulStop.ts";
+import * as operations from "../engine/operations.ts";
+import { findRemediesForError } from "../engine/remedies.ts";
+import type { DeployEvent } from "../engine/results.ts";
+import { formatPlanLosses } from "../plan/notices.ts";
+import { formatChangeCounts, formatDeployEvent } from "../plan/progress.ts";
+import { formatConnectionGuide } from "../start/connectionGuide.ts";
+import {
+  componentsOmittedLocally,
+  componentsToDeployLater,
+  ensureEngineForStack,
+  formatKubeconfigFlags,
+  localClusterRequirements,
+  prepareEngineOptions,
+  resolveStateFolder,
+  tryLoadLocalSettings,
 } from "../start/local.ts";
-import { refreshingIfNeeded } from "../start/refresh.ts";
-import { count } from "./arguments.ts";
+import { describeOmittedComponents } from "../start/omittedComponents.ts";
+import { retryWithRefresh } from "../start/refresh.ts";
+import { parsePositiveIntOption } from "./arguments.ts";
 
 interface Flags {
   readonly stack: string;
@@ -44,50 +50,53 @@ interface Flags {
   readonly records: number;
 }
 
-/** What the parts hand on to one another. */
-interface Context {
-  access: ClusterAccess;
-  /** This machine's own cluster, where that is used. */
-  own: OwnCluster | undefined;
-  /** Resolves when pods run there. */
+/** The state that the steps share. */
+interface StartContext {
+  access: KubeconfigSource;
+  /** The local cluster, or undefined if --kubeconfig is used. */
+  cluster: LocalCluster | undefined;
+  /** Resolves when the cluster can run pods. */
   ready: Promise<void>;
-  engine: Engine;
-  platform: Platform;
-  /** What the pod said that wrote records and read them back; undefined where it failed. */
+  engine: PulumiEngine;
+  platform: DeployedPlatform;
+  /** The log of the pod that wrote and read back the records. It resolves to undefined if that check failed. */
   records: Promise<string | undefined> | undefined;
 }
 
-type StartStep = ListrTask<Context>;
+type StartStep = ListrTask<StartContext>;
 
-/** Shows lines below the title of the part that is at work. */
-const below =
+/** Returns a function that shows text below the title of the running step. */
+const taskOutputWriter =
   (task: { output: string }) =>
   (text: string): void => {
     task.output = text;
   };
 
 const begin = performance.now();
-const seconds = (): string => ((performance.now() - begin) / 1000).toFixed(1);
-let firstRecords = "";
+const elapsedSeconds = (): string => ((performance.now() - begin) / 1000).toFixed(1);
+let firstRecordsSeconds = "";
 const flags: Flags = new Command("start")
   .description("Bring up a Kubernetes, a Pulumi engine and the dev stack on this machine, and prove that Kafka works.")
   .option("--stack <name>", "stack to bring up", "dev")
   .option("--kubeconfig <path>", "use this cluster in place of this machine's own")
   .option("--context <name>", "context of that kubeconfig; default its current one")
   .option("--topic <name>", "topic to write to and to read from; default one of the platform's own")
-  .option("--records <n>", "records to write and read back", count, 10)
+  .option("--records <n>", "records to write and read back", parsePositiveIntOption, 10)
   .parse()
   .opts();
-const own = flags.kubeconfig === undefined;
+const isLocal = flags.kubeconfig === undefined;
 
-/** What stands around the brokers comes after the first record, on a machine's own cluster that has none of it yet. */
-const later = own ? laterParts(flags.stack) : [];
-/** The stack until then. */
-const first = own ? settingsOf(flags.stack, later) : undefined;
+/**
+ * On a local cluster that does not have the stack yet, the large components are deployed only after the first records
+ * are written.
+ */
+const deferredComponents = isLocal ? componentsToDeployLater(flags.stack) : [];
+/** The stack's settings without the deferred components. */
+const initialSettings = isLocal ? tryLoadLocalSettings(flags.stack, deferredComponents) : undefined;
 
-const kubernetes: StartStep = {
-  title: own ? "Kubernetes on this machine" : "Kubernetes of your kubeconfig",
-  // Each way that was tried, and why it was given up.
+const kubernetesStep: StartStep = {
+  title: isLocal ? "Kubernetes on this machine" : "Kubernetes of your kubeconfig",
+  // Keeps the output visible, because it lists each way of starting a cluster that was tried and why it failed.
   rendererOptions: { persistentOutput: true, outputBar: 5 },
   task: async (context, task) => {
     if (flags.kubeconfig !== undefined) {
@@ -95,117 +104,133 @@ const kubernetes: StartStep = {
       context.access = { kubeconfig: resolve(flags.kubeconfig), ...(flags.context ? { context: flags.context } : {}) };
       return;
     }
-    // The stack begins while the node still waits for its images.
-    const { ready, ...cluster } = await beginOwnCluster(below(task), needsOf(first));
+    // The deployment starts while the Kubernetes node is still waiting for its images.
+    const { ready, ...cluster } = await startLocalCluster(
+      taskOutputWriter(task),
+      localClusterRequirements(initialSettings),
+    );
     context.ready = ready;
-    context.own = cluster;
+    context.cluster = cluster;
     context.access = { kubeconfig: cluster.kubeconfig };
     task.title += `: ${cluster.origin} answers`;
   },
 };
 
-const engine: StartStep = {
+const engineStep: StartStep = {
   title: "Pulumi engine",
   rendererOptions: { persistentOutput: true },
   task: async (context, task) => {
-    context.engine = await engineFor(flags.stack, own, below(task));
+    context.engine = await ensureEngineForStack(flags.stack, isLocal, taskOutputWriter(task));
     task.output = context.engine.describe().join("\n");
   },
 };
 
-const { topic = ROUND_TRIP_TOPIC } = flags;
-async function proof(access: ClusterAccess, place: Place): Promise<string> {
-  const said = await roundTrip(access, place, topic, flags.records);
-  firstRecords ||= seconds();
-  return said;
+const { topic = VERIFY_TOPIC } = flags;
+async function checkRoundTrip(access: KubeconfigSource, place: VerifyJobLocation): Promise<string> {
+  const log = await runRoundTripCheck(access, place, topic, flags.records);
+  firstRecordsSeconds ||= elapsedSeconds();
+  return log;
 }
 
-/** Whether the engine waits for the stack's own verification: all that records need is there, and they need not wait, too. */
+/**
+ * Detects that the engine is waiting for the verification Job. Kafka is usable by then, so the round trip can start
+ * early.
+ */
 const isVerification = (event: DeployEvent): boolean =>
   event.kind === "message" && event.message.urn?.endsWith("::verify-check") === true;
 
-/** Runs the engine; where the cluster fails meanwhile, stops it and tells of that. */
-async function onCluster<T>(ready: Promise<void>, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+/** Runs the engine. If the cluster fails in the meantime, stops the engine and throws the cluster's error. */
+async function runWhileClusterIsHealthy<T>(
+  ready: Promise<void>,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
   const broken = new AbortController();
   ready.catch(() => {
     broken.abort();
   });
   try {
-    return await uninterrupted((signal) => work(AbortSignal.any([signal, broken.signal])));
+    return await withGracefulStop((signal) => work(AbortSignal.any([signal, broken.signal])));
   } catch (error) {
     if (broken.signal.aborted) await ready;
     throw error;
   }
 }
 
-/** Brings the stack up. @param without parts that wait @param dataLoss `allow` spares the preview that looks for it */
-const up =
+/**
+ * Creates the task that deploys the stack.
+ * @param without the components to defer
+ * @param dataLoss `allow` skips the preview that checks for data loss
+ */
+const createDeployTask =
   (without: readonly string[], dataLoss: operations.UpOptions["dataLoss"] = "refuse"): NonNullable<StartStep["task"]> =>
   async (context, task) => {
-    const folder = stateFolder(context.access, own);
-    const leftOut = context.own ? [...without, ...missingHere(flags.stack, context.own)] : [];
+    const folder = resolveStateFolder(context.access, isLocal);
+    const omitted = context.cluster ? [...without, ...componentsOmittedLocally(flags.stack, context.cluster)] : [];
     const show = (text: string | undefined): void => {
-      // A provider repeats what it waits for.
+      // Providers repeat their waiting messages, so duplicates are skipped.
       if (text !== undefined && text !== task.output) task.output = text;
     };
     const options = {
-      ...engineOptions(flags.stack, context.engine, context.access, folder, own, leftOut),
-      target: own ? "--local" : targetOf(context.access),
+      ...prepareEngineOptions(flags.stack, context.engine, context.access, folder, isLocal, omitted),
+      target: isLocal ? "--local" : formatKubeconfigFlags(context.access),
       create: true,
       dataLoss,
       onEvent: (event: DeployEvent) => {
-        if (first && isVerification(event)) {
-          context.records ??= proof(context.access, placeOf(first)).catch(() => undefined);
+        if (initialSettings && isVerification(event)) {
+          context.records ??= checkRoundTrip(context.access, verifyJobLocation(initialSettings)).catch(() => undefined);
         }
         if (event.kind === "message") show(event.message.text.split("\n")[0]);
-        else show(line(event));
+        else show(formatDeployEvent(event));
       },
     };
-    const result = await onCluster(context.ready, (signal) =>
-      refreshingIfNeeded((refresh) => operations.up(flags.stack, { ...options, refresh, signal }), show),
+    const result = await runWhileClusterIsHealthy(context.ready, (signal) =>
+      retryWithRefresh((refresh) => operations.up(flags.stack, { ...options, refresh, signal }), show),
     );
-    context.platform = platformOf(result.outputs);
-    task.title += [`: ${counts(result.changes, false)}`, ...lossLines(result)].join("\n");
+    context.platform = parsePlatformOutputs(result.outputs);
+    task.title += [`: ${formatChangeCounts(result.changes, false)}`, ...formatPlanLosses(result)].join("\n");
   };
 
-const platform: StartStep = { title: `pulumi up of stack ${flags.stack}`, task: up(later) };
-const around: StartStep = {
-  title: `pulumi up with ${later.join(" and ")}`,
-  enabled: later.length > 0,
+const deployStep: StartStep = {
+  title: `pulumi up of stack ${flags.stack}`,
+  task: createDeployTask(deferredComponents),
+};
+const deferredDeployStep: StartStep = {
+  title: `pulumi up with ${deferredComponents.join(" and ")}`,
+  enabled: deferredComponents.length > 0,
   task: async (context, task) => {
-    await ensureOwnCluster(below(task), needsOf(settingsOf(flags.stack)));
-    // The stack is this run's own, and only gets more.
-    await up([], "allow")(context, task);
+    await ensureLocalCluster(taskOutputWriter(task), localClusterRequirements(tryLoadLocalSettings(flags.stack)));
+    // No data-loss check is needed, because this run created the stack and only adds to it.
+    await createDeployTask([], "allow")(context, task);
   },
 };
 
-const records: StartStep = {
+const roundTripStep: StartStep = {
   title: `${flags.records} records written to ${topic} and read back`,
   rendererOptions: { persistentOutput: true },
   task: async (context, task) => {
-    task.output = (await context.records) ?? (await proof(context.access, context.platform));
+    task.output = (await context.records) ?? (await checkRoundTrip(context.access, context.platform));
   },
 };
 
-const parts = new Listr<Context>([kubernetes, engine, platform, records, around], {
-  ctx: {} as Context,
+const steps = new Listr<StartContext>([kubernetesStep, engineStep, deployStep, roundTripStep, deferredDeployStep], {
+  ctx: {} as StartContext,
   rendererOptions: { collapseErrors: false, showErrorMessage: false },
 });
 
 try {
-  const { access, platform, own: cluster } = await parts.run();
-  const missing = cluster && leftOutText(flags.stack, missingHere(flags.stack, cluster));
-  console.log([connectionGuide(platform, access, flags, own), ...(missing ? ["", missing] : [])].join("\n"));
-  console.log(`\n${firstRecords} s to the first records, ${seconds()} s in all.`);
+  const { access, platform, cluster } = await steps.run();
+  const missing = cluster && describeOmittedComponents(flags.stack, componentsOmittedLocally(flags.stack, cluster));
+  console.log([formatConnectionGuide(platform, access, flags, isLocal), ...(missing ? ["", missing] : [])].join("\n"));
+  console.log(`\n${firstRecordsSeconds} s to the first records, ${elapsedSeconds()} s in all.`);
 } catch (error) {
-  const failed = parts.tasks.find((task) => task.hasFailed());
-  console.error(`\nThis part failed: ${failed?.title ?? "start"}\n${messageOf(error)}`);
-  const { access } = parts.ctx as Partial<Context>;
+  const failed = steps.tasks.find((task) => task.hasFailed());
+  console.error(`\nThis part failed: ${failed?.title ?? "start"}\n${getErrorMessage(error)}`);
+  const { access } = steps.ctx as Partial<StartContext>;
   if (error instanceof ResourceFailedError && access) {
     const namespaces = new Set(error.resources.map(({ namespace }) => namespace).filter((name) => name !== undefined));
     for (const name of namespaces) {
-      const ill = (await illPods(access, name).catch(() => [])).join("\n\n");
-      console.error([ill, ...remediesFor(ill)].join("\n"));
+      const unreadyPods = (await describeUnreadyPods(access, name).catch(() => [])).join("\n\n");
+      console.error([unreadyPods, ...findRemediesForError(unreadyPods)].join("\n"));
     }
   }
   console.error("\nMend the cause and run `npm start` again: it goes on where it stopped.");

@@ -1,8 +1,8 @@
-/** From the engine's failure to the typed error that a caller can act on. */
+/** Converts an engine failure to a typed error that callers can handle. */
 
 import { ConcurrentUpdateError, StackNotFoundError as NoStack } from "@pulumi/pulumi/automation/index.js";
-import { messageOf } from "../../kafka/values/words.ts";
-import type { Collected } from "./collect.ts";
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import type { EngineEventSummary } from "./collect.ts";
 import {
   CancelledError,
   DeployError,
@@ -16,47 +16,47 @@ import {
   StackNotFoundError,
   UnexpectedChangesError,
 } from "./errors.ts";
-import { remediesFor } from "./remedies.ts";
+import { findRemediesForError } from "./remedies.ts";
 import type { Message } from "./results.ts";
 
-export interface FailureContext {
+export interface EngineFailureContext {
   readonly stack: string;
-  readonly collected: Collected;
+  readonly collected: EngineEventSummary;
   readonly expectNoChanges: boolean;
   readonly cancelled: boolean;
   readonly backend: string | undefined;
   readonly target: string | undefined;
-  /** Pods that no node took when it ended, a line each. */
+  /** One line for each pod that was still stuck when the operation ended. */
   readonly stuckPods?: readonly string[];
   readonly clean: (text: string) => string;
 }
 
-const PROBLEM = /^\s*\[([a-z][a-z0-9.-]*)\] (.+?): found (.*?), expected (.*?) — (.*)$/;
-/** A warning of stacks/lastUp/manualChanges.ts, without its remedy. */
+const PROBLEM_LINE = /^\s*\[([a-z][a-z0-9.-]*)\] (.+?): found (.*?), expected (.*?) — (.*)$/;
+/** Matches a warning from stacks/state/manualChanges.ts, and captures it without its remedy. */
 const MANUAL_CHANGE = /\[changed-by-hand\] (.*) — /;
-/** The engine's own closing remarks, which say less than what they close. */
-const REMARK = /^(update|preview|refresh|destroy|operation|resource .*) (failed|has a problem.*|canceled)$/i;
-const MISSING = [
+/** Matches the engine's generic closing messages, which add nothing to the error before them. */
+const CLOSING_REMARK = /^(update|preview|refresh|destroy|operation|resource .*) (failed|has a problem.*|canceled)$/i;
+const MISSING_ENGINE_PATTERNS = [
   /spawn \S*pulumi\S* ENOENT/,
   /no language plugin '?pulumi-language-\S+/i,
   /no resource plugin '?(pulumi-resource-)?\S+/i,
   /could not find plugin/i,
   /unable to locate the pulumi-/i,
 ];
-const MISSING_HELP =
+const MISSING_ENGINE_HELP =
   "Install the Pulumi CLI (pulumi.com/docs/install) and the plugins with `pulumi install`, " +
   "or run `npm start`, which finds or builds what it needs. What that has brought up, `--local` reaches.";
 
-/** The problems of a refusal, out of everything that the program said. */
-export function refusedProblems(text: string): RefusedProblem[] {
+/** Extracts the violated rules from the program's output. */
+export function parseRefusedProblems(text: string): RefusedProblem[] {
   const problems = new Map<string, RefusedProblem>();
-  let warnings = false;
+  let inWarnings = false;
   for (const line of text.split("\n")) {
-    // The program lists the warnings after the errors; they refuse nothing.
-    if (/\b\d+ problems? (?:in the settings|with the change)$/.test(line)) warnings = false;
-    if (line.trim() === "also worth a look") warnings = true;
-    if (warnings) continue;
-    const [, rule, path, found, expected, remedy] = PROBLEM.exec(line) ?? [];
+    // The program lists warnings after the errors. They are skipped because they do not cause a refusal.
+    if (/\b\d+ problems? (?:in the settings|with the change)$/.test(line)) inWarnings = false;
+    if (line.trim() === "also worth a look") inWarnings = true;
+    if (inWarnings) continue;
+    const [, rule, path, found, expected, remedy] = PROBLEM_LINE.exec(line) ?? [];
     if (rule !== undefined && path !== undefined && found !== undefined && expected !== undefined) {
       problems.set(line.trim(), { rule, path, found, expected, remedy: remedy ?? "" });
     }
@@ -64,14 +64,14 @@ export function refusedProblems(text: string): RefusedProblem[] {
   return [...problems.values()];
 }
 
-/** The engine's error stream, out of the report that the Automation API makes of a failed command. */
-function errorStream(report: string): string {
+/** Extracts the engine's standard error from the Automation API's report of a failed command. */
+function extractStderr(report: string): string {
   const [, stream] = / stderr: ([\s\S]*?)\n err\?: /.exec(report) ?? [];
   return (stream ?? report).trim();
 }
 
-/** What a program's exception says, without the stack trace under it. */
-export function withoutTrace(text: string): string {
+/** Returns an exception's text without its stack trace. */
+export function stripStackTrace(text: string): string {
   return text
     .split("\n")
     .filter((line) => !/^\s+at /.test(line))
@@ -79,46 +79,46 @@ export function withoutTrace(text: string): string {
     .trim();
 }
 
-function failedResources({ failed, messages }: Collected): FailedResource[] {
-  const said = (urn: string): string[] =>
+function failedResources({ failed, messages }: EngineEventSummary): FailedResource[] {
+  const errorsForUrn = (urn: string): string[] =>
     messages.filter((message) => message.severity === "error" && message.urn === urn).map(({ text }) => text);
   return failed.map(({ urn, type, name, namespace }) => ({
     urn,
     type,
     name,
     ...(namespace === undefined ? {} : { namespace }),
-    message: [...new Set(said(urn))].join("\n") || "the provider gave no reason",
+    message: [...new Set(errorsForUrn(urn))].join("\n") || "the provider gave no reason",
   }));
 }
 
-const errorsOf = (messages: readonly Message[]): string =>
+const joinErrorMessages = (messages: readonly Message[]): string =>
   messages
-    .filter(({ severity, text }) => severity === "error" && !REMARK.test(text))
-    .map(({ text }) => withoutTrace(text))
+    .filter(({ severity, text }) => severity === "error" && !CLOSING_REMARK.test(text))
+    .map(({ text }) => stripStackTrace(text))
     .join("\n");
 
-export function classify(cause: unknown, context: FailureContext): DeployError {
+export function classifyEngineFailure(cause: unknown, context: EngineFailureContext): DeployError {
   const { stack, collected, clean } = context;
   if (cause instanceof DeployError) return cause;
-  const said = clean(errorStream(messageOf(cause)));
-  const errors = errorsOf(collected.messages);
+  const stderr = clean(extractStderr(getErrorMessage(cause)));
+  const errors = joinErrorMessages(collected.messages);
   if (context.cancelled) return new CancelledError(stack);
   if (cause instanceof ConcurrentUpdateError) {
-    const holders = said.split("\n").filter((line) => /created by|file:\/\/|s3:\/\//.test(line));
+    const holders = stderr.split("\n").filter((line) => /created by|file:\/\/|s3:\/\//.test(line));
     return new StackLockedError(stack, [...new Set(holders.map((line) => line.trim()))], context.target);
   }
   if (cause instanceof NoStack) return new StackNotFoundError(stack, context.backend, context.target);
-  if (MISSING.some((pattern) => pattern.test(said) || pattern.test(errors))) {
-    return new EngineMissingError(stack, `${errors || said}\n${MISSING_HELP}`);
+  if (MISSING_ENGINE_PATTERNS.some((pattern) => pattern.test(stderr) || pattern.test(errors))) {
+    return new EngineMissingError(stack, `${errors || stderr}\n${MISSING_ENGINE_HELP}`);
   }
-  const problems = refusedProblems(`${errors}\n${said}`);
+  const problems = parseRefusedProblems(`${errors}\n${stderr}`);
   if (problems.length > 0) return new RefusedByRuleError(stack, problems);
   const failed = failedResources(collected);
   if (failed.length > 0) return new ResourceFailedError(stack, failed, context.stuckPods?.map(clean));
-  if (context.expectNoChanges && /no changes were expected/i.test(said)) {
+  if (context.expectNoChanges && /no changes were expected/i.test(stderr)) {
     const manualChanges = collected.messages.flatMap(({ text }) => MANUAL_CHANGE.exec(text)?.[1] ?? []);
     return new UnexpectedChangesError(stack, collected.steps, manualChanges);
   }
-  const words = errors || withoutTrace(said);
-  return new EngineError(stack, [words, ...remediesFor(words)].join("\n"));
+  const message = errors || stripStackTrace(stderr);
+  return new EngineError(stack, [message, ...findRemediesForError(message)].join("\n"));
 }

@@ -4,35 +4,35 @@ import { isDeepStrictEqual } from "node:util";
 import type { StepEventMetadata } from "@pulumi/pulumi/automation/events.js";
 import type { EngineEvent, OpType } from "@pulumi/pulumi/automation/index.js";
 import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
-import { PLANS } from "../../stacks/lastUp/read.ts";
-import { NAMESPACE } from "../plan/dataLoss.ts";
+import { PLAN_OUTPUT_NAMES } from "../../stacks/state/read.ts";
+import { NAMESPACE_RESOURCE_TYPE } from "../plan/dataLoss.ts";
 import type { DeployEvent, Message, Outputs, Step } from "./results.ts";
-import { readOutputs } from "./stackOutputs.ts";
+import { maskEventOutputs } from "./stackOutputs.ts";
 
-export interface Collected {
+export interface EngineEventSummary {
   readonly changes: OpMap;
   readonly steps: readonly Step[];
   readonly messages: readonly Message[];
   readonly failed: readonly Step[];
-  /** What the program says of the pods, a line each; see OperationResult. */
+  /** The program's description of what happens to pods, one line each. See OperationResult. */
   readonly restartPlan: readonly string[];
   readonly topicPlan: readonly string[];
   readonly userPlan: readonly string[];
   readonly volumePlan: readonly string[];
-  /** Whether outputs of the stack differ from those of before. */
+  /** Whether the stack's outputs differ from the previous outputs. */
   readonly changesOutputs: boolean;
-  /** Outputs of the stack, where the program came as far as that. */
+  /** The stack's outputs, if the program ran far enough to produce them. */
   readonly outputs?: Outputs | undefined;
 }
 
-export interface Collector {
+export interface EngineEventCollector {
   readonly onEvent: (event: EngineEvent) => void;
-  readonly collected: () => Collected;
+  readonly collected: () => EngineEventSummary;
 }
 
-const UNCHANGED: ReadonlySet<OpType> = new Set<OpType>(["same", "read", "refresh"]);
+const UNCHANGED_OPS: ReadonlySet<OpType> = new Set<OpType>(["same", "read", "refresh"]);
 
-/** The engine sends `debug` too, though its types do not say so; that is noise here. */
+/** The engine also sends `debug` messages, although its types omit that severity. They are dropped as noise. */
 const SEVERITIES: Readonly<Record<string, Message["severity"]>> = {
   info: "info",
   "info#err": "info",
@@ -40,39 +40,43 @@ const SEVERITIES: Readonly<Record<string, Message["severity"]>> = {
   error: "error",
 };
 
-/** What says nothing of this run. */
+/** Messages that carry no information about the operation. */
 const NOISE = [
-  // Of every plugin, in every run.
+  // The engine prints this for every plugin in every run.
   /^using pulumi-\S+ from \$PATH/,
   /^(?:\[[^\]]+\]:? *)?container "[^"]+" completed with exit code 0\s*$/i,
-  // The last lines of a node that was told to stop: its exit code is that of the signal, which Kubernetes calls an error.
+  // The last lines of a Kafka node that shut down cleanly. It exits with the signal's code, which Kubernetes reports as
+  // an error.
   /^\[Pod [^\]]+\]: \[Error\][^]*App info kafka\.server for \d+ unregistered/,
 ];
-/** What the Kubernetes provider warns of while pods start anew, as in any roll: that one isn't ready yet, or that the former ones have gone. */
-const STARTING =
+/**
+ * Matches the Kubernetes provider's warnings that are normal in a rolling restart: a pod is not ready yet, or the old
+ * pods are gone.
+ */
+const RESTART_WARNING =
   /^(\[Pod [^\]]+\]: containers with unready status: \[[^\]]*\]|Replicas scaled to 0 for Deployment "[^"]+")$/;
 
-/** The URN's last part; a name may itself contain colons, never a double one. */
-function nameOf(urn: string): string {
+/** Returns the last segment of a URN. A name can contain single colons, but never a double colon. */
+function resourceName(urn: string): string {
   return urn.slice(urn.lastIndexOf("::") + 2);
 }
 
-interface State {
+interface ResourceState {
   readonly inputs?: { readonly metadata?: { readonly name?: unknown; readonly namespace?: unknown } };
   readonly retainOnDelete?: boolean;
 }
 
-function stepOf(metadata: StepEventMetadata): Step {
+function toStep(metadata: StepEventMetadata): Step {
   const { op, urn, type, diffs, keys, detailedDiff } = metadata;
   const diff = detailedDiff ? Object.keys(detailedDiff) : (diffs ?? []);
-  // The engine says of each state whether it is retained, though its types do not.
-  const state = (metadata.new ?? metadata.old) as State | undefined;
-  const namespace = state?.inputs?.metadata?.[type === NAMESPACE ? "name" : "namespace"];
+  // The engine includes `retainOnDelete` in each state, although its types omit it.
+  const state = (metadata.new ?? metadata.old) as ResourceState | undefined;
+  const namespace = state?.inputs?.metadata?.[type === NAMESPACE_RESOURCE_TYPE ? "name" : "namespace"];
   return {
     op,
     urn,
     type,
-    name: nameOf(urn),
+    name: resourceName(urn),
     ...(typeof namespace === "string" ? { namespace } : {}),
     ...(state?.retainOnDelete ? { retained: true } : {}),
     diff,
@@ -82,10 +86,13 @@ function stepOf(metadata: StepEventMetadata): Step {
 
 const isStack = ({ type }: StepEventMetadata): boolean => type === "pulumi:pulumi:Stack";
 
-type Plans = Pick<Collected, (typeof PLANS)[number]>;
+type Plans = Pick<EngineEventSummary, (typeof PLAN_OUTPUT_NAMES)[number]>;
 
-/** Lines of this change: those of an earlier one stay in the output until there is something else to say. */
-function planOf(metadata: StepEventMetadata, name: keyof Plans): string[] | undefined {
+/**
+ * Returns a plan output only if it changed, because an earlier change's lines stay in the output until a new plan
+ * replaces them.
+ */
+function readChangedPlan(metadata: StepEventMetadata, name: keyof Plans): string[] | undefined {
   const plan: unknown = isStack(metadata) ? metadata.new?.outputs[name] : undefined;
   return Array.isArray(plan) && !isDeepStrictEqual(plan, metadata.old?.outputs[name])
     ? plan.filter((line) => typeof line === "string")
@@ -93,10 +100,14 @@ function planOf(metadata: StepEventMetadata, name: keyof Plans): string[] | unde
 }
 
 /**
- * @param clean - takes secrets and colours out of what providers and the program say
- * @param listener - gets each event as it happens
+ * Creates a collector for the events of one operation.
+ * @param clean - removes secrets and colour codes from the messages of providers and the program
+ * @param listener - receives each event as it happens
  */
-export function collector(clean: (text: string) => string, listener?: (event: DeployEvent) => void): Collector {
+export function createEngineEventCollector(
+  clean: (text: string) => string,
+  listener?: (event: DeployEvent) => void,
+): EngineEventCollector {
   const steps = new Map<string, Step>();
   const started = new Map<string, number>();
   const messages = new Map<string, Message>();
@@ -108,36 +119,36 @@ export function collector(clean: (text: string) => string, listener?: (event: De
     userPlan: [],
     volumePlan: [],
   };
-  // Until the engine says of them.
+  // The outputs count as changed until the engine reports them.
   let changesOutputs = true;
   let outputs: Outputs | undefined;
   const elapsed = (step: Step): number => (Date.now() - (started.get(`${step.op} ${step.urn}`) ?? Date.now())) / 1000;
 
   const onEvent = (event: EngineEvent): void => {
     if (event.resourcePreEvent) {
-      const step = stepOf(event.resourcePreEvent.metadata);
-      if (UNCHANGED.has(step.op)) return;
+      const step = toStep(event.resourcePreEvent.metadata);
+      if (UNCHANGED_OPS.has(step.op)) return;
       steps.set(`${step.op} ${step.urn}`, step);
       started.set(`${step.op} ${step.urn}`, Date.now());
       listener?.({ kind: "started", step });
     } else if (event.resOutputsEvent) {
       const { metadata } = event.resOutputsEvent;
-      for (const name of PLANS) plans[name] = planOf(metadata, name)?.map(clean) ?? plans[name];
+      for (const name of PLAN_OUTPUT_NAMES) plans[name] = readChangedPlan(metadata, name)?.map(clean) ?? plans[name];
       if (isStack(metadata)) {
         changesOutputs = !isDeepStrictEqual(metadata.new?.outputs, metadata.old?.outputs);
-        outputs = metadata.new && readOutputs(metadata.new.outputs);
+        outputs = metadata.new && maskEventOutputs(metadata.new.outputs);
       }
-      const step = stepOf(metadata);
-      if (UNCHANGED.has(step.op)) return;
+      const step = toStep(metadata);
+      if (UNCHANGED_OPS.has(step.op)) return;
       steps.set(`${step.op} ${step.urn}`, step);
       listener?.({ kind: "done", step, seconds: elapsed(step) });
     } else if (event.resOpFailedEvent) {
-      const step = stepOf(event.resOpFailedEvent.metadata);
+      const step = toStep(event.resOpFailedEvent.metadata);
       failed.push(step);
       listener?.({ kind: "failed", step, seconds: elapsed(step) });
     } else if (event.diagnosticEvent) {
       const { message: text, urn, ephemeral } = event.diagnosticEvent;
-      const isStarting = ephemeral === true && STARTING.test(text.trim());
+      const isStarting = ephemeral === true && RESTART_WARNING.test(text.trim());
       const severity = isStarting ? "info" : SEVERITIES[event.diagnosticEvent.severity];
       if (severity === undefined || NOISE.some((pattern) => pattern.test(text))) return;
       const message: Message = {
@@ -145,7 +156,7 @@ export function collector(clean: (text: string) => string, listener?: (event: De
         text: clean(text).trimEnd(),
         ...(urn ? { urn } : {}),
       };
-      // Ephemeral ones are the await progress of a provider: worth a line now, not a place in the record.
+      // Ephemeral messages report a provider's progress while it waits, so they are shown live but not stored.
       if (!ephemeral) messages.set(`${message.severity} ${urn ?? ""} ${message.text}`, message);
       if (message.text !== "") listener?.({ kind: "message", message });
     } else if (event.summaryEvent) {

@@ -1,4 +1,4 @@
-/** Opens a stack of the program in this checkout through the Pulumi CLI: found on PATH, selected, made only when asked. */
+/** Opens one of this program's stacks through the Pulumi CLI on PATH. A missing stack is created only on request. */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
@@ -11,57 +11,64 @@ import {
   StackAlreadyExistsError,
 } from "@pulumi/pulumi/automation/index.js";
 import { parse } from "yaml";
-import { PROGRAM_SUFFIX } from "../../local/host.ts";
+import { EXECUTABLE_SUFFIX } from "../../local/host.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { SettingsNotFoundError } from "./errors.ts";
 
 export interface EngineOptions {
-  /** Folder of Pulumi.yaml; default this checkout. */
+  /** The folder that contains Pulumi.yaml. Defaults to this checkout. */
   readonly workDir?: string;
-  /** Environment of the engine beside the process's own: PATH, PULUMI_HOME, PULUMI_BACKEND_URL, KUBECONFIG … */
+  /** Extra environment variables for the engine, such as PATH, PULUMI_HOME, PULUMI_BACKEND_URL and KUBECONFIG. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Stack file to use in place of Pulumi.<stack>.yaml; the engine writes its encryption salt there. */
+  /** A stack file to use instead of Pulumi.<stack>.yaml. The engine writes its encryption salt to this file. */
   readonly configFile?: string;
-  /** Options by which `npm run deploy` finds the same stack, such as `--local`: for messages that name a command. */
+  /**
+   * The flags that select the same stack in `npm run deploy`, such as `--local`. Error messages include them in
+   * suggested commands.
+   */
   readonly target?: string;
-  /** Make the stack where it does not exist; default false, so that a typo makes nothing. */
+  /** Creates the stack if it does not exist. Defaults to false, so that a typo does not create a stack. */
   readonly create?: boolean;
 }
 
-/** Where the engine looks for the stack file, which need not exist. That of `organization/project/dev` is that of `dev`. */
-export const stackFileOf = (stack: string, { workDir = PROJECT_ROOT, configFile }: EngineOptions): string =>
+/**
+ * Returns the path where the engine expects the stack file, which may not exist. `organization/project/dev` uses the
+ * same file as `dev`.
+ */
+export const stackFilePath = (stack: string, { workDir = PROJECT_ROOT, configFile }: EngineOptions): string =>
   resolve(configFile ?? join(workDir, `Pulumi.${basename(stack)}.yaml`));
 
 /**
- * The file with a stack's settings. To the engine a stack without it is one of defaults, and an `up` would make that of it.
- * @param stated the caller's own; default the one of this checkout
+ * Returns the path of a stack's settings file. The file must exist, because the engine would otherwise reset the stack
+ * to the defaults.
+ * @param customPath a path that the caller chose. Defaults to the stack file in this checkout.
  * @throws SettingsNotFoundError
  */
-export function settingsFile(stack: string, stated?: string): string {
-  const file = stackFileOf(stack, stated === undefined ? {} : { configFile: stated });
+export function requireStackFile(stack: string, customPath?: string): string {
+  const file = stackFilePath(stack, customPath === undefined ? {} : { configFile: customPath });
   if (!existsSync(file)) throw new SettingsNotFoundError(stack, file);
   return file;
 }
 
-/** What the SDK's types leave out of a PulumiCommand. */
-export interface Command {
+/** The method of PulumiCommand that the SDK's types omit. */
+export interface PulumiCliRunner {
   run(args: string[], ...others: readonly unknown[]): Promise<{ readonly stdout: string; readonly stderr: string }>;
 }
 
-/** By PATH: each asks the CLI for its version. */
-const commands = new Map<string, Promise<PulumiCommand>>();
+/** The CLI is cached for each PATH value, because every lookup runs it to get its version. */
+const cliByPath = new Map<string, Promise<PulumiCommand>>();
 
-/** The CLI that the environment's PATH leads to; the Automation API on its own looks at this process's PATH alone. */
-export function command(path: string): Promise<PulumiCommand> {
-  const found = commands.get(path) ?? findCommand(path);
-  commands.set(path, found);
-  // It may be installed meanwhile.
-  found.catch(() => commands.delete(path));
+/** Finds the Pulumi CLI on the given PATH. The Automation API would search only this process's PATH. */
+export function getPulumiCli(path: string): Promise<PulumiCommand> {
+  const found = cliByPath.get(path) ?? findPulumiCli(path);
+  cliByPath.set(path, found);
+  // Failures are not cached, because the CLI may be installed later.
+  found.catch(() => cliByPath.delete(path));
   return found;
 }
 
-async function findCommand(path: string): Promise<PulumiCommand> {
-  const executable = `pulumi${PROGRAM_SUFFIX}`;
+async function findPulumiCli(path: string): Promise<PulumiCommand> {
+  const executable = `pulumi${EXECUTABLE_SUFFIX}`;
   const folder = path.split(delimiter).find((entry) => entry !== "" && existsSync(join(entry, executable)));
   return folder !== undefined && basename(folder) === "bin"
     ? PulumiCommand.get({ root: dirname(folder) })
@@ -69,10 +76,15 @@ async function findCommand(path: string): Promise<PulumiCommand> {
 }
 
 /**
- * `stack init` writes the salt into the stack file beside Pulumi.yaml; a scratch project keeps it out of the checkout.
- * @returns false where somebody else made the stack meanwhile
+ * Creates a stack from a temporary project, because `stack init` would otherwise write the salt into the checkout's
+ * stack file.
+ * @returns false if another process created the stack first
  */
-async function createAside(stack: string, workDir: string, options: LocalWorkspaceOptions): Promise<boolean> {
+async function createStackInTempProject(
+  stack: string,
+  workDir: string,
+  options: LocalWorkspaceOptions,
+): Promise<boolean> {
   const project = parse(readFileSync(join(workDir, "Pulumi.yaml"), "utf8")) as { name: string };
   const scratch = mkdtempSync(join(tmpdir(), "kafka-platform-stack-"));
   try {
@@ -87,33 +99,34 @@ async function createAside(stack: string, workDir: string, options: LocalWorkspa
   }
 }
 
-/** What the engine runs with unless the caller says otherwise. */
-export function engineEnvironment(env: Readonly<Record<string, string | undefined>>): Record<string, string> {
-  const direct = env["no_grpc_proxy"] ?? env["no_proxy"] ?? env["NO_PROXY"];
+/** Returns the environment variables that the engine runs with unless the caller overrides them. */
+export function defaultEngineEnvironment(env: Readonly<Record<string, string | undefined>>): Record<string, string> {
+  const noProxyHosts = env["no_grpc_proxy"] ?? env["no_proxy"] ?? env["NO_PROXY"];
   return {
     PULUMI_SKIP_UPDATE_CHECK: "true",
     NODE_NO_WARNINGS: "1",
-    // A settings file without a word on encryption leaves it as it is; by default the engine would take the backend's own.
+    // Keeps the stack's secrets provider if the stack file specifies none. By default the engine would switch to the
+    // backend's provider.
     PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER: "true",
-    // The program speaks to its engine on this machine, which no proxy leads to (pulumi#3274).
-    no_grpc_proxy: [...(direct ? [direct] : []), "127.0.0.1", "localhost"].join(","),
+    // The program connects to the engine on this machine, so that connection must bypass any proxy (pulumi#3274).
+    no_grpc_proxy: [...(noProxyHosts ? [noProxyHosts] : []), "127.0.0.1", "localhost"].join(","),
   };
 }
 
-export interface OpenedStack {
+export interface OpenedPulumiStack {
   readonly stack: Stack;
-  /** Whether it was made just now: it has no resources that a plan could take away. */
+  /** Whether the stack was just created, in which case it has no resources to lose. */
   readonly isNew: boolean;
 }
 
-/** The stack by this name, ready for operations. */
-export async function openStack(name: string, options: EngineOptions): Promise<OpenedStack> {
+/** Selects the stack with this name, and creates it first if `options.create` allows that. */
+export async function openPulumiStack(name: string, options: EngineOptions): Promise<OpenedPulumiStack> {
   const workDir = options.workDir ?? PROJECT_ROOT;
-  const env = { ...engineEnvironment({ ...process.env, ...options.env }), ...options.env };
+  const env = { ...defaultEngineEnvironment({ ...process.env, ...options.env }), ...options.env };
   const workspace: LocalWorkspaceOptions = {
     workDir,
     envVars: env,
-    pulumiCommand: await command(options.env?.["PATH"] ?? process.env["PATH"] ?? ""),
+    pulumiCommand: await getPulumiCli(options.env?.["PATH"] ?? process.env["PATH"] ?? ""),
   };
   const args = { stackName: name, workDir };
   try {
@@ -124,6 +137,6 @@ export async function openStack(name: string, options: EngineOptions): Promise<O
   if (options.configFile === undefined) {
     return { stack: await LocalWorkspace.createStack(args, workspace), isNew: true };
   }
-  const isNew = await createAside(name, workDir, workspace);
+  const isNew = await createStackInTempProject(name, workDir, workspace);
   return { stack: await LocalWorkspace.selectStack(args, workspace), isNew };
 }

@@ -1,12 +1,14 @@
-/** What can go wrong with an operation on a stack, one class a kind, so that a caller can tell them apart. */
+/** The errors of stack operations. Each kind of failure has its own class, so that callers can distinguish them. */
 
-import { type FingerprintPart, partsText } from "../plan/fingerprint.ts";
-import { remediesFor } from "./remedies.ts";
+import { describeFingerprintDiff, type FingerprintPart } from "../plan/fingerprint.ts";
+import { findRemediesForError } from "./remedies.ts";
 import type { OperationResult, Step } from "./results.ts";
 
-/** Base of all of them. The message says what happened and what to do; it holds no secret. */
+/**
+ * The base class of all deploy errors. The message explains what happened and what to do, and never contains secrets.
+ */
 export class DeployError extends Error {
-  /** The stack that the operation was for. */
+  /** The name of the stack that the operation ran on. */
   readonly stackName: string;
 
   constructor(stackName: string, message: string, options?: ErrorOptions) {
@@ -16,37 +18,39 @@ export class DeployError extends Error {
   }
 }
 
-/** Another operation holds the stack's lock. `holders` is what the backend says of it: who, where and since when. */
+/**
+ * Another operation holds the stack's lock. `holders` is the backend's description of who locked it, where and when.
+ */
 export class StackLockedError extends DeployError {
   readonly holders: readonly string[];
 
   constructor(stackName: string, holders: readonly string[], target = "") {
-    const who = holders.length > 0 ? `:\n${holders.map((line) => `  ${line}`).join("\n")}` : "";
+    const holderList = holders.length > 0 ? `:\n${holders.map((line) => `  ${line}`).join("\n")}` : "";
     super(
       stackName,
-      `Stack "${stackName}" is locked by another operation${who}\n` +
+      `Stack "${stackName}" is locked by another operation${holderList}\n` +
         `Wait for it; if it is dead, release the lock: npm run deploy -- cancel ${stackName} ${target}`.trimEnd(),
     );
     this.holders = holders;
   }
 }
 
-/** No stack of that name in the backend. Only an operation with `create: true` makes one. */
+/** The backend has no stack with this name. Only an operation with `create: true` creates a stack. */
 export class StackNotFoundError extends DeployError {
   constructor(stackName: string, backend: string | undefined, target = "") {
-    const making =
+    const createCommand =
       target === ""
         ? `pulumi stack init ${stackName}`
         : `npm start -- --stack ${stackName} ${target === "--local" ? "" : target}`.trimEnd();
     super(
       stackName,
       `There is no stack "${stackName}" in ${backend ?? "the backend that pulumi is logged in to"}. ` +
-        `Check the spelling; a new stack is made by: ${making}`,
+        `Check the spelling; a new stack is made by: ${createCommand}`,
     );
   }
 }
 
-/** The stack has no file with its settings. Nothing was touched. */
+/** The stack file does not exist. Nothing was changed. */
 export class SettingsNotFoundError extends DeployError {
   readonly file: string;
 
@@ -59,7 +63,7 @@ export class SettingsNotFoundError extends DeployError {
   }
 }
 
-/** One broken rule, as the program printed it: `[rule] path: found …, expected … — remedy`. */
+/** A violated rule, parsed from the program's output: `[rule] path: found …, expected … — remedy`. */
 export interface RefusedProblem {
   readonly rule: string;
   readonly path: string;
@@ -68,7 +72,7 @@ export interface RefusedProblem {
   readonly remedy: string;
 }
 
-/** The program refused the settings or the change by named rules, before anything was touched. */
+/** One or more rules refused the settings or the change. Nothing was changed. */
 export class RefusedByRuleError extends DeployError {
   readonly problems: readonly RefusedProblem[];
 
@@ -82,19 +86,22 @@ export class RefusedByRuleError extends DeployError {
   }
 }
 
-/** One resource that could not be brought to its state, with the provider's own words. */
+/** A resource that could not be deployed, with the provider's error message. */
 export type FailedResource = Pick<Step, "urn" | "type" | "name" | "namespace"> & { readonly message: string };
 
-/** Resources failed. What was done before stays; running the operation again resumes. */
+/** One or more resources failed. Completed steps are kept, and running the operation again resumes it. */
 export class ResourceFailedError extends DeployError {
   readonly resources: readonly FailedResource[];
 
-  /** @param stuckPods pods that no node takes or whose node is dead, a line each with the remedy: what waits for them says nothing of it */
+  /**
+   * @param stuckPods one line with a remedy for each pod that is unschedulable or on a dead node, because the provider
+   * does not report these
+   */
   constructor(stackName: string, resources: readonly FailedResource[], stuckPods: readonly string[] = []) {
     const lines = resources.map(
       ({ type, name, message }) => `  ${type} ${name}:\n${message.replace(/^/gm, "    ").trimEnd()}`,
     );
-    const remedies = remediesFor(lines.join("\n")).map((remedy) => `${remedy}\n`);
+    const remedies = findRemediesForError(lines.join("\n")).map((remedy) => `${remedy}\n`);
     super(
       stackName,
       `${resources.length} resource(s) of stack "${stackName}" failed:\n${lines.join("\n")}\n` +
@@ -105,7 +112,7 @@ export class ResourceFailedError extends DeployError {
   }
 }
 
-/** `expectNoChanges` was set and something differs: drift, or settings that were never applied. */
+/** `expectNoChanges` was set, but the stack has drifted or has settings that were never applied. */
 export class UnexpectedChangesError extends DeployError {
   readonly steps: readonly Step[];
 
@@ -118,7 +125,7 @@ export class UnexpectedChangesError extends DeployError {
   }
 }
 
-/** The plan would delete or replace what holds data, and nobody confirmed that. Nothing was touched. */
+/** The plan would delete or replace resources that hold data, and this was not confirmed. Nothing was changed. */
 export class DataLossError extends DeployError {
   readonly steps: readonly Step[];
 
@@ -135,17 +142,17 @@ export class DataLossError extends DeployError {
   }
 }
 
-/** The plan is no longer the one that was approved. Nothing was touched. */
+/** The current plan differs from the approved plan. Nothing was changed. */
 export class NotApprovedError extends DeployError {
-  /** What differs. */
+  /** The parts of the fingerprint that differ. */
   readonly differs: readonly FingerprintPart[];
-  /** What an `up` would do now, for another approval. */
+  /** The current plan, which can be submitted for a new approval. */
   readonly plan: OperationResult;
 
   constructor(stackName: string, differs: readonly FingerprintPart[], plan: OperationResult) {
     super(
       stackName,
-      `This is not what was approved for stack "${stackName}": ${partsText(differs)}. Nothing was touched. ` +
+      `This is not what was approved for stack "${stackName}": ${describeFingerprintDiff(differs)}. Nothing was touched. ` +
         "Look at the new plan, and have that approved.",
     );
     this.differs = differs;
@@ -153,15 +160,17 @@ export class NotApprovedError extends DeployError {
   }
 }
 
-/** No usable Pulumi: the CLI, its language host or a provider plugin is missing. */
+/** The Pulumi CLI, its language host or a provider plugin is missing. */
 export class EngineMissingError extends DeployError {}
 
-/** The operation was stopped by its signal. State is consistent; running again resumes. */
+/**
+ * The operation was stopped by its abort signal. The state is consistent, and running the operation again resumes it.
+ */
 export class CancelledError extends DeployError {
   constructor(stackName: string) {
     super(stackName, `The operation on stack "${stackName}" was stopped. The same command again resumes.`);
   }
 }
 
-/** Anything else that the engine or the program said, redacted. */
+/** Any other failure of the engine or the program. Secrets are redacted from the message. */
 export class EngineError extends DeployError {}

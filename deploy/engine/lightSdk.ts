@@ -1,12 +1,12 @@
 /**
- * The SDK without what no command of this program needs: half the time of a rendering. To be imported before the SDK; later it does
- * less, and no harm.
+ * Disables the features of the Pulumi SDK that this program does not need, which halves the time of a render. Import
+ * this file before the SDK. A later import is harmless but saves less time.
  *
- * To serialise functions for the cloud, the SDK loads npm's installer and a TypeScript compiler. It also notes where each promise and
- * each resource was made; a recording finds what got lost by itself.
+ * The SDK loads npm's installer and a TypeScript compiler in order to serialise functions for the cloud. It also tracks
+ * where each promise and resource was created, but a recorded run detects lost resources without that.
  */
 import { createRequire, Module } from "node:module";
-import { type Message, objectOf, structOf } from "./lightStructs.ts";
+import { decodeProtobufStruct, encodeProtobufStruct, type ProtobufMessageArray } from "./lightStructs.ts";
 
 const sdk = createRequire(createRequire(import.meta.url).resolve("@pulumi/pulumi"));
 for (const name of ["@npmcli/arborist", "normalize-package-data", "./typescript-shim"]) {
@@ -20,16 +20,16 @@ const { Resource } = sdk("./resource") as { Resource: { callsites: () => readonl
 Resource.callsites = () => [];
 
 const { Struct } = sdk("google-protobuf/google/protobuf/struct_pb.js") as { Struct: StructClass };
-Struct.fromJavaScript = (object) => new Struct(structOf(object));
+Struct.fromJavaScript = (object) => new Struct(encodeProtobufStruct(object));
 Struct.prototype.toJavaScript = function () {
-  return objectOf(this.toArray());
+  return decodeProtobufStruct(this.toArray());
 };
 interface StructClass {
-  new (message: Message): Message;
-  prototype: { toArray(): Message; toJavaScript(): object };
-  fromJavaScript(object: object): Message;
+  new (message: ProtobufMessageArray): ProtobufMessageArray;
+  prototype: { toArray(): ProtobufMessageArray; toJavaScript(): object };
+  fromJavaScript(object: object): ProtobufMessageArray;
 }
 
-// It writes each answer out for a log that hardly anybody asks for.
+// The SDK converts every response to a string for a debug log that is rarely enabled.
 const { RegisterResourceResponse } = sdk("./proto/resource_pb") as { RegisterResourceResponse: { prototype: object } };
 Object.assign(RegisterResourceResponse.prototype, { toString: () => "(not logged)" });

@@ -1,38 +1,41 @@
 /**
- * Inputs and outputs of resources to protobuf and back, each value once. The library lays every value out anew for each level that
- * it lies in, which is a quarter of a rendering.
+ * Converts resource inputs and outputs to and from protobuf, visiting each value only once. The protobuf library
+ * converts each value again for every level of nesting, which takes a quarter of a render's time.
  *
- * protobuf keeps a message as an array, a field a place; an object is a list of entries, sorted by key.
+ * The library stores a message as an array with one slot per field, and an object as a list of entries sorted by key.
  */
-export type Message = readonly unknown[];
+export type ProtobufMessageArray = readonly unknown[];
 
-/** @throws Error as the library's own, where a value has no place in a message */
-function messageOf(value: unknown): Message {
+/**
+ * Encodes a single value.
+ * @throws Error with the library's own message if the value cannot be represented
+ */
+function encodeValue(value: unknown): ProtobufMessageArray {
   if (value === null) return [0];
   if (typeof value === "number") return [null, value];
   if (typeof value === "string") return [null, null, value];
   if (typeof value === "boolean") return [null, null, null, value];
   if (typeof value !== "object") throw new Error(`Unexpected struct type: ${typeof value}.`);
-  if (Array.isArray(value)) return [null, null, null, null, null, [value.map(messageOf)]];
-  return [null, null, null, null, structOf(value)];
+  if (Array.isArray(value)) return [null, null, null, null, null, [value.map(encodeValue)]];
+  return [null, null, null, null, encodeProtobufStruct(value)];
 }
 
-function valueOf([, number, text, flag, struct, list]: Message): unknown {
-  if (struct) return objectOf(struct as Message);
-  if (list) return (((list as Message)[0] ?? []) as Message[]).map(valueOf);
+function decodeValue([, number, text, flag, struct, list]: ProtobufMessageArray): unknown {
+  if (struct) return decodeProtobufStruct(struct as ProtobufMessageArray);
+  if (list) return (((list as ProtobufMessageArray)[0] ?? []) as ProtobufMessageArray[]).map(decodeValue);
   return text ?? number ?? flag ?? null;
 }
 
-/** The message `google.protobuf.Struct` of an object. */
-export function structOf(object: object): Message {
+/** Encodes an object as a `google.protobuf.Struct` message. */
+export function encodeProtobufStruct(object: object): ProtobufMessageArray {
   const fields = object as Readonly<Record<string, unknown>>;
   const keys = Object.keys(fields).sort();
-  return [keys.map((key) => [key, messageOf(fields[key])])];
+  return [keys.map((key) => [key, encodeValue(fields[key])])];
 }
 
-/** The object of a message `google.protobuf.Struct`. */
-export function objectOf([entries]: Message): Record<string, unknown> {
+/** Decodes a `google.protobuf.Struct` message into an object. */
+export function decodeProtobufStruct([entries]: ProtobufMessageArray): Record<string, unknown> {
   const object: Record<string, unknown> = {};
-  for (const [key, value] of (entries ?? []) as [string, Message][]) object[key] = valueOf(value);
+  for (const [key, value] of (entries ?? []) as [string, ProtobufMessageArray][]) object[key] = decodeValue(value);
   return object;
 }

@@ -1,61 +1,69 @@
 /**
- * Preview, up, refresh, destroy, outputs and cancel for one stack of the program in this checkout, over the Automation API.
- * Each operation is one child process of the engine, so a service can run them for different stacks side by side; what a preview has
- * found out is kept with its result alone, for the `up` that gets it. Failures are the typed errors of errors.ts.
+ * Runs preview, up, refresh, destroy, outputs and cancel on one of this program's stacks, through the Pulumi Automation
+ * API. Each operation runs the engine in its own child process, so a service can work on different stacks concurrently.
+ * The data that a preview reads is cached only with its result, for the deployment that receives that result. Failures
+ * are thrown as the typed errors in deploy/engine/errors.ts.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { EngineEvent, OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
-import { CHANGED_MEANWHILE, KEEPS_TO_PREVIEW } from "../../stacks/lastUp/asPreviewed.ts";
-import { type PodWatch, podWatch } from "../cluster/podWatch.ts";
+import { CHANGED_SINCE_PREVIEW_RULE_ID, PREVIEW_DIGEST_FILE_ENV } from "../../stacks/state/previewGuard.ts";
+import { type StuckPodWatcher, watchForStuckPods } from "../cluster/podWatch.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import {
-  differingParts,
-  fingerprintOf,
-  ownVersions,
-  type PlannedResources,
-  plannedResources,
+  createPlanFingerprint,
+  createPlanRecorder,
+  diffFingerprints,
+  type PlanRecorder,
+  readPackageVersions,
 } from "../plan/fingerprint.ts";
-import { classify, type FailureContext } from "./classify.ts";
-import { type Collected, collector } from "./collect.ts";
-import { type EngineOptions, type OpenedStack, openStack, settingsFile } from "./engine.ts";
+import { classifyEngineFailure, type EngineFailureContext } from "./classify.ts";
+import { createEngineEventCollector, type EngineEventSummary } from "./collect.ts";
+import { type EngineOptions, type OpenedPulumiStack, openPulumiStack, requireStackFile } from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
-import { escDefinition } from "./esc.ts";
-import { connected, type ProgramProcess, withProgram } from "./programProcess.ts";
-import { redact } from "./redact.ts";
+import { readEscDefinition } from "./esc.ts";
+import { connectStackToProgram, type ProgramProcess, withProgramProcess } from "./programProcess.ts";
+import { redactEngineOutput } from "./redact.ts";
 import type { DeployEvent, Operation, OperationResult, Outputs, UpResult } from "./results.ts";
-import { stopOnce } from "./stopOnce.ts";
+import { forwardStopOnce } from "./stopOnce.ts";
 
 export interface DeployOptions extends EngineOptions {
-  /** Live progress. */
+  /** Receives progress events as they happen. */
   readonly onEvent?: (event: DeployEvent) => void;
-  /** Stops the operation after the steps under way. Where this process was told to end: `abort("SIGTERM")`, as the engine may have been, too. */
+  /**
+   * Stops the operation after the running steps finish. If this process received a signal, pass its name, as in
+   * `abort("SIGTERM")`, because the engine may have received it too.
+   */
   readonly signal?: AbortSignal;
-  /** Read the real state of every resource first; default false. */
+  /** Reads the actual state of every resource first. Defaults to false. */
   readonly refresh?: boolean;
-  /** Fail with UnexpectedChangesError where anything differs; default false. */
+  /** Fails with UnexpectedChangesError if anything would change. Defaults to false. */
   readonly expectNoChanges?: boolean;
-  /** Resources worked on at a time; default the engine's. */
+  /** The number of resources to process in parallel. Defaults to the engine's default. */
   readonly parallel?: number;
-  /** Folders of policy packs to run. */
+  /** The folders of the policy packs to run. */
   readonly policyPacks?: readonly string[];
-  /** Shared by several operations on one stack; default: each has its own. */
+  /** A program process that several operations on one stack share. By default each operation starts its own process. */
   readonly program?: ProgramProcess | undefined;
 }
 
 export interface UpOptions extends DeployOptions {
   /**
-   * What to do when the plan deletes or replaces what holds data: `refuse` (default) previews first and throws
-   * DataLossError; `allow` goes straight ahead, for a caller who has shown the plan and got an answer.
+   * Controls what happens if the plan deletes or replaces resources that hold data. `refuse`, the default, previews
+   * first and throws DataLossError. `allow` skips that check, for callers that have already shown the plan and had it
+   * confirmed.
    */
   readonly dataLoss?: "refuse" | "allow";
   /**
-   * `fingerprint` of the preview that somebody has approved. Anything else is refused with NotApprovedError, before anything is touched.
-   * What loses data has to be allowed by `dataLoss` all the same.
+   * The `fingerprint` of an approved preview. Any other plan is rejected with NotApprovedError before anything changes.
+   * A plan that loses data must still be allowed with `dataLoss`.
    */
   readonly approved?: string;
-  /** A preview of the same settings that the caller has seen. Where that found nothing to do, the engine does not run again. */
+  /**
+   * A preview of the same settings that the caller has already run. If it found no changes, the engine does not run
+   * again.
+   */
   readonly plan?: OperationResult;
 }
 
@@ -71,23 +79,24 @@ interface EngineCall {
   readonly configFile?: string;
 }
 
-function callOptions(options: DeployOptions, onEvent: (event: EngineEvent) => void): EngineCall {
+function toEngineCall(options: DeployOptions, onEvent: (event: EngineEvent) => void): EngineCall {
   const { refresh, expectNoChanges, parallel, policyPacks, configFile } = options;
   return {
     onEvent,
     color: "never",
-    // The history of the stack would otherwise be read with its secrets, and the engine would write a salt beside Pulumi.yaml.
+    // Otherwise the stack's history would be read with its secrets, and the engine would write a salt next to
+    // Pulumi.yaml.
     showSecrets: false,
     ...(refresh ? { refresh } : {}),
     ...(expectNoChanges ? { expectNoChanges } : {}),
     ...(parallel === undefined ? {} : { parallel }),
     ...(policyPacks ? { policyPacks: [...policyPacks] } : {}),
-    // The engine runs in the program's folder, its caller may be anywhere.
+    // The path is made absolute, because the engine runs in the program's folder and the caller may run elsewhere.
     ...(configFile === undefined ? {} : { configFile: resolve(configFile) }),
   };
 }
 
-const NOTHING: Collected = {
+const EMPTY_SUMMARY: EngineEventSummary = {
   changes: {},
   steps: [],
   messages: [],
@@ -99,53 +108,57 @@ const NOTHING: Collected = {
   changesOutputs: true,
 };
 
-/** A preview's own; started beside it, as both take a while. */
-async function fingerprint(
-  { stack: { workspace } }: OpenedStack,
+/** Computes a preview's fingerprint. `target` is looked up concurrently with the preview, because both are slow. */
+async function computeFingerprint(
+  { stack: { workspace } }: OpenedPulumiStack,
   target: Promise<unknown> | undefined,
-  planned: PlannedResources,
+  planned: PlanRecorder,
 ): Promise<string> {
-  const versions = { ...ownVersions(), pulumi: workspace.pulumiVersion };
-  return fingerprintOf({ target: await target, versions, ...planned.parts() });
+  const versions = { ...readPackageVersions(), pulumi: workspace.pulumiVersion };
+  return createPlanFingerprint({ target: await target, versions, ...planned.parts() });
 }
 
-/** What an `up` need not ask the CLI again after a preview. */
-interface Previewed {
-  readonly opened: OpenedStack;
+/** The results of a preview that the following `up` reuses, to avoid calling the CLI again. */
+interface PreviewCacheEntry {
+  readonly opened: OpenedPulumiStack;
   readonly outputs: Outputs | undefined;
 }
-const previews = new WeakMap<OperationResult, Previewed>();
+const previews = new WeakMap<OperationResult, PreviewCacheEntry>();
 
-/** Tells of pods that are waited for, as messages of the run. */
-function podsWatch(stack: string, options: DeployOptions, clean: (text: string) => string): PodWatch {
-  return podWatch(
+/** Reports the pods that a deployment is waiting for, as message events. */
+function startPodWatcher(stack: string, options: DeployOptions, clean: (text: string) => string): StuckPodWatcher {
+  return watchForStuckPods(
     async (namespaces) => {
-      // Loaded where an operation takes long: most don't, and Kubernetes' client takes half a second.
-      const [{ stackAccess }, { lookAtPods }, { refusedRoutes }] = await Promise.all([
+      // These imports are lazy, because the Kubernetes client takes half a second to load and most operations finish
+      // before the first poll.
+      const [{ resolveStackAccess }, { diagnosePods }, { describeRejectedRoutes }] = await Promise.all([
         import("../cluster/stackAccess.ts"),
-        import("../cluster/podLook.ts"),
-        import("../cluster/refusedRoutes.ts"),
+        import("../cluster/podDiagnosis.ts"),
+        import("../cluster/rejectedRoutes.ts"),
       ]);
-      const { access } = stackAccess(stack, options);
-      const [pods, routes] = await Promise.all([lookAtPods(access, namespaces), refusedRoutes(access, namespaces)]);
+      const { access } = resolveStackAccess(stack, options);
+      const [pods, routes] = await Promise.all([
+        diagnosePods(access, namespaces),
+        describeRejectedRoutes(access, namespaces),
+      ]);
       return { ...pods, stuck: [...pods.stuck, ...routes] };
     },
     (message) => options.onEvent?.({ kind: "message", message: { ...message, text: clean(message.text) } }),
   );
 }
 
-/** Opens the stack, runs one call of the engine and turns its end, good or bad, into plain data or a typed error. */
-async function run<T>(
+/** Opens the stack, calls the engine once, and converts the outcome to plain data or a typed error. */
+async function runOperation<T>(
   name: string,
   operation: Operation | "outputs" | "cancel",
   options: DeployOptions,
   call: (stack: Stack, engine: EngineCall, isNew: boolean) => Promise<T>,
-  former?: OpenedStack,
+  openedStack?: OpenedPulumiStack,
 ): Promise<{ readonly value: T; readonly result: OperationResult; readonly outputs: Outputs | undefined }> {
   const env = { ...process.env, ...options.env };
-  const clean = (text: string): string => redact(text, env);
-  const pods = operation === "up" ? podsWatch(name, options, clean) : undefined;
-  const events = collector(clean, (event) => {
+  const clean = (text: string): string => redactEngineOutput(text, env);
+  const pods = operation === "up" ? startPodWatcher(name, options, clean) : undefined;
+  const events = createEngineEventCollector(clean, (event) => {
     pods?.onEvent(event);
     options.onEvent?.(event);
   });
@@ -153,28 +166,31 @@ async function run<T>(
   let opened = false;
   try {
     options.signal?.throwIfAborted();
-    const found = former ?? (await openStack(name, options));
+    const found = openedStack ?? (await openPulumiStack(name, options));
     const { isNew } = found;
-    // A program that the engine starts by itself inherits what ESC environments set; one that runs already does not.
-    const address = escDefinition(name, options) === undefined ? await options.program?.address : undefined;
-    const stack = address === undefined ? found.stack : connected(found.stack, address);
+    // The shared process is not used with ESC, because only a program that the engine starts inherits the ESC
+    // variables.
+    const address = readEscDefinition(name, options) === undefined ? await options.program?.address : undefined;
+    const stack = address === undefined ? found.stack : connectStackToProgram(found.stack, address);
     opened = true;
-    // The engine hears of a stop from the moment on that it runs.
+    // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
-    const { signal, heard } = stopOnce(options.signal);
+    const { signal, onEvent: heard } = forwardStopOnce(options.signal);
     const isPreview = operation === "preview";
-    const planned = plannedResources();
+    const planned = createPlanRecorder();
     const target = isPreview
-      ? import("../plan/planTarget.ts").then((one) => one.planTarget(name, options, found.stack.workspace))
+      ? import("../plan/planTarget.ts").then((targetModule) =>
+          targetModule.identifyPlanTarget(name, options, found.stack.workspace),
+        )
       : undefined;
     const onEvent = (event: EngineEvent) => {
       heard(event);
       if (isPreview) planned.onEvent(event);
       events.onEvent(event);
     };
-    const value = await call(stack, { ...callOptions(options, onEvent), ...(signal ? { signal } : {}) }, isNew);
+    const value = await call(stack, { ...toEngineCall(options, onEvent), ...(signal ? { signal } : {}) }, isNew);
     const { changes, steps, messages, changesOutputs, outputs, ...plans } = events.collected();
-    const { restartPlan, topicPlan, userPlan, volumePlan } = isPreview ? plans : NOTHING;
+    const { restartPlan, topicPlan, userPlan, volumePlan } = isPreview ? plans : EMPTY_SUMMARY;
     const warnings = messages.filter(({ severity }) => severity === "warning");
     const seconds = Math.round((performance.now() - begin) / 100) / 10;
     const result: OperationResult = {
@@ -188,131 +204,146 @@ async function run<T>(
       userPlan,
       settingsPlan: isPreview ? planned.settingsPlan().map(clean) : [],
       volumePlan,
-      ...(isPreview ? { fingerprint: await fingerprint(found, target, planned) } : {}),
+      ...(isPreview ? { fingerprint: await computeFingerprint(found, target, planned) } : {}),
       isUpToDate: isPreview && steps.length === 0 && !changesOutputs,
       seconds,
     };
     if (isPreview) previews.set(result, { opened: found, outputs });
     return { value, result, outputs };
   } catch (error) {
-    const context: FailureContext = {
+    const context: EngineFailureContext = {
       stack: name,
-      collected: opened ? events.collected() : NOTHING,
+      collected: opened ? events.collected() : EMPTY_SUMMARY,
       expectNoChanges: options.expectNoChanges ?? false,
       cancelled: options.signal?.aborted ?? false,
       backend: env["PULUMI_BACKEND_URL"] && clean(env["PULUMI_BACKEND_URL"]),
       target: options.target,
-      stuckPods: pods?.found() ?? [],
+      stuckPods: pods?.stuckPods() ?? [],
       clean,
     };
-    throw classify(error, context);
+    throw classifyEngineFailure(error, context);
   } finally {
     pods?.stop();
   }
 }
 
-function safeOutputs(outputs: OutputMap): Outputs {
+function maskSecretOutputs(outputs: OutputMap): Outputs {
   return Object.fromEntries(
     Object.entries(outputs).map(([key, { value, secret }]) => [key, secret ? { secret: true } : (value as unknown)]),
   );
 }
 
-function requireSettings(stack: string, { workDir, configFile }: DeployOptions): void {
-  // A project of the caller's own may have them elsewhere.
-  if (workDir === undefined || configFile !== undefined) settingsFile(stack, configFile);
+function assertStackFileExists(stack: string, { workDir, configFile }: DeployOptions): void {
+  // A caller's own project may keep its settings elsewhere.
+  if (workDir === undefined || configFile !== undefined) requireStackFile(stack, configFile);
 }
 
-/** What an `up` would do. Touches nothing. */
+/** Returns what a deployment would do, without changing anything. */
 export async function preview(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
-  requireSettings(stack, options);
+  assertStackFileExists(stack, options);
   const call = (opened: Stack, engine: EngineCall) => opened.preview(engine);
-  return (await withProgram(options, (own) => run(stack, "preview", own, call))).result;
+  return (await withProgramProcess(options, (programOptions) => runOperation(stack, "preview", programOptions, call)))
+    .result;
 }
 
-/** Brings the stack to its settings. */
+/** Deploys the stack so that it matches its settings. */
 export async function up(stack: string, options: UpOptions = {}): Promise<UpResult> {
-  requireSettings(stack, options);
-  if (options.approved !== undefined) return approvedUp(stack, options);
-  if (options.plan?.isUpToDate) return checkedUp(stack, options);
-  return withProgram(options, (own) => checkedUp(stack, own));
+  assertStackFileExists(stack, options);
+  if (options.approved !== undefined) return deployApprovedPlan(stack, options);
+  if (options.plan?.isUpToDate) return checkAndDeploy(stack, options);
+  return withProgramProcess(options, (programOptions) => checkAndDeploy(stack, programOptions));
 }
 
-/** The program notes in a file what its preview found, and refuses an `up` that finds anything else. */
-async function approvedUp(stack: string, options: UpOptions): Promise<UpResult> {
+/**
+ * The program saves its preview's findings in a file, and refuses the deployment if it then finds anything different.
+ */
+async function deployApprovedPlan(stack: string, options: UpOptions): Promise<UpResult> {
   const folder = mkdtempSync(join(tmpdir(), "kafka-platform-approved-"));
-  const env = { ...options.env, [KEEPS_TO_PREVIEW]: join(folder, "previewed") };
+  const env = { ...options.env, [PREVIEW_DIGEST_FILE_ENV]: join(folder, "previewed") };
   try {
-    // A process that the caller shares was started without that variable.
-    return await withProgram({ ...options, env, program: undefined }, (own) => checkedUp(stack, own));
+    // A shared program process cannot be used, because it was started without that variable.
+    return await withProgramProcess({ ...options, env, program: undefined }, (programOptions) =>
+      checkAndDeploy(stack, programOptions),
+    );
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-async function checkedUp(stack: string, options: UpOptions): Promise<UpResult> {
-  // The engine looks for changes that were not expected after it has made them; a preview finds them before.
+async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResult> {
+  // The engine detects unexpected changes only after making them, so a preview checks for them first.
   let { plan } = options;
   const { approved } = options;
   if (options.dataLoss !== "allow" || options.expectNoChanges || approved !== undefined) {
     const quiet = { ...options, onEvent: () => undefined };
-    const previewed = await run(stack, "preview", quiet, async (opened, engine, isNew) => {
-      // A stack that was made just now has nothing to lose.
-      const isSeen = !isNew || options.expectNoChanges === true || approved !== undefined;
-      if (isSeen) await opened.preview(engine);
-      return isSeen;
+    const previewed = await runOperation(stack, "preview", quiet, async (opened, engine, isNew) => {
+      // A newly created stack has no data to lose.
+      const needsPreview = !isNew || options.expectNoChanges === true || approved !== undefined;
+      if (needsPreview) await opened.preview(engine);
+      return needsPreview;
     });
     const { result } = previewed;
-    const differs = approved === undefined ? [] : differingParts(approved, result.fingerprint ?? "");
+    const differs = approved === undefined ? [] : diffFingerprints(approved, result.fingerprint ?? "");
     if (differs.length > 0) throw new NotApprovedError(stack, differs, result);
     const dangerous = losesData(result.steps);
     if (dangerous.length > 0 && options.dataLoss !== "allow") throw new DataLossError(stack, dangerous);
     if (previewed.value) plan = result;
   }
-  // With `refresh` an `up` also takes into the state what a preview has only looked at.
+  // With `refresh` the engine must still run, because a preview does not save the refreshed state.
   const previewed = plan && previews.get(plan);
   if (plan?.isUpToDate && !options.refresh) {
     return { ...plan, operation: "up", outputs: previewed?.outputs ?? (await outputs(stack, options)) };
   }
-  const call = (opened: Stack, engine: EngineCall) => withoutReading(opened).up(engine);
-  const { result, ...made } = await run(stack, "up", options, call, previewed?.opened).catch((error: unknown) => {
-    const isChanged =
-      error instanceof RefusedByRuleError && error.problems.some(({ rule }) => rule === CHANGED_MEANWHILE);
-    throw isChanged && plan ? new NotApprovedError(stack, ["state"], plan) : error;
-  });
-  return { ...result, outputs: made.outputs ?? (await outputs(stack, options)) };
+  const call = (opened: Stack, engine: EngineCall) => skipReadAfterUp(opened).up(engine);
+  const { result, ...deployed } = await runOperation(stack, "up", options, call, previewed?.opened).catch(
+    (error: unknown) => {
+      const isChanged =
+        error instanceof RefusedByRuleError &&
+        error.problems.some(({ rule }) => rule === CHANGED_SINCE_PREVIEW_RULE_ID);
+      throw isChanged && plan ? new NotApprovedError(stack, ["state"], plan) : error;
+    },
+  );
+  return { ...result, outputs: deployed.outputs ?? (await outputs(stack, options)) };
 }
 
-/** After an `up` the Automation API has the CLI read outputs and history, which the engine's events have told. */
-const withoutReading = (stack: Stack): Stack =>
+/**
+ * Stops the Automation API from reading outputs and history after a deployment, because the engine's events already
+ * contain that data.
+ */
+const skipReadAfterUp = (stack: Stack): Stack =>
   Object.assign(Object.create(stack) as Stack, {
     outputs: () => Promise.resolve({}),
     info: () => Promise.resolve(undefined),
   });
 
-/** Takes the real state of every resource into the stack's state. Changes nothing in the cluster. */
+/** Updates the stack's state from the actual state of every resource. It changes nothing in the cluster. */
 export async function refresh(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
-  return (await run(stack, "refresh", options, (opened, engine) => opened.refresh(engine))).result;
+  return (await runOperation(stack, "refresh", options, (opened, engine) => opened.refresh(engine))).result;
 }
 
 /**
- * Deletes the stack's resources, but for protected ones (the engine refuses) and what is retained on delete. A namespace that the
- * stack has made goes with every volume in it: {@link destroyedData} says so of the steps of {@link previewDestroy}.
+ * Deletes the stack's resources, except retained resources and protected resources, which the engine refuses to delete.
+ * A namespace that the stack created is deleted with all its volumes. To list that data, pass the steps of
+ * {@link previewDestroy} to {@link destroyedData}.
  */
 export async function destroy(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
-  return (await run(stack, "destroy", options, (opened, engine) => opened.destroy(engine))).result;
+  return (await runOperation(stack, "destroy", options, (opened, engine) => opened.destroy(engine))).result;
 }
 
-/** What a `destroy` would delete. Touches nothing. */
+/** Returns what `destroy` would delete, without changing anything. */
 export async function previewDestroy(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
-  return (await run(stack, "destroy", options, (opened, engine) => opened.previewDestroy(engine))).result;
+  return (await runOperation(stack, "destroy", options, (opened, engine) => opened.previewDestroy(engine))).result;
 }
 
-/** The stack's outputs as last deployed. */
+/** Returns the stack's outputs from its last deployment. */
 export async function outputs(stack: string, options: EngineOptions = {}): Promise<Outputs> {
-  return safeOutputs((await run(stack, "outputs", options, (opened) => opened.outputs())).value);
+  return maskSecretOutputs((await runOperation(stack, "outputs", options, (opened) => opened.outputs())).value);
 }
 
-/** Releases the lock of an operation that died. On a running one this is dangerous: its state may be lost. */
+/**
+ * Releases the lock that a dead operation left behind. Do not use it on a running operation, because that operation's
+ * state may be lost.
+ */
 export async function cancel(stack: string, options: EngineOptions = {}): Promise<void> {
-  await run(stack, "cancel", options, (opened) => opened.cancel());
+  await runOperation(stack, "cancel", options, (opened) => opened.cancel());
 }

@@ -1,4 +1,4 @@
-/** The program in a process of its own, which the engine connects to for a preview and the `up` after it. */
+/** Runs the program in a separate process, which the engine reuses for a preview and the deployment that follows it. */
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -6,28 +6,31 @@ import { fileURLToPath } from "node:url";
 import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { parseDocument } from "yaml";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { type Command, type EngineOptions, engineEnvironment } from "./engine.ts";
+import { defaultEngineEnvironment, type EngineOptions, type PulumiCliRunner } from "./engine.ts";
 
-/** The program of a project that `kafka-platform init` has written. */
-export const MAIN = "index.mjs";
-export const PACKAGE_PROGRAM = 'export { default } from "kafka-platform/program";\n';
+/** The entry file of a project that `kafka-platform init` created. */
+export const PROGRAM_ENTRY_FILE = "index.mjs";
+export const PROGRAM_ENTRY_SOURCE = 'export { default } from "kafka-platform/program";\n';
 
-const SERVER = fileURLToPath(new URL("serveProgram.mjs", import.meta.url));
-const CHECKOUT = join(import.meta.dirname, "..", "..");
+const SERVER_SCRIPT = fileURLToPath(new URL("serveProgram.mjs", import.meta.url));
+const PACKAGE_ROOT = join(import.meta.dirname, "..", "..");
 
 export interface ProgramProcess {
-  /** Where the engine finds it; undefined where it did not come up: the engine then starts the program itself, and says why it can't. */
+  /**
+   * The address that the engine connects to. It is undefined if the process failed to start, in which case the engine
+   * starts the program itself and reports the error.
+   */
   readonly address: Promise<string | undefined>;
   readonly stop: () => void;
 }
 
-/** Has operations share one, and ends it after them. */
-export async function withProgram<O extends EngineOptions & { readonly program?: ProgramProcess | undefined }, T>(
-  options: O,
-  work: (options: O) => Promise<T>,
-): Promise<T> {
+/** Shares one program process among the operations in `work`, and stops it afterwards. */
+export async function withProgramProcess<
+  O extends EngineOptions & { readonly program?: ProgramProcess | undefined },
+  T,
+>(options: O, work: (options: O) => Promise<T>): Promise<T> {
   if (options.program) return work(options);
-  const program = startProgram(options);
+  const program = startProgramProcess(options);
   try {
     return await work({ ...options, program });
   } finally {
@@ -35,54 +38,62 @@ export async function withProgram<O extends EngineOptions & { readonly program?:
   }
 }
 
-/** @returns undefined where the program of that project may have more than this package */
-export function startProgram({ workDir = PROJECT_ROOT, env }: EngineOptions): ProgramProcess | undefined {
-  if (!isPackageAlone(workDir)) return undefined;
-  const child = spawn(process.execPath, [SERVER], {
+/**
+ * Starts the program process.
+ * @returns undefined if the project's program may contain more than this package
+ */
+export function startProgramProcess({ workDir = PROJECT_ROOT, env }: EngineOptions): ProgramProcess | undefined {
+  if (!runsOnlyThisPackage(workDir)) return undefined;
+  const child = spawn(process.execPath, [SERVER_SCRIPT], {
     cwd: workDir,
     env: {
       ...process.env,
-      ...engineEnvironment({ ...process.env, ...env }),
+      ...defaultEngineEnvironment({ ...process.env, ...env }),
       ...env,
       PULUMI_NODEJS_ROOT_DIRECTORY: workDir,
     },
     stdio: ["ignore", "ignore", "inherit", "ipc"],
-    // Ctrl-C on a terminal is for the engine alone, which ends the steps under way.
+    // The process is detached so that Ctrl-C reaches only the engine, which then finishes the running steps.
     detached: true,
   });
-  const address = new Promise<string | undefined>((found) => {
+  const address = new Promise<string | undefined>((resolveAddress) => {
     child.once("message", (port: number) => {
-      found(`127.0.0.1:${port}`);
+      resolveAddress(`127.0.0.1:${port}`);
     });
     for (const end of ["error", "exit"])
       child.on(end, () => {
-        found(undefined);
+        resolveAddress(undefined);
       });
   });
   return { address, stop: () => child.kill() };
 }
 
-/** Modules of a project's own may register resources as they load, which happens once in a process. */
-function isPackageAlone(workDir: string): boolean {
-  if (resolve(workDir) === CHECKOUT) return true;
-  const [project, program] = [join(workDir, "Pulumi.yaml"), join(workDir, MAIN)];
+/**
+ * A custom program cannot be reused, because its modules may register resources on load, which happens only once per
+ * process.
+ */
+function runsOnlyThisPackage(workDir: string): boolean {
+  if (resolve(workDir) === PACKAGE_ROOT) return true;
+  const [project, program] = [join(workDir, "Pulumi.yaml"), join(workDir, PROGRAM_ENTRY_FILE)];
   if (!existsSync(project) || !existsSync(program)) return false;
   return (
-    parseDocument(readFileSync(project, "utf8")).get("main") === MAIN &&
-    readFileSync(program, "utf8") === PACKAGE_PROGRAM
+    parseDocument(readFileSync(project, "utf8")).get("main") === PROGRAM_ENTRY_FILE &&
+    readFileSync(program, "utf8") === PROGRAM_ENTRY_SOURCE
   );
 }
 
-/** Operations that run the program. */
-const RUNNING: ReadonlySet<string | undefined> = new Set(["preview", "up"]);
+/** The CLI commands that run the program. */
+const PROGRAM_COMMANDS: ReadonlySet<string | undefined> = new Set(["preview", "up"]);
 
-/** The stack, whose operations have the engine run the program at this address. */
-export function connected(stack: Stack, address: string): Stack {
-  const command = stack.workspace.pulumiCommand as unknown as Command;
-  const run: Command["run"] = (args, ...others) =>
-    command.run(RUNNING.has(args[0]) ? [...args, `--client=${address}`] : args, ...others);
-  return withOwn(stack, { workspace: withOwn(stack.workspace, { pulumiCommand: withOwn(command, { run }) }) });
+/** Returns a view of the stack whose operations make the engine use the program process at this address. */
+export function connectStackToProgram(stack: Stack, address: string): Stack {
+  const command = stack.workspace.pulumiCommand as unknown as PulumiCliRunner;
+  const run: PulumiCliRunner["run"] = (args, ...others) =>
+    command.run(PROGRAM_COMMANDS.has(args[0]) ? [...args, `--client=${address}`] : args, ...others);
+  return withOverrides(stack, {
+    workspace: withOverrides(stack.workspace, { pulumiCommand: withOverrides(command, { run }) }),
+  });
 }
 
-const withOwn = <T extends object>(base: T, own: object): T =>
-  Object.create(base, Object.getOwnPropertyDescriptors(own)) as T;
+const withOverrides = <T extends object>(base: T, overrides: object): T =>
+  Object.create(base, Object.getOwnPropertyDescriptors(overrides)) as T;

@@ -1,39 +1,39 @@
-/** One run of this program for the engine, in a process that may have more of them. */
+/** Runs this program once for the engine, inside a process that can serve several runs. */
 import "./lightSdk.ts";
 import { createRequire } from "node:module";
 import * as pulumi from "@pulumi/pulumi";
 import languagePb from "@pulumi/pulumi/proto/language_pb.js";
 import program from "../../index.ts";
 
-export type Answer = (error: Error | null | undefined, response?: object) => void;
+export type GrpcCallback = (error: Error | null | undefined, response?: object) => void;
 
-/** What the SDK serves inline programs with; left out of its types. */
+/** The server that the SDK uses for inline programs. The SDK's types omit it. */
 interface LanguageServer {
-  run(call: unknown, answer: Answer): void;
+  run(call: unknown, callback: GrpcCallback): void;
 }
 const { LanguageServer } = createRequire(import.meta.url)("@pulumi/pulumi/automation/server.js") as {
   LanguageServer: new (program: () => Promise<unknown>) => LanguageServer;
 };
-const server = new LanguageServer(reportingProgram);
+const server = new LanguageServer(runAndLogErrors);
 
-export function run(call: unknown, answer: Answer): void {
+export function run(call: unknown, callback: GrpcCallback): void {
   let isAnswered = false;
   server.run(call, (error, response) => {
-    // After an error the SDK answers a second time, as if there had been none.
+    // After an error, the SDK calls back a second time as if the run had succeeded.
     if (isAnswered) return;
     isAnswered = true;
     if (!error) {
-      answer(undefined, response);
+      callback(undefined, response);
       return;
     }
     const reported = new languagePb.RunResponse();
     reported.setBail(true);
-    answer(undefined, reported);
+    callback(undefined, reported);
   });
 }
 
-/** Says what went wrong as the engine's own language host does. */
-async function reportingProgram(): Promise<unknown> {
+/** Runs the program and logs errors in the same way as Pulumi's own language host. */
+async function runAndLogErrors(): Promise<unknown> {
   try {
     return await program();
   } catch (error) {

@@ -1,48 +1,50 @@
 /**
- * Serves this program to the engine, for as many runs as its parent has: a preview and the `up` after it load the SDK and the program
- * once. The engine connects as it does to an inline program of the Automation API, and comes up while the program loads.
+ * Serves this program to the engine for all of the parent process's runs, so that a preview and the following
+ * deployment load the SDK and the program only once. The engine connects as it does to an inline Automation API
+ * program, and starts up while the program loads.
  */
 import { createRequire } from "node:module";
 import { Server, ServerCredentials, type ServiceDefinition, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import languagePb from "@pulumi/pulumi/proto/language_pb.js";
 import pluginPb from "@pulumi/pulumi/proto/plugin_pb.js";
-import type { Answer } from "./programRun.ts";
+import type { GrpcCallback } from "./programRun.ts";
 
-let program: Promise<{ readonly run: (call: unknown, answer: Answer) => void }> | undefined;
-/** Where it fails, each run says so. */
-const load = () => (program ??= import("./programRun.ts"));
+let program: Promise<{ readonly run: (call: unknown, callback: GrpcCallback) => void }> | undefined;
+/** If loading fails, every run reports the error. */
+const loadProgram = () => (program ??= import("./programRun.ts"));
 
 const service = {
-  // It loads them as resources ask for them.
-  getRequiredPlugins: (_call: unknown, answer: Answer): void => {
-    answer(undefined, new languagePb.GetRequiredPluginsResponse());
+  // The list is empty, because the engine loads plugins when resources request them.
+  getRequiredPlugins: (_call: unknown, callback: GrpcCallback): void => {
+    callback(undefined, new languagePb.GetRequiredPluginsResponse());
   },
-  getPluginInfo: (_call: unknown, answer: Answer): void => {
+  getPluginInfo: (_call: unknown, callback: GrpcCallback): void => {
     const info = new pluginPb.PluginInfo();
     info.setVersion("1.0.0");
-    answer(undefined, info);
+    callback(undefined, info);
   },
-  run: (call: unknown, answer: Answer): void => {
-    load().then(({ run }) => {
-      run(call, answer);
-    }, answer);
+  run: (call: unknown, callback: GrpcCallback): void => {
+    loadProgram().then(({ run }) => {
+      run(call, callback);
+    }, callback);
   },
 };
 
-/** The SDK's services have no types. */
+/** The SDK's gRPC services have no type declarations. */
 const { LanguageRuntimeService } = createRequire(import.meta.url)("@pulumi/pulumi/proto/language_grpc_pb.js") as {
   LanguageRuntimeService: ServiceDefinition;
 };
-/** Settings of a large stack take more than gRPC's 4 MiB. */
+/** The settings of a large stack exceed gRPC's default limit of 4 MiB. */
 const server = new Server({ "grpc.max_receive_message_length": 400 * 1024 * 1024 });
 server.addService(LanguageRuntimeService, service as unknown as UntypedServiceImplementation);
 server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, port) => {
   if (error) throw error;
-  // Only then: nothing else goes on while modules load.
+  // The program is loaded only after the port is sent, because loading modules blocks the event loop.
   process.send?.(port, () => {
-    load().catch(() => undefined);
+    loadProgram().catch(() => undefined);
   });
 });
 process.on("disconnect", () => process.exit());
-// Closed where the parent was killed: the SDK would report that there, fail at it, and report that, for ever.
+// Standard error closes if the parent is killed. The SDK would then loop forever, trying to report the write error on
+// it.
 process.stderr.on("error", () => process.exit(1));

@@ -1,11 +1,11 @@
-/** What to do about failures whose words are known. The words are the API server's, the kubelet's and the scheduler's. */
+/** Remedies for known error messages from the API server, the kubelet and the scheduler. */
 
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
     /already exists/,
     "Something else has created this object. If it is another stack's (its labels say which), choose another namespace.name.",
   ],
-  // The second is what a preview says.
+  // The second alternative is the wording that a preview uses.
   [
     /namespaces "[^"]+" not found|resource '[^']+' does not exist/,
     "The namespace is not there: make it first (`kubectl create namespace …`), or set its `create: true`.",
@@ -22,7 +22,8 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     /additionalOutputFormats/,
     "cert-manager is older than 1.15, the first that makes what brokers read: upgrade it, or set certificates.certManager=install.",
   ],
-  // The provider names the resource where it creates the Certificate, and the object where it updates it.
+  // The provider's message contains the Pulumi resource name when it creates the Certificate, and the object name when
+  // it updates it.
   [
     /(?:certificates-outside|-outside-certificate)".*failed to fully initialize/,
     "The issuer of externalAccess.certificate has not issued it in time: `kubectl describe certificaterequests,orders,challenges` in the " +
@@ -87,7 +88,7 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
       "so fix the cause of the warning about that, and run the same command again. `kubectl get -o yaml --show-managed-fields` shows the manager.",
   ],
   [
-    // A registry that does not answer fails with the same words.
+    // Image pulls are excluded, because an unreachable registry causes the same messages.
     /^(?![^]*(?:pull(?:ing)? (?:and unpack )?image|ErrImagePull))[^]*(?:connection refused|i\/o timeout|no such host)/i,
     "The cluster's API server does not answer: check the kubeconfig, its context and the network.",
   ],
@@ -118,8 +119,11 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/forbidden/i, "The credentials of the kubeconfig may not do this: ask for the right, or use others."],
 ];
 
-/** The remedies for a failure's words, each once; `$1` in one is what its pattern has found. */
-export function remediesFor(text: string): string[] {
+/**
+ * Returns each remedy that matches an error message. `$1` in a remedy is replaced with the pattern's first capture
+ * group.
+ */
+export function findRemediesForError(text: string): string[] {
   return REMEDIES.flatMap(([pattern, remedy]) => {
     const found = pattern.exec(text);
     return found ? [remedy.replaceAll("$1", () => found[1] ?? "")] : [];

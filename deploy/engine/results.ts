@@ -1,10 +1,10 @@
-/** What an operation on a stack reports: plain data that serialises as it is, with no secret in it. */
+/** The result types of stack operations. They are plain, JSON-serialisable data and contain no secrets. */
 import type { OpType } from "@pulumi/pulumi/automation/index.js";
 import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
 
 export type Operation = "preview" | "up" | "refresh" | "destroy";
 
-/** One resource that the operation changes or would change. Values never appear: a changed value may be a secret. */
+/** A resource that the operation changes or would change. Values are never included, because they may be secret. */
 export interface Step {
   readonly op: OpType;
   readonly urn: string;
@@ -12,25 +12,25 @@ export interface Step {
   readonly type: string;
   /** The resource's logical name: the last part of the URN. */
   readonly name: string;
-  /** Kubernetes namespace, where it has one that is known; of a namespace its own name. */
+  /** The resource's Kubernetes namespace, if known. For a Namespace resource, this is its own name. */
   readonly namespace?: string;
-  /** Stays in the cluster when the stack lets go of it. */
+  /** Set if the object stays in the cluster when it is removed from the stack. */
   readonly retained?: true;
-  /** Property paths that differ. */
+  /** The property paths that differ. */
   readonly diff: readonly string[];
-  /** Those of them that force a replacement. */
+  /** The changed property paths that force a replacement. */
   readonly replaceKeys: readonly string[];
 }
 
-/** Something that the engine, a provider or the program said. */
+/** A diagnostic message from the engine, a provider or the program. */
 export interface Message {
   readonly severity: "info" | "warning" | "error";
   readonly text: string;
-  /** The resource that it is about; absent for the program as a whole. */
+  /** The resource that the message refers to. It is absent for messages about the whole program. */
   readonly urn?: string;
 }
 
-/** Live progress, in the order of what happens. */
+/** A progress event. Events are delivered in the order in which they happen. */
 export type DeployEvent =
   | { readonly kind: "started"; readonly step: Step }
   | { readonly kind: "done"; readonly step: Step; readonly seconds: number }
@@ -41,33 +41,48 @@ export type DeployEvent =
 export interface OperationResult {
   readonly stack: string;
   readonly operation: Operation;
-  /** Number of resources by what happened to them, `same` included. */
+  /** The number of resources for each operation type, including `same`. */
   readonly changes: OpMap;
   /** The resources that change; unchanged ones are not listed. */
   readonly steps: readonly Step[];
   /**
-   * What a preview says that becomes of the pods, a line each: which restart and because of which settings, what is taken
-   * over live. Empty where no pod is touched, and of other operations.
+   * The preview's description of what happens to pods, one line each: which pods restart because of which settings, and
+   * which settings are applied live. It is empty if no pod is affected, and for operations other than a preview.
    */
   readonly restartPlan: readonly string[];
-  /** What a preview says that becomes of topics. Losses of records come first and are complete; after 40 other lines the rest is counted. */
+  /**
+   * The preview's description of what happens to topics. All record losses are listed first. Other lines beyond the
+   * first 40 are only counted.
+   */
   readonly topicPlan: readonly string[];
-  /** What a preview says that becomes of users, a line each: revoked users first, then new and unlocked users. */
+  /**
+   * The preview's description of what happens to users, one line each. Revoked users come first, then new and unlocked
+   * users.
+   */
   readonly userPlan?: readonly string[];
-  /** Settings that a preview found to be others than those applied last, a line each: `kafka.heap: "2g" → "3g"`. */
+  /**
+   * The settings that differ from the last applied settings, one line each, such as `kafka.heap: "2g" → "3g"`. Only a
+   * preview fills this in.
+   */
   readonly settingsPlan?: readonly string[];
-  /** What a preview says that becomes of volumes which were there before the stack, a line each. */
+  /** The preview's description of what happens to volumes that existed before the stack, one line each. */
   readonly volumePlan: readonly string[];
-  /** Whether a preview found nothing to do, be it that of an `up`: no resource changes, and no output. */
+  /** Whether a preview, including the preview within a deployment, found no changes to resources or outputs. */
   readonly isUpToDate: boolean;
-  /** Of a preview: what this plan is, in one word. `up({ approved })` applies it, or refuses before anything is touched. */
+  /**
+   * A token that identifies a preview's plan. `up({ approved })` applies exactly that plan, or fails before anything
+   * changes.
+   */
   readonly fingerprint?: string;
-  /** Warnings of the run, each once. The first ones list the data, access and safeguards that go; `losses(result)` returns them as lists. */
+  /**
+   * The operation's warnings, without duplicates. The first warnings list lost data, revoked access and disabled
+   * safeguards, which `losses(result)` returns as lists.
+   */
   readonly warnings: readonly Message[];
   readonly seconds: number;
 }
 
-/** Outputs by name. A secret one appears as `{ secret: true }` and never with its value. */
+/** The stack's outputs by name. A secret output appears as `{ secret: true }` and never with its value. */
 export type Outputs = Readonly<Record<string, unknown>>;
 
 export interface UpResult extends OperationResult {

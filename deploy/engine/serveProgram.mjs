@@ -1,4 +1,4 @@
-/** The process that programProcess.ts starts. */
+/** The entry point of the process that deploy/engine/programProcess.ts starts. */
 import { load } from "../load.mjs";
 
 await load("deploy/engine/programServer");

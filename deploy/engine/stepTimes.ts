@@ -1,41 +1,45 @@
-/** How long each step of a stack took the last time, for whoever waits for it again. */
+/** Remembers how long each step of a stack took last time, so that the progress display can show what to expect. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { cacheFolder } from "../../local/cache.ts";
 import type { Step } from "./results.ts";
 
-export interface StepTimes {
-  /** Seconds; undefined for a step that was none yet, or a short one. */
-  readonly of: (step: Step) => number | undefined;
-  readonly keep: (step: Step, seconds: number) => void;
+export interface StepDurationCache {
+  /** Returns the step's last duration in seconds, or undefined if the step has never run or was short. */
+  readonly lastSeconds: (step: Step) => number | undefined;
+  /** Records a step's duration. */
+  readonly record: (step: Step, seconds: number) => void;
 }
 
-/** Seconds from which on somebody waits. */
-const LONG = 5;
+/** Shorter steps are not recorded, because nobody notices the wait. */
+const MIN_RECORDED_SECONDS = 5;
 
-/** @param file where they are kept; where nobody may write there, they are forgotten */
-export function stepTimes(
+/**
+ * Opens the cache of a stack.
+ * @param file the cache file. If it is not writable, the durations are not saved.
+ */
+export function openStepDurationCache(
   stack: string,
   file = join(cacheFolder(), "times", `${encodeURIComponent(stack)}.json`),
-): StepTimes {
-  const known = read(file);
+): StepDurationCache {
+  const durations = readDurations(file);
   const keyOf = ({ op, type, name }: Step): string => `${op} ${type} ${name}`;
   return {
-    of: (step) => known[keyOf(step)],
-    keep: (step, seconds) => {
-      if (seconds < LONG) return;
-      known[keyOf(step)] = Math.round(seconds);
+    lastSeconds: (step) => durations[keyOf(step)],
+    record: (step, seconds) => {
+      if (seconds < MIN_RECORDED_SECONDS) return;
+      durations[keyOf(step)] = Math.round(seconds);
       try {
         mkdirSync(dirname(file), { recursive: true });
-        writeFileSync(file, JSON.stringify(known));
+        writeFileSync(file, JSON.stringify(durations));
       } catch {
-        // A home that is read-only, as in a container.
+        // The home directory may be read-only, for example in a container.
       }
     },
   };
 }
 
-function read(file: string): Record<string, number> {
+function readDurations(file: string): Record<string, number> {
   try {
     return JSON.parse(readFileSync(file, "utf8")) as Record<string, number>;
   } catch {

@@ -1,37 +1,38 @@
 /**
- * One request to stop. The engine takes a second one as the wish to drop what is under way, which leaves its state behind the cluster.
- * Whoever stops a whole group of processes, as `timeout` and CI runners do, has told it before the caller's own signal arrives: where the
- * reason of that is a signal of this process, such as "SIGTERM", the engine is asked only if it has not said so.
+ * Ensures that the engine receives only one stop request. A second request makes it abandon the running steps, which
+ * leaves its state out of date. `timeout` and CI runners signal the whole process group, so the engine may be stopping
+ * before the caller's signal aborts. If the abort reason is a signal name such as "SIGTERM", the request is therefore
+ * forwarded only if the engine has not acknowledged a stop.
  */
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 
-/** What the engine says at the first one. */
-const HEARD = /received; cancelling/i;
-/** As long as its word may take to arrive. */
-const WORD_MS = 1_000;
+/** The engine prints this when it receives the first stop request. */
+const CANCELLING_MESSAGE = /received; cancelling/i;
+/** How long to wait for the engine's acknowledgement. */
+const ACKNOWLEDGE_WAIT_MS = 1_000;
 
-export interface StopOnce {
-  /** For the engine; absent where the caller has none. */
+export interface EngineStopForwarder {
+  /** The signal to pass to the engine. It is absent if the caller has no signal. */
   readonly signal?: AbortSignal;
-  /** To be shown every event of the engine. */
-  readonly heard: (event: EngineEvent) => void;
+  /** Must be called with every engine event. */
+  readonly onEvent: (event: EngineEvent) => void;
 }
 
-export function stopOnce(asked: AbortSignal | undefined): StopOnce {
+export function forwardStopOnce(callerSignal: AbortSignal | undefined): EngineStopForwarder {
   const controller = new AbortController();
-  let isTold = false;
-  const pass = () => {
-    if (!isTold) controller.abort();
+  let isEngineStopping = false;
+  const forward = () => {
+    if (!isEngineStopping) controller.abort();
   };
   const stop = () => {
-    if (/^SIG[A-Z]+$/.test(String(asked?.reason))) setTimeout(pass, WORD_MS).unref();
-    else pass();
+    if (/^SIG[A-Z]+$/.test(String(callerSignal?.reason))) setTimeout(forward, ACKNOWLEDGE_WAIT_MS).unref();
+    else forward();
   };
-  asked?.addEventListener("abort", stop, { once: true });
+  callerSignal?.addEventListener("abort", stop, { once: true });
   return {
-    ...(asked ? { signal: controller.signal } : {}),
-    heard: ({ stdoutEvent }) => {
-      isTold ||= HEARD.test(stdoutEvent?.message ?? "");
+    ...(callerSignal ? { signal: controller.signal } : {}),
+    onEvent: ({ stdoutEvent }) => {
+      isEngineStopping ||= CANCELLING_MESSAGE.test(stdoutEvent?.message ?? "");
     },
   };
 }

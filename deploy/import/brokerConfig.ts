@@ -1,33 +1,41 @@
-/** Properties of running brokers: what they have alike, and in what they differ. */
+/**
+ * Reads the properties of running brokers, and separates the values that all brokers share from the values that differ.
+ */
 import { ConfigResourceTypes, ConfigSources } from "@platformatic/kafka";
-import type { Answer, Cluster } from "../../kafka/client/connection.ts";
-import { explainCode } from "../../kafka/client/retry.ts";
-import { ownedBrokerKey } from "../../kafka/ownedKeys.ts";
-import { shownText } from "../../kafka/values/plainSecrets.ts";
-import { BROKER_SETTINGS } from "./brokerSettings.ts";
+import type { KafkaClusterClient, KafkaResponse } from "../../kafka/client/connection.ts";
+import { describeErrorCode } from "../../kafka/client/retry.ts";
+import { managedBrokerKeyReason } from "../../kafka/managedKeys.ts";
+import { redactPropertyValue } from "../../kafka/values/redaction.ts";
+import { BROKER_PROPERTY_MAPPINGS } from "./brokerSettings.ts";
 
-export interface BrokerConfig {
+export interface SharedBrokerConfig {
   readonly config: Readonly<Record<string, string>>;
-  /** What can't be taken over, a line each. */
+  /** One line for each group of properties that cannot be imported. */
   readonly notes: readonly string[];
 }
 
-/** Where somebody has set it, in whatever way. */
-const SET: readonly unknown[] = [
+/** The config sources that mean a property was set explicitly, either statically or dynamically. */
+const EXPLICIT_SOURCES: readonly unknown[] = [
   ConfigSources.STATIC_BROKER_CONFIG,
   ConfigSources.DYNAMIC_DEFAULT_BROKER_CONFIG,
   ConfigSources.DYNAMIC_BROKER_CONFIG,
 ];
-/** What newer releases do otherwise where nobody sets it. */
-const DIFFERS: readonly string[] = ["log.message.timestamp.difference.max.ms", "log.message.timestamp.after.max.ms"];
+/** These properties have a different default in newer Kafka releases. */
+const CHANGED_DEFAULT_KEYS: readonly string[] = [
+  "log.message.timestamp.difference.max.ms",
+  "log.message.timestamp.after.max.ms",
+];
 
-/** By name; null where nobody may read the value. */
+/** A broker's properties by name. The value is null if the broker hides it. */
 type Properties = ReadonlyMap<string, string | null>;
 
-export async function configOf(cluster: Cluster, brokers: Answer<"Metadata">["brokers"]): Promise<BrokerConfig> {
-  const each = await Promise.all(
+export async function readSharedBrokerConfig(
+  cluster: KafkaClusterClient,
+  brokers: KafkaResponse<"Metadata">["brokers"],
+): Promise<SharedBrokerConfig> {
+  const perBroker = await Promise.all(
     brokers.map(async (broker): Promise<Properties> => {
-      // Each tells of itself alone.
+      // Each broker describes only its own config.
       const resource = {
         resourceType: ConfigResourceTypes.BROKER,
         resourceName: String(broker.nodeId),
@@ -36,37 +44,46 @@ export async function configOf(cluster: Cluster, brokers: Answer<"Metadata">["br
       const [answer] = (await cluster.call(broker, "DescribeConfigs", [resource], false, false)).results;
       if (!answer || answer.errorCode !== 0)
         throw new Error(
-          `configs of broker ${broker.nodeId}: ${explainCode(answer?.errorCode ?? -1, answer?.errorMessage)}`,
+          `configs of broker ${broker.nodeId}: ${describeErrorCode(answer?.errorCode ?? -1, answer?.errorMessage)}`,
         );
-      const told = answer.configs.filter(
+      const relevant = answer.configs.filter(
         ({ name, configSource }) =>
-          SET.includes(configSource) || Object.hasOwn(BROKER_SETTINGS, name) || DIFFERS.includes(name),
+          EXPLICIT_SOURCES.includes(configSource) ||
+          Object.hasOwn(BROKER_PROPERTY_MAPPINGS, name) ||
+          CHANGED_DEFAULT_KEYS.includes(name),
       );
-      return new Map(told.map(({ name, value, isSensitive }) => [name, isSensitive ? null : (value ?? null)]));
+      return new Map(relevant.map(({ name, value, isSensitive }) => [name, isSensitive ? null : (value ?? null)]));
     }),
   );
-  return alike(each);
+  return mergeBrokerConfigs(perBroker);
 }
 
-/** @param brokers properties of each */
-export function alike(brokers: readonly Properties[]): BrokerConfig {
+/**
+ * Returns the properties that have the same value on all brokers.
+ * @param brokers the properties of each broker
+ */
+export function mergeBrokerConfigs(brokers: readonly Properties[]): SharedBrokerConfig {
   const config: Record<string, string> = {};
-  const [hidden, unlike]: [string[], string[]] = [[], []];
-  for (const key of new Set(brokers.flatMap((one) => [...one.keys()]))) {
-    const values = new Set(brokers.map((one) => one.get(key)));
+  const [hidden, differing]: [string[], string[]] = [[], []];
+  for (const key of new Set(brokers.flatMap((entry) => [...entry.keys()]))) {
+    const values = new Set(brokers.map((entry) => entry.get(key)));
     const [value] = values;
-    const isOwned = ownedBrokerKey(key) !== undefined && !Object.hasOwn(BROKER_SETTINGS, key);
-    // Of what a stack sets itself the name is enough.
-    if (isOwned) config[key] = brokers.map((one) => one.get(key)).find((one) => one != null) ?? "";
+    const isOwned = managedBrokerKeyReason(key) !== undefined && !Object.hasOwn(BROKER_PROPERTY_MAPPINGS, key);
+    // Any value will do for a property that the stack manages, because only its name is reported.
+    if (isOwned) config[key] = brokers.map((entry) => entry.get(key)).find((entry) => entry != null) ?? "";
     else if (values.size > 1)
-      unlike.push(`${key} (${[...values].map((one) => (one == null ? "unset" : shownText(key, one))).join(", ")})`);
+      differing.push(
+        `${key} (${[...values].map((variant) => (variant == null ? "unset" : redactPropertyValue(key, variant))).join(", ")})`,
+      );
     else if (typeof value === "string") config[key] = value;
-    else if (!Object.hasOwn(BROKER_SETTINGS, key)) hidden.push(key);
+    else if (!Object.hasOwn(BROKER_PROPERTY_MAPPINGS, key)) hidden.push(key);
   }
   return {
     config,
     notes: [
-      ...(unlike.length > 0 ? [`broker properties that aren't the same on all brokers: ${unlike.join(", ")}`] : []),
+      ...(differing.length > 0
+        ? [`broker properties that aren't the same on all brokers: ${differing.join(", ")}`]
+        : []),
       ...(hidden.length > 0 ? [`broker properties whose values brokers don't tell: ${hidden.join(", ")}`] : []),
     ],
   };

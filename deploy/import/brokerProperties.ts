@@ -1,52 +1,55 @@
-/** Properties of brokers as a stack file has them. Each becomes a setting, stays a property, or is named as left out. */
-import { brokerKey } from "../../kafka/catalogue/catalogue.ts";
-import { ownedBrokerKey } from "../../kafka/ownedKeys.ts";
-import { defaultMinInSync } from "../../kafka/topicSettings.ts";
-import { mayBeSecret, shownText } from "../../kafka/values/plainSecrets.ts";
-import { defaultVersion } from "../../kafka/versions.ts";
-import { BROKER_SETTINGS } from "./brokerSettings.ts";
+/**
+ * Converts broker properties to stack settings. Each property becomes a named setting, stays a raw property, or is
+ * reported as skipped.
+ */
+import { findBrokerConfigKey } from "../../kafka/catalogue/catalogue.ts";
+import { managedBrokerKeyReason } from "../../kafka/managedKeys.ts";
+import { defaultMinInSyncReplicas } from "../../kafka/topicSettings.ts";
+import { mayBeSecret, redactPropertyValue } from "../../kafka/values/redaction.ts";
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { BROKER_PROPERTY_MAPPINGS } from "./brokerSettings.ts";
 
-export type Properties = Readonly<Record<string, string>>;
+export type SourceBrokerProperties = Readonly<Record<string, string>>;
 
-export interface BrokerPart {
-  /** Below `kafka`. */
+export interface ImportedBrokerSettings {
+  /** The settings that go under `kafka` in the stack file. */
   readonly settings: Readonly<Record<string, unknown>>;
   readonly replicationFactor: number;
   readonly notes: readonly string[];
 }
 
-const VERSION = defaultVersion("kraft");
-/** Classes that Kafka's own image may lack. */
-const PLUGIN = /(?:\.class(?:\.name|es)?|reporters|interceptors|\.class\.path)$/;
+const VERSION = defaultKafkaVersion("kraft");
+/** Matches properties that refer to classes, which the official Kafka image may not contain. */
+const PLUGIN_CLASS_KEY = /(?:\.class(?:\.name|es)?|reporters|interceptors|\.class\.path)$/;
 
-const COPIES = "default.replication.factor";
-const OLD_LIMIT = "log.message.timestamp.difference.max.ms";
-const LIMIT = "log.message.timestamp.after.max.ms";
-const HOUR = "3600000";
+const REPLICATION_FACTOR_KEY = "default.replication.factor";
+const OLD_TIMESTAMP_LIMIT_KEY = "log.message.timestamp.difference.max.ms";
+const TIMESTAMP_LIMIT_KEY = "log.message.timestamp.after.max.ms";
+const ONE_HOUR_MS = "3600000";
 const NO_LIMIT = String(2n ** 63n - 1n);
 
-export function brokerPart(stated: Properties, brokers: number): BrokerPart {
-  const { [COPIES]: copies, ...others } = withLimit(stated);
+export function convertBrokerProperties(properties: SourceBrokerProperties, brokers: number): ImportedBrokerSettings {
+  const { [REPLICATION_FACTOR_KEY]: copies, ...others } = normalizeTimestampLimit(properties);
   const notes: string[] = [];
-  const replicationFactor = copiesOf(copies, brokers, notes);
+  const replicationFactor = chooseReplicationFactor(copies, brokers, notes);
   const settings: Record<string, unknown> = {};
-  for (const [key, [setting, read]] of Object.entries(BROKER_SETTINGS)) {
+  for (const [key, [setting, read]] of Object.entries(BROKER_PROPERTY_MAPPINGS)) {
     const value = others[key];
     if (value === undefined || setting in settings) continue;
-    const taken = read(value);
-    if (taken === undefined)
-      notes.push(`broker property ${key}=${shownText(key, value)}: kafka.${setting} has no such value`);
-    else settings[setting] = taken;
+    const converted = read(value);
+    if (converted === undefined)
+      notes.push(`broker property ${key}=${redactPropertyValue(key, value)}: kafka.${setting} has no such value`);
+    else settings[setting] = converted;
   }
-  const minInSync = settings["minInSyncReplicas"] ?? defaultMinInSync(replicationFactor);
-  const same = sameHere(replicationFactor, Number(minInSync));
+  const minInSync = settings["minInSyncReplicas"] ?? defaultMinInSyncReplicas(replicationFactor);
+  const implied = impliedProperties(replicationFactor, Number(minInSync));
   const config: Record<string, string> = {};
   const [owned, unknown, secret]: [string[], string[], string[]] = [[], [], []];
   for (const [key, value] of Object.entries(others)) {
-    if (key in BROKER_SETTINGS || same[key] === value) continue;
-    const why = ownedBrokerKey(key);
-    if (why !== undefined) owned.push(`${key}${remedyOf(why)}`);
-    else if (brokerKey(VERSION, key) === undefined || PLUGIN.test(key)) unknown.push(key);
+    if (key in BROKER_PROPERTY_MAPPINGS || implied[key] === value) continue;
+    const why = managedBrokerKeyReason(key);
+    if (why !== undefined) owned.push(`${key}${formatReplacementHint(why)}`);
+    else if (findBrokerConfigKey(VERSION, key) === undefined || PLUGIN_CLASS_KEY.test(key)) unknown.push(key);
     else if (mayBeSecret(key, value)) secret.push(key);
     else config[key] = value;
   }
@@ -66,28 +69,31 @@ export function brokerPart(stated: Properties, brokers: number): BrokerPart {
   };
 }
 
-const remedyOf = (why: string): string => {
+const formatReplacementHint = (why: string): string => {
   const [, setting] = /use (.*) instead$/.exec(why) ?? [];
   return setting === undefined ? "" : ` (${setting})`;
 };
 
-/** Copies of topics that state none, and of Kafka's own: these must not have a single one because others have. */
-function copiesOf(stated: string | undefined, brokers: number, notes: string[]): number {
-  const usual = Math.min(3, brokers);
-  const copies = Number(stated ?? usual);
-  if (Number.isInteger(copies) && copies > 1 && copies <= brokers) return copies;
-  if (copies !== usual)
+/**
+ * Chooses the default replication factor. A source value of 1 is ignored, because the setting also applies to Kafka's
+ * internal topics.
+ */
+function chooseReplicationFactor(sourceValue: string | undefined, brokers: number, notes: string[]): number {
+  const defaultFactor = Math.min(3, brokers);
+  const factor = Number(sourceValue ?? defaultFactor);
+  if (Number.isInteger(factor) && factor > 1 && factor <= brokers) return factor;
+  if (factor !== defaultFactor)
     notes.push(
-      `${COPIES}=${stated ?? ""}: kafka.replicationFactor is also that of Kafka's own topics, and stays ${usual}`,
+      `${REPLICATION_FACTOR_KEY}=${sourceValue ?? ""}: kafka.replicationFactor is also that of Kafka's own topics, and stays ${defaultFactor}`,
     );
-  return usual;
+  return defaultFactor;
 }
 
-/** What a stack has anyway, where the value is that. */
-const sameHere = (copies: number, minInSync: number): Properties => ({
-  "offsets.topic.replication.factor": String(copies),
-  "transaction.state.log.replication.factor": String(copies),
-  "share.coordinator.state.topic.replication.factor": String(copies),
+/** Returns the values that a stack sets anyway. A source property with the same value does not need to be imported. */
+const impliedProperties = (factor: number, minInSync: number): SourceBrokerProperties => ({
+  "offsets.topic.replication.factor": String(factor),
+  "transaction.state.log.replication.factor": String(factor),
+  "share.coordinator.state.topic.replication.factor": String(factor),
   "transaction.state.log.min.isr": String(minInSync),
   "share.coordinator.state.topic.min.isr": String(minInSync),
   "unclean.leader.election.enable": "false",
@@ -95,11 +101,12 @@ const sameHere = (copies: number, minInSync: number): Properties => ({
 });
 
 /**
- * Up to 3.9 a record could be of any time to come; since 4.0 brokers refuse one that is an hour ahead, and a copy of it stops there.
- * Before 3.6 the limit had another name.
+ * Preserves the source's limit on future timestamps. Up to Kafka 3.9 there was no limit by default. Since 4.0, brokers
+ * reject a record that is an hour ahead, which would stop mirroring at that record. Before 3.6 the property had a
+ * different name.
  */
-function withLimit(stated: Properties): Properties {
-  const { [OLD_LIMIT]: old, [LIMIT]: limit, ...others } = stated;
+function normalizeTimestampLimit(properties: SourceBrokerProperties): SourceBrokerProperties {
+  const { [OLD_TIMESTAMP_LIMIT_KEY]: old, [TIMESTAMP_LIMIT_KEY]: limit, ...others } = properties;
   const known = limit === undefined || limit === NO_LIMIT ? (old ?? limit) : limit;
-  return known === undefined || known === HOUR ? others : { ...others, [LIMIT]: known };
+  return known === undefined || known === ONE_HOUR_MS ? others : { ...others, [TIMESTAMP_LIMIT_KEY]: known };
 }

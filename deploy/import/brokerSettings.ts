@@ -1,59 +1,61 @@
-/** Settings of a stack file that have names of their own, by the property of a broker or a topic that says the same. */
-import { TOPIC_COMPRESSIONS } from "../../kafka/compressions.ts";
-import { humanDuration } from "../../kafka/values/units.ts";
+/** Maps broker and topic properties to the equivalent named settings of a stack file. */
+import { TOPIC_COMPRESSION_TYPES } from "../../kafka/compressions.ts";
+import { formatDuration } from "../../kafka/values/units.ts";
 
-/** Gives the value as a stack file has it; undefined where that has none for it. */
-type Read = (value: string) => unknown;
-type Settings = Readonly<Record<string, readonly [setting: string, read: Read]>>;
+/**
+ * Converts a property's value to the stack file's format. Returns undefined if the setting cannot express the value.
+ */
+type ValueConverter = (value: string) => unknown;
+type SettingMappings = Readonly<Record<string, readonly [setting: string, read: ValueConverter]>>;
 
-/** Whoever keeps all writes -1, or the largest number that there is. */
-const ALL = 2 ** 63;
+/** Unlimited retention is written either as -1 or as the largest 64-bit integer. */
+const UNLIMITED_THRESHOLD = 2 ** 63;
 const NUMBER = /^-?\d+$/;
 
-const count: Read = (value) => (/^[1-9]\d*$/.test(value) ? Number(value) : undefined);
-const time =
-  (unit: number): Read =>
+const toCount: ValueConverter = (value) => (/^[1-9]\d*$/.test(value) ? Number(value) : undefined);
+const toDuration =
+  (unit: number): ValueConverter =>
   (value) => {
     const number = Number(value);
     if (!NUMBER.test(value) || number === 0) return undefined;
-    return number < 0 || number * unit >= ALL ? "unlimited" : humanDuration(number * unit);
+    return number < 0 || number * unit >= UNLIMITED_THRESHOLD ? "unlimited" : formatDuration(number * unit);
   };
-const size: Read = (value) => {
+const toSize: ValueConverter = (value) => {
   const bytes = Number(value);
   if (!NUMBER.test(value) || bytes === 0) return undefined;
-  return bytes < 0 || bytes >= ALL ? "unlimited" : value;
+  return bytes < 0 || bytes >= UNLIMITED_THRESHOLD ? "unlimited" : value;
 };
-const compression: Read = (value) => TOPIC_COMPRESSIONS.find((one) => one === value.toLowerCase());
+const toCompression: ValueConverter = (value) => TOPIC_COMPRESSION_TYPES.find((codec) => codec === value.toLowerCase());
 
-/** Of several units the finest one counts, which stands first. */
-export const BROKER_SETTINGS: Settings = {
-  "num.network.threads": ["networkThreads", count],
-  "num.io.threads": ["ioThreads", count],
-  "num.partitions": ["defaultPartitions", count],
-  "min.insync.replicas": ["minInSyncReplicas", count],
+/** If several properties map to one setting, the property with the finest unit wins, so it is listed first. */
+export const BROKER_PROPERTY_MAPPINGS: SettingMappings = {
+  "num.network.threads": ["networkThreads", toCount],
+  "num.io.threads": ["ioThreads", toCount],
+  "num.partitions": ["defaultPartitions", toCount],
+  "min.insync.replicas": ["minInSyncReplicas", toCount],
   "auto.create.topics.enable": [
     "autoCreateTopics",
     (value) => (/^(?:true|false)$/i.test(value) ? value.toLowerCase() === "true" : undefined),
   ],
-  "compression.type": ["compression", compression],
-  "log.retention.ms": ["retention", time(1)],
-  "log.retention.minutes": ["retention", time(60_000)],
-  "log.retention.hours": ["retention", time(3_600_000)],
-  "log.retention.bytes": ["retentionBytes", size],
+  "compression.type": ["compression", toCompression],
+  "log.retention.ms": ["retention", toDuration(1)],
+  "log.retention.minutes": ["retention", toDuration(60_000)],
+  "log.retention.hours": ["retention", toDuration(3_600_000)],
+  "log.retention.bytes": ["retentionBytes", toSize],
 };
 
-export const TOPIC_SETTINGS: Settings = {
-  "retention.ms": ["retention", time(1)],
-  "retention.bytes": ["retentionBytes", size],
+export const TOPIC_PROPERTY_MAPPINGS: SettingMappings = {
+  "retention.ms": ["retention", toDuration(1)],
+  "retention.bytes": ["retentionBytes", toSize],
   "cleanup.policy": [
     "cleanupPolicy",
     (value) =>
       value
         .split(",")
-        .map((one) => one.trim())
+        .map((policy) => policy.trim())
         .sort()
         .join(","),
   ],
-  "compression.type": ["compression", compression],
-  "min.insync.replicas": ["minInSyncReplicas", count],
+  "compression.type": ["compression", toCompression],
+  "min.insync.replicas": ["minInSyncReplicas", toCount],
 };

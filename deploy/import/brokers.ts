@@ -1,70 +1,81 @@
-/** Another Kafka as its brokers tell of it, of any distribution from 2.8 on. Nothing is written to it. */
+/**
+ * Reads an existing Kafka cluster through its brokers, without writing to it. It supports any distribution of Kafka 2.8
+ * or later.
+ */
 import { readFileSync } from "node:fs";
 import { ClientQuotaEntityTypes } from "@platformatic/kafka";
-import { type QuotaEntry, withoutGuardQuotas } from "../../components/balance/guard/quotas.ts";
-import { observe } from "../../components/topics/job/observe.ts";
-import { observeAccess, USER } from "../../components/users/job/observe.ts";
-import { USER_NAME } from "../../kafka/access/userFile.ts";
+import { type ClientQuotaEntry, withoutGuardQuotas } from "../../components/balance/job/guard/quotas.ts";
+import { readActualTopics } from "../../components/topics/job/observe.ts";
+import { readActualAccess, USER_PRINCIPAL_PREFIX } from "../../components/users/job/observe.ts";
+import { USER_NAME_PATTERN } from "../../kafka/access/userFile.ts";
 import { parseClientConfig } from "../../kafka/client/clientConfig.ts";
-import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
-import { explain } from "../../kafka/client/retry.ts";
+import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
+import { describeError } from "../../kafka/client/retry.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
-import { configOf } from "./brokerConfig.ts";
-import { loginLines } from "./clientProperties.ts";
-import { isOwnTopic, tellOwnTopics } from "./ownTopics.ts";
-import type { SourceCluster, SourceNodes, SourceUser } from "./source.ts";
+import { readSharedBrokerConfig } from "./brokerConfig.ts";
+import { normalizeClientProperties } from "./clientProperties.ts";
+import { describeSkippedInternalTopics, isSourceInternalTopic } from "./internalTopics.ts";
+import type { SourceCluster, SourceNodeSettings, SourceUser } from "./source.ts";
 
 const MODES = { PLAINTEXT: "plaintext", SASL_PLAINTEXT: "scram", SASL_SSL: "scram-tls", SSL: "scram-tls" } as const;
-/** What a name server outside of the cluster says of a Service's or a pod's name. */
-const ONLY_PODS = /ENOTFOUND \S+\.svc\b/;
+/** Matches the error for a Service or pod name that is looked up from outside Kubernetes. */
+const CLUSTER_DNS_ERROR = /ENOTFOUND \S+\.svc\b/;
 
-/** @param clientConfig file with client properties; default: nobody logs in */
-export async function readBrokers(
+/**
+ * Reads a cluster's topics, users and sizes.
+ * @param clientConfig the path of a client properties file. By default the connection is unauthenticated.
+ */
+export async function readClusterFromBrokers(
   brokers: readonly string[],
   clientConfig: string | undefined,
 ): Promise<SourceCluster> {
   const security =
     clientConfig === undefined
       ? parseClientConfig("", "", () => "")
-      : parseClientConfig(clientConfig, loginLines(readFileSync(clientConfig, "utf8")), (path) =>
+      : parseClientConfig(clientConfig, normalizeClientProperties(readFileSync(clientConfig, "utf8")), (path) =>
           readFileSync(path, "utf8"),
         );
-  const cluster = openCluster({ brokers, security });
+  const cluster = createKafkaClusterClient({ brokers, security });
   try {
-    return await read(cluster, brokers, MODES[security.protocol]);
+    return await describeCluster(cluster, brokers, MODES[security.protocol]);
   } catch (error) {
-    const why = explain(error);
-    const remedy = ONLY_PODS.test(why) ? ". Only pods find that name: docs/migrate.md says how to connect" : "";
+    const why = describeError(error);
+    const remedy = CLUSTER_DNS_ERROR.test(why) ? ". Only pods find that name: docs/migrate.md says how to connect" : "";
     throw new Error(`brokers at ${brokers.join(",")}: ${why}${remedy}`, { cause: error });
   } finally {
     await cluster.close();
   }
 }
 
-async function read(cluster: Cluster, addresses: readonly string[], mode: SecurityMode): Promise<SourceCluster> {
-  const { brokers, topics: known } = await metadataOf(cluster);
+async function describeCluster(
+  cluster: KafkaClusterClient,
+  addresses: readonly string[],
+  mode: SecurityMode,
+): Promise<SourceCluster> {
+  const { brokers, topics: known } = await fetchMetadata(cluster);
   const names = known.flatMap(({ name }) => (name == null ? [] : [name])).sort();
-  const { topics } = await observe(cluster, new Set(names.filter((name) => !isOwnTopic(name))));
-  const { config, notes: unlike } = await configOf(cluster, brokers);
-  const { users, notes } = await readUsers(cluster);
-  const logIn = mode !== "plaintext" || users.length > 0;
+  const { topics } = await readActualTopics(cluster, new Set(names.filter((name) => !isSourceInternalTopic(name))));
+  const { config, notes: unlike } = await readSharedBrokerConfig(cluster, brokers);
+  const { users, notes } = await readSourceUsers(cluster);
+  const usesAuthentication = mode !== "plaintext" || users.length > 0;
   return {
     from: `the brokers at ${addresses.join(",")}`,
     mode,
     brokers: brokers.length,
-    volumeBytes: await volumeOf(cluster, brokers),
-    nodes: nodesOf(config, brokers.length),
+    volumeBytes: await readLargestVolumeBytes(cluster, brokers),
+    nodes: inferControllerLayout(config, brokers.length),
     config,
     topics: names.flatMap((name) => {
-      const topic = isOwnTopic(name) ? undefined : topics.get(name);
+      const topic = isSourceInternalTopic(name) ? undefined : topics.get(name);
       return topic === undefined ? [] : [topic];
     }),
     users,
     notes: [
-      ...tellOwnTopics(names),
+      ...describeSkippedInternalTopics(names),
       ...notes,
-      // Without logins everybody may do everything here, too.
-      ...(logIn ? rightsBeyond(config) : []),
+      // These notes are irrelevant without authentication, because every client then has full access in the new stack
+      // too.
+      ...(usesAuthentication ? describeNonAclAccess(config) : []),
       ...unlike,
       ...(config["listeners"]?.includes(",")
         ? [
@@ -76,22 +87,27 @@ async function read(cluster: Cluster, addresses: readonly string[], mode: Securi
   };
 }
 
-/** Whether brokers are the voters; on ZooKeeper they have no roles. */
-function nodesOf(config: Readonly<Record<string, string>>, brokers: number): SourceNodes {
-  const isBoth = config["process.roles"]?.includes("controller") ?? brokers === 1;
-  return { controllers: { mode: isBoth && brokers % 2 === 1 ? "combined" : "dedicated" } };
+/** Infers whether the brokers are also controllers. Brokers that use ZooKeeper have no `process.roles`. */
+function inferControllerLayout(config: Readonly<Record<string, string>>, brokers: number): SourceNodeSettings {
+  const isCombined = config["process.roles"]?.includes("controller") ?? brokers === 1;
+  return { controllers: { mode: isCombined && brokers % 2 === 1 ? "combined" : "dedicated" } };
 }
 
-type Broker = Awaited<ReturnType<typeof metadataOf>>["brokers"][number];
-const metadataOf = (cluster: Cluster) => cluster.call("any", "Metadata", null, false, false);
+type Broker = Awaited<ReturnType<typeof fetchMetadata>>["brokers"][number];
+const fetchMetadata = (cluster: KafkaClusterClient) => cluster.call("any", "Metadata", null, false, false);
 
-/** What the largest broker has for its records. Kafka tells the size of volumes from 3.3 on. */
-async function volumeOf(cluster: Cluster, brokers: readonly Broker[]): Promise<number | undefined> {
+/** Returns the disk capacity of the largest broker. Kafka reports volume sizes since version 3.3. */
+async function readLargestVolumeBytes(
+  cluster: KafkaClusterClient,
+  brokers: readonly Broker[],
+): Promise<number | undefined> {
   const sizes = await Promise.all(
     brokers.map(async (broker) => {
       const { results } = await cluster.call(broker, "DescribeLogDirs", []);
-      // Two directories of one volume tell the same of it.
-      const volumes = new Map(results.map((one) => [`${one.totalBytes} ${one.usableBytes}`, Number(one.totalBytes)]));
+      // Log directories on the same volume report identical sizes, so they are counted once.
+      const volumes = new Map(
+        results.map((logDir) => [`${logDir.totalBytes} ${logDir.usableBytes}`, Number(logDir.totalBytes)]),
+      );
       return [...volumes.values()].reduce((sum, bytes) => sum + Math.max(0, bytes), 0);
     }),
   );
@@ -99,45 +115,56 @@ async function volumeOf(cluster: Cluster, brokers: readonly Broker[]): Promise<n
   return largest > 0 ? largest : undefined;
 }
 
-/** Whoever logs in by SCRAM, has rights or has limits. */
-export async function readUsers(cluster: Cluster): Promise<Pick<SourceCluster, "users" | "notes">> {
-  const { acls, others, quotas } = await observeAccess(cluster, [], () => Promise.resolve(false));
-  // Of any mechanism: a stack's own logins are all of one.
+/** Returns every user that has SCRAM credentials, ACLs or quotas. */
+export async function readSourceUsers(cluster: KafkaClusterClient): Promise<Pick<SourceCluster, "users" | "notes">> {
+  const { acls, others, quotas } = await readActualAccess(cluster, [], () => Promise.resolve(false));
+  // This request covers all SCRAM mechanisms, whereas a stack's own credentials use only one.
   const { results } = await cluster.call("any", "DescribeUserScramCredentials", null);
   const names = [...new Set([...results.map(({ user }) => user), ...acls.keys(), ...quotas.keys()])].sort();
   const users = names
-    .filter((name) => USER_NAME.test(name))
+    .filter((name) => USER_NAME_PATTERN.test(name))
     .map((name): SourceUser => ({ name, acls: acls.get(name) ?? [], quotas: quotas.get(name) ?? {} }));
-  const idle = users.filter(({ acls: own }) => own.length === 0).map(({ name }) => name);
-  const strange = names.filter((name) => !USER_NAME.test(name)).map((name) => `${USER}${name}`);
-  const unnamed = await quotasOfOthers(cluster);
+  const usersWithoutAcls = users.filter(({ acls: own }) => own.length === 0).map(({ name }) => name);
+  const invalidPrincipals = names
+    .filter((name) => !USER_NAME_PATTERN.test(name))
+    .map((name) => `${USER_PRINCIPAL_PREFIX}${name}`);
+  const nonUserQuotas = await countNonUserQuotas(cluster);
   return {
     users,
     notes: [
       ...(users.length > 0 ? ["passwords can't be read: the stack draws new ones"] : []),
-      ...(idle.length > 0
-        ? [`rights of ${idle.join(", ")}: no ACL is for them, and a stack refuses what no role or ACL allows`]
+      ...(usersWithoutAcls.length > 0
+        ? [
+            `rights of ${usersWithoutAcls.join(", ")}: no ACL is for them, and a stack refuses what no role or ACL allows`,
+          ]
         : []),
-      ...[...others, ...strange].map((principal) => `ACLs of ${principal}: no name that logs in with a password here`),
-      ...(unnamed > 0 ? [`${unnamed} quotas of client ids, addresses or defaults that belong to no user`] : []),
+      ...[...others, ...invalidPrincipals].map(
+        (principal) => `ACLs of ${principal}: no name that logs in with a password here`,
+      ),
+      ...(nonUserQuotas > 0
+        ? [`${nonUserQuotas} quotas of client ids, addresses or defaults that belong to no user`]
+        : []),
     ],
   };
 }
 
 /**
- * Rights that no ACL gives there, and logins that no request tells.
- * @param config Properties of the authorizer are there without their values: brokers keep what they don't know to themselves.
+ * Describes the permissions that the source cluster grants without ACLs, and the users that no request can list.
+ * @param config includes the authorizer's properties without their values, because brokers hide the values of
+ * properties that they do not know
  */
-export function rightsBeyond(config: Readonly<Record<string, string>>): string[] {
-  const supers = (config["super.users"] ?? "").replaceAll(";", ", ") || "whose names brokers don't tell";
+export function describeNonAclAccess(config: Readonly<Record<string, string>>): string[] {
+  const superUsers = (config["super.users"] ?? "").replaceAll(";", ", ") || "whose names brokers don't tell";
   const isOpen = (config["allow.everyone.if.no.acl.found"] ?? "false").toLowerCase() !== "false";
-  const others = (config["sasl.enabled.mechanisms"] ?? "").split(",").filter((one) => one && !one.startsWith("SCRAM-"));
+  const others = (config["sasl.enabled.mechanisms"] ?? "")
+    .split(",")
+    .filter((mechanism) => mechanism && !mechanism.startsWith("SCRAM-"));
   return [
     ...(config["authorizer.class.name"]
       ? []
       : ["rights: without an authorizer everybody may do everything there, here only what roles and ACLs allow"]),
     ...("super.users" in config
-      ? [`super users, ${supers}: here they may do only what roles and acls of users.items say`]
+      ? [`super users, ${superUsers}: here they may do only what roles and acls of users.items say`]
       : []),
     ...(isOpen
       ? [
@@ -150,11 +177,11 @@ export function rightsBeyond(config: Readonly<Record<string, string>>): string[]
   ];
 }
 
-async function quotasOfOthers(cluster: Cluster): Promise<number> {
+async function countNonUserQuotas(cluster: KafkaClusterClient): Promise<number> {
   const { entries } = await cluster.call("any", "DescribeClientQuotas", [], false);
-  const isUsers = (type: string, name: string | null | undefined) =>
+  const isUserEntity = (type: string, name: string | null | undefined) =>
     type === ClientQuotaEntityTypes.USER && name != null;
-  return withoutGuardQuotas((entries ?? []) as QuotaEntry[]).filter(
-    ({ entity }) => !entity.some(({ entityType, entityName }) => isUsers(entityType, entityName)),
+  return withoutGuardQuotas((entries ?? []) as ClientQuotaEntry[]).filter(
+    ({ entity }) => !entity.some(({ entityType, entityName }) => isUserEntity(entityType, entityName)),
   ).length;
 }

@@ -1,22 +1,28 @@
-/** Client properties as people have them for Kafka's own tools. */
-
-/** They name the brokers too, in files that a stack gives its users; here a flag does. */
-const BROKERS = /^bootstrap\.servers[ \t\f]*(?:[=: \t\f]|$)/;
+/** Reads client properties files in the format that Kafka's own tools accept. */
 
 /**
- * One property a line, as `java.util.Properties` takes a file apart: a line that ends in an odd number of backslashes goes on in the
- * next one, without that one's first blanks. Comments don't go on, and what goes on begins none.
+ * The files that a stack generates for its users contain `bootstrap.servers`. It is dropped because a flag specifies
+ * the brokers.
  */
-export function loginLines(text: string): string {
-  const whole: string[] = [];
-  let open: string | undefined;
+const BOOTSTRAP_PROPERTY = /^bootstrap\.servers[ \t\f]*(?:[=: \t\f]|$)/;
+
+/**
+ * Returns one property per line, following the rules of `java.util.Properties`. A line that ends in an odd number of
+ * backslashes continues on the next line, whose leading whitespace is dropped. A comment cannot be continued, and a
+ * continuation line cannot start a comment.
+ */
+export function normalizeClientProperties(text: string): string {
+  const logicalLines: string[] = [];
+  let pending: string | undefined;
   for (const line of text.split(/\r\n|\r|\n/)) {
-    const own = line.replace(/^[ \t\f]+/, "");
-    if (open === undefined && /^(?:[#!]|$)/.test(own)) continue;
-    const goesOn = (/\\*$/.exec(own)?.[0].length ?? 0) % 2 === 1;
-    const soFar = (open ?? "") + (goesOn ? own.slice(0, -1) : own);
-    if (!goesOn) whole.push(soFar);
-    open = goesOn ? soFar : undefined;
+    const trimmed = line.replace(/^[ \t\f]+/, "");
+    if (pending === undefined && /^(?:[#!]|$)/.test(trimmed)) continue;
+    const continues = (/\\*$/.exec(trimmed)?.[0].length ?? 0) % 2 === 1;
+    const soFar = (pending ?? "") + (continues ? trimmed.slice(0, -1) : trimmed);
+    if (!continues) logicalLines.push(soFar);
+    pending = continues ? soFar : undefined;
   }
-  return [...whole, ...(open === undefined ? [] : [open])].filter((line) => !BROKERS.test(line)).join("\n");
+  return [...logicalLines, ...(pending === undefined ? [] : [pending])]
+    .filter((line) => !BOOTSTRAP_PROPERTY.test(line))
+    .join("\n");
 }

@@ -1,146 +1,149 @@
-/** The fields of a resource, of which none is lost: each is asked for, or `left` names it. */
+/**
+ * Reads a resource's fields and tracks which were read, so that no field is dropped silently. `left` returns the unread
+ * fields.
+ */
 
-import { show } from "../../kafka/values/plainSecrets.ts";
-import { quantityBytes } from "../../kafka/values/units.ts";
+import { formatRedacted } from "../../kafka/values/redaction.ts";
+import { parseQuantityBytes } from "../../kafka/values/units.ts";
 
-/** What is wrong with fields, a line each, over all resources that are read. */
-export type Problems = string[];
+/** One line for each invalid field, collected across all resources. */
+export type StrimziFieldProblems = string[];
 
-export class Fields {
+export class StrimziFieldReader {
   readonly #value: unknown;
   readonly #path: readonly string[];
-  /** Paths that somebody asked for; one list for the whole resource. */
-  readonly #taken: Set<string>;
-  readonly #where: string;
-  readonly #problems: Problems;
+  /** The paths that have been read. All readers of one resource share this set. */
+  readonly #readPaths: Set<string>;
+  readonly #location: string;
+  readonly #problems: StrimziFieldProblems;
 
-  /** @param where file and resource, as messages name them */
+  /** @param location the file and resource, as shown in messages */
   constructor(
     value: unknown,
-    where: string,
-    problems: Problems,
+    location: string,
+    problems: StrimziFieldProblems,
     path: readonly string[] = [],
-    taken = new Set<string>(),
+    readPaths = new Set<string>(),
   ) {
     this.#value = value;
     this.#path = path;
-    this.#taken = taken;
-    this.#where = where;
+    this.#readPaths = readPaths;
+    this.#location = location;
     this.#problems = problems;
   }
 
-  get isThere(): boolean {
+  get isPresent(): boolean {
     return this.#value !== undefined && this.#value !== null;
   }
 
-  /** Whether there is a list where older forms have a mapping. */
+  /** Whether the value is a list. Older Strimzi versions use a mapping for some fields that are now lists. */
   get isList(): boolean {
     return Array.isArray(this.#value);
   }
 
   get keys(): string[] {
-    return isMapping(this.#value) ? Object.keys(this.#value).filter((key) => this.#below(key).isThere) : [];
+    return isMapping(this.#value) ? Object.keys(this.#value).filter((key) => this.#child(key).isPresent) : [];
   }
 
-  /** A mapping below; one without fields where there is none. */
-  at(key: string): Fields {
-    const below = this.#below(key);
-    if (below.isThere && typeof below.#value !== "object") below.#wrong("a mapping");
-    return below;
+  /** Returns a reader for a nested mapping, which is empty if the key is absent. */
+  at(key: string): StrimziFieldReader {
+    const child = this.#child(key);
+    if (child.isPresent && typeof child.#value !== "object") child.#reportInvalid("a mapping");
+    return child;
   }
 
-  /** The entries of a list below. */
-  list(key: string): Fields[] {
-    const below = this.#below(key);
-    if (!below.isThere) return [];
-    if (Array.isArray(below.#value)) return below.#value.map((_, index) => below.#below(String(index)));
-    below.#wrong("a list");
+  /** Returns a reader for each entry of a nested list. */
+  list(key: string): StrimziFieldReader[] {
+    const child = this.#child(key);
+    if (!child.isPresent) return [];
+    if (Array.isArray(child.#value)) return child.#value.map((_, index) => child.#child(String(index)));
+    child.#reportInvalid("a list");
     return [];
   }
 
   text(key: string): string | undefined {
-    return this.#below(key).#scalar();
+    return this.#child(key).#scalar();
   }
 
-  /** The same, without counting it as asked for. */
+  /** Returns a string field without marking it as read. */
   peek(key: string): string | undefined {
-    const value = this.#below(key).#value;
+    const value = this.#child(key).#value;
     return typeof value === "string" ? value : undefined;
   }
 
-  /** Texts of a list below. */
+  /** Returns the entries of a nested list as strings. */
   texts(key: string): string[] {
     return this.list(key).flatMap((entry) => entry.#scalar() ?? []);
   }
 
-  /** A number from 0 on; also -1, by which Strimzi says that brokers decide. */
+  /** Returns a non-negative integer, or -1, which Strimzi uses to mean the broker's default. */
   count(key: string): number | undefined {
     const text = this.text(key);
     if (text === undefined) return undefined;
     if (/^(?:\d+|-1)$/.test(text)) return Number(text);
-    this.#below(key).#wrong("a whole number");
+    this.#child(key).#reportInvalid("a whole number");
     return undefined;
   }
 
-  /** Bytes of a size such as 100Gi. */
+  /** Parses a size such as 100Gi into bytes. */
   bytes(key: string): number | undefined {
     const text = this.text(key);
     if (text === undefined) return undefined;
-    const bytes = quantityBytes(text);
-    if (bytes === undefined) this.#below(key).#wrong("a size such as 100Gi");
+    const bytes = parseQuantityBytes(text);
+    if (bytes === undefined) this.#child(key).#reportInvalid("a size such as 100Gi");
     return bytes;
   }
 
-  /** Names and values as Kafka's properties have them. */
+  /** Returns a nested mapping as Kafka properties, with string values. */
   properties(key: string): Record<string, string> {
-    const below = this.at(key);
+    const child = this.at(key);
     return Object.fromEntries(
-      below.keys.map((name) => {
-        const one = below.#below(name);
-        const value = one.isList ? below.texts(name).join(",") : one.#scalar();
+      child.keys.map((name) => {
+        const entry = child.#child(name);
+        const value = entry.isList ? child.texts(name).join(",") : entry.#scalar();
         return [name, value ?? ""];
       }),
     );
   }
 
-  /** Paths that nobody has asked for, in the order of the file. */
-  left(): string[][] {
-    if (!this.isThere || this.#isTaken()) return [];
+  /** Returns the paths that have not been read, in file order. */
+  unreadPaths(): string[][] {
+    if (!this.isPresent || this.#wasRead()) return [];
     const entries = typeof this.#value === "object" ? Object.keys(this.#value as object) : [];
-    return entries.length === 0 ? [[...this.#path]] : entries.flatMap((key) => this.#below(key).left());
+    return entries.length === 0 ? [[...this.#path]] : entries.flatMap((key) => this.#child(key).unreadPaths());
   }
 
-  /** Counts the field as asked for, whatever it holds. */
-  take(): void {
-    this.#taken.add(JSON.stringify(this.#path));
+  /** Marks this field and everything in it as read. */
+  markAsRead(): void {
+    this.#readPaths.add(JSON.stringify(this.#path));
   }
 
-  #isTaken(): boolean {
-    return this.#taken.has(JSON.stringify(this.#path));
+  #wasRead(): boolean {
+    return this.#readPaths.has(JSON.stringify(this.#path));
   }
 
-  #below(key: string): Fields {
+  #child(key: string): StrimziFieldReader {
     const value: unknown =
       typeof this.#value === "object" && this.#value !== null && Object.hasOwn(this.#value, key)
         ? (this.#value as Record<string, unknown>)[key]
         : undefined;
-    return new Fields(value, this.#where, this.#problems, [...this.#path, key], this.#taken);
+    return new StrimziFieldReader(value, this.#location, this.#problems, [...this.#path, key], this.#readPaths);
   }
 
   #scalar(): string | undefined {
-    this.take();
-    if (!this.isThere) return undefined;
+    this.markAsRead();
+    if (!this.isPresent) return undefined;
     if (["string", "number", "bigint", "boolean"].includes(typeof this.#value)) return String(this.#value);
-    this.#wrong("one value");
+    this.#reportInvalid("one value");
     return undefined;
   }
 
-  #wrong(expected: string): void {
-    this.take();
-    const found = show(this.#value, this.#path.at(-1));
+  #reportInvalid(expected: string): void {
+    this.markAsRead();
+    const found = formatRedacted(this.#value, this.#path.at(-1));
     const isPlaceholder = /\$\{|<[^>]+>/.test(found);
     const remedy = isPlaceholder ? "fill it in, or import what the template makes of it" : "correct it";
-    const line = `${this.#where}: spec.${this.#path.join(".")}: found ${found}, expected ${expected}: ${remedy}`;
+    const line = `${this.#location}: spec.${this.#path.join(".")}: found ${found}, expected ${expected}: ${remedy}`;
     if (!this.#problems.includes(line)) this.#problems.push(line);
   }
 }

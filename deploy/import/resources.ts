@@ -1,11 +1,14 @@
-/** Custom resources of Strimzi, from a file or a folder. Whatever might hold one and can't be read is refused. */
+/**
+ * Reads Strimzi custom resources from a file or folder. An unreadable file is an error if it might contain such a
+ * resource.
+ */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { type Document, isCollection, LineCounter, parseAllDocuments, type ScalarTag, visit } from "yaml";
-import { decodeYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 
-export interface Resource {
-  /** The file that it is from, as messages name it. */
+export interface StrimziResource {
+  /** The source file, as shown in messages. */
   readonly file: string;
   readonly kind: string;
   readonly name: string;
@@ -15,37 +18,40 @@ export interface Resource {
   readonly spec: unknown;
 }
 
-export interface Found {
-  readonly resources: readonly Resource[];
-  /** What else there is, a line each. */
+export interface StrimziResourceScan {
+  readonly resources: readonly StrimziResource[];
+  /** One line for each unreadable file, and a line that counts the resources that are not Strimzi's. */
   readonly notes: readonly string[];
 }
 
-const GROUP = "kafka.strimzi.io/";
-const OF_RESOURCES = /\.(?:ya?ml|json)$/i;
-const FOREIGN = /(?:^|[\\/])(?:node_modules|\.git)[\\/]/;
+const STRIMZI_API_GROUP = "kafka.strimzi.io/";
+const RESOURCE_FILE = /\.(?:ya?ml|json)$/i;
+const IGNORED_FOLDER = /(?:^|[\\/])(?:node_modules|\.git)[\\/]/;
 
-/** @throws Error with file and line where one that may hold such resources can't be read */
-export function readResources(path: string): Found {
-  const files = filesOf(path);
+/**
+ * Returns the Strimzi resources at a path.
+ * @throws Error with the file and line if a file that may contain Strimzi resources cannot be read
+ */
+export function readStrimziResources(path: string): StrimziResourceScan {
+  const files = listResourceFiles(path);
   const notes: string[] = [];
   const others = new Map<string, number>();
   const resources = files.flatMap((file) => {
-    const { text, unreadable } = decodeYaml(readFileSync(file));
+    const { text, unreadable } = decodeYamlBytes(readFileSync(file));
     const name = file === path ? file : relative(path, file);
     const parsed = unreadable
       ? `line ${unreadable.line}: found ${unreadable.found}, expected ${unreadable.expected}; ${unreadable.remedy}`
-      : parsedOf(text);
+      : parseDocuments(text);
     if (typeof parsed === "string") {
-      // UTF-16 that doesn't say so has a zero after each letter.
-      if (text.replaceAll("\0", "").includes(GROUP)) throw new Error(`${file}, ${parsed}`);
+      // UTF-16 without a byte order mark has a zero byte after each letter.
+      if (text.replaceAll("\0", "").includes(STRIMZI_API_GROUP)) throw new Error(`${file}, ${parsed}`);
       notes.push(`${name}, which can't be read and names no resource of Strimzi: ${parsed}`);
       return [];
     }
-    const found = parsed.flatMap(unfolded);
-    for (const { kind } of found.filter((one) => !isStrimzi(one)))
+    const found = parsed.flatMap(flattenLists);
+    for (const { kind } of found.filter((object) => !isStrimzi(object)))
       if (typeof kind === "string") others.set(kind, (others.get(kind) ?? 0) + 1);
-    return found.filter(isStrimzi).map((one) => resourceOf(one, name));
+    return found.filter(isStrimzi).map((object) => toResource(object, name));
   });
   if (others.size > 0)
     notes.push(
@@ -54,57 +60,58 @@ export function readResources(path: string): Found {
   return { resources, notes };
 }
 
-function filesOf(path: string): string[] {
+function listResourceFiles(path: string): string[] {
   const found = statSync(path, { throwIfNoEntry: false });
   if (!found) throw new Error(`${path}: found nothing there, expected a file or folder with Strimzi's resources`);
   if (!found.isDirectory()) return [path];
   return readdirSync(path, { recursive: true, encoding: "utf8" })
-    .filter((file) => OF_RESOURCES.test(file) && !FOREIGN.test(file))
+    .filter((file) => RESOURCE_FILE.test(file) && !IGNORED_FOLDER.test(file))
     .sort()
     .map((file) => join(path, file))
     .filter((file) => statSync(file).isFile());
 }
 
-type Tree = Readonly<Record<string, unknown>>;
-const mapping = (value: unknown): Tree =>
-  typeof value === "object" && value !== null && !Array.isArray(value) ? (value as Tree) : {};
+type YamlMapping = Readonly<Record<string, unknown>>;
+const asMapping = (value: unknown): YamlMapping =>
+  typeof value === "object" && value !== null && !Array.isArray(value) ? (value as YamlMapping) : {};
 
-/** `kubectl get` gives a list, of any depth. */
-function unfolded(value: unknown): Tree[] {
-  const { items, ...one } = mapping(value);
-  return Array.isArray(items) ? items.flatMap(unfolded) : [one];
+/** Flattens the lists that `kubectl get` prints, at any depth. */
+function flattenLists(value: unknown): YamlMapping[] {
+  const { items, ...object } = asMapping(value);
+  return Array.isArray(items) ? items.flatMap(flattenLists) : [object];
 }
 
-const isStrimzi = ({ apiVersion }: Tree): boolean => typeof apiVersion === "string" && apiVersion.startsWith(GROUP);
+const isStrimzi = ({ apiVersion }: YamlMapping): boolean =>
+  typeof apiVersion === "string" && apiVersion.startsWith(STRIMZI_API_GROUP);
 
-function resourceOf({ kind, metadata, spec }: Tree, file: string): Resource {
-  const { name, namespace, labels, annotations } = mapping(metadata);
+function toResource({ kind, metadata, spec }: YamlMapping, file: string): StrimziResource {
+  const { name, namespace, labels, annotations } = asMapping(metadata);
   if (typeof kind !== "string" || (typeof name !== "string" && typeof name !== "bigint"))
     throw new Error(`${file}: found a resource of Strimzi without kind or metadata.name, expected both`);
   return {
     file,
     kind,
     name: String(name),
-    labels: mapping(labels),
-    annotations: mapping(annotations),
+    labels: asMapping(labels),
+    annotations: asMapping(annotations),
     spec,
     ...(typeof namespace === "string" ? { namespace } : {}),
   };
 }
 
-/** The documents of a text, or what is wrong with it. */
-function parsedOf(text: string): unknown[] | string {
+/** Returns the parsed YAML documents, or an error message as a string. */
+function parseDocuments(text: string): unknown[] | string {
   const lines = new LineCounter();
-  // Whole numbers as they stand: Kafka's largest is none that JavaScript has.
+  // Integers are parsed as BigInt, because Kafka's largest values do not fit in a JavaScript number.
   const parsed = parseAllDocuments(text, {
     lineCounter: lines,
     prettyErrors: false,
     intAsBigInt: true,
     merge: true,
-    customTags: (tags) => [SWITCH, ...tags],
+    customTags: (tags) => [YAML_1_1_BOOLEAN, ...tags],
   });
   const documents = (Array.isArray(parsed) ? parsed : []) as Document.Parsed[];
-  const template = templateIn(text, documents);
+  const template = findTemplateSyntax(text, documents);
   if (template !== undefined) return template;
   const [error] = documents.flatMap(({ errors }) => errors);
   if (error) {
@@ -116,16 +123,19 @@ function parsedOf(text: string): unknown[] | string {
   return documents.map((document) => document.toJS({ maxAliasCount: -1 }) as unknown);
 }
 
-/** Text that a tool is meant to fill in. Quoted it may be one of Prometheus', which Strimzi's resources have no use for. */
-function templateIn(text: string, documents: readonly Document.Parsed[]): string | undefined {
+/**
+ * Detects unrendered template syntax. Quoted braces in other resources are allowed, because they may be Prometheus
+ * templates.
+ */
+function findTemplateSyntax(text: string, documents: readonly Document.Parsed[]): string | undefined {
   const at = text.search(/\{\{.*\}\}|\{%.*%\}/);
   if (at === -1) return undefined;
   const isBroken = documents.some((document) => document.errors.length > 0 || hasMappingAsKey(document));
-  const isToFillIn = (document: Document) => {
+  const hasPlaceholder = (document: Document) => {
     const api: unknown = document.get("apiVersion");
-    return String(api).startsWith(GROUP) && /\{\{|\{%/.test(String(document));
+    return String(api).startsWith(STRIMZI_API_GROUP) && /\{\{|\{%/.test(String(document));
   };
-  if (!isBroken && !documents.some(isToFillIn)) return undefined;
+  if (!isBroken && !documents.some(hasPlaceholder)) return undefined;
   const line = text.slice(0, at).split("\n").length;
   const found = /(?:\{\{.*?\}\}|\{%.*?%\})/.exec(text.slice(at))?.[0] ?? "";
   return `line ${line}: found ${found}, which is a template: import what its tool makes of it, for Helm "helm template <chart>"`;
@@ -141,8 +151,8 @@ function hasMappingAsKey(document: Document): boolean {
   return found;
 }
 
-/** Truth values as kubectl reads them, which takes YAML 1.1. */
-const SWITCH: ScalarTag = {
+/** Parses booleans as kubectl does, which follows YAML 1.1. */
+const YAML_1_1_BOOLEAN: ScalarTag = {
   tag: "tag:yaml.org,2002:bool",
   default: true,
   test: /^(?:yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF)$/,

@@ -1,20 +1,31 @@
-/** Roles for what a user may do, where they give exactly that or less; all else stays an entry of its own. */
-import { type Acl, aclText, type Operation, type Pattern, type Resource } from "../../kafka/access/acl.ts";
-import { deriveAcls, type Grant, NOTHING } from "../../kafka/access/roles.ts";
+/**
+ * Converts a user's ACLs to roles that grant the same permissions or fewer. The remaining ACLs become explicit entries.
+ */
+import {
+  type Acl,
+  type AclOperation,
+  type AclPatternType,
+  type AclResourceType,
+  formatAcl,
+} from "../../kafka/access/acl.ts";
+import { deriveAcls, EMPTY_ROLE_GRANT, type RoleGrant } from "../../kafka/access/roles.ts";
 
-/** Entries that differ in their operation alone, as a stack file writes them. */
-export interface OwnAcl extends Omit<Acl, "operation"> {
-  readonly operations: readonly Operation[];
+/** ACLs that differ only in their operation, grouped as in a stack file. */
+export interface ExplicitUserAcl extends Omit<Acl, "operation"> {
+  readonly operations: readonly AclOperation[];
 }
 
-export interface Rights {
-  readonly grants: readonly Grant[];
-  readonly acls: readonly OwnAcl[];
+export interface RolesAndAcls {
+  readonly grants: readonly RoleGrant[];
+  readonly acls: readonly ExplicitUserAcl[];
 }
 
-/** @param topics that the stack declares: a role names no others */
-export function rightsOf(acls: readonly Acl[], topics: ReadonlySet<string>): Rights {
-  const named = (resource: Resource, pattern: Pattern, operation: Operation): string[] =>
+/**
+ * Splits ACLs into roles and explicit entries.
+ * @param topics the topics that the stack declares, because a role cannot refer to other topics
+ */
+export function convertAclsToRoles(acls: readonly Acl[], topics: ReadonlySet<string>): RolesAndAcls {
+  const resourceNames = (resource: AclResourceType, pattern: AclPatternType, operation: AclOperation): string[] =>
     acls
       .filter(
         (acl) =>
@@ -23,49 +34,52 @@ export function rightsOf(acls: readonly Acl[], topics: ReadonlySet<string>): Rig
           acl.resource === resource &&
           acl.pattern === pattern &&
           acl.operation === operation &&
-          // A role takes names as they are, and a beginning with an asterisk for a slip.
+          // Roles treat names literally, and reject a prefix that contains an asterisk as a mistake.
           !acl.name.includes("*") &&
           (resource !== "topic" || pattern === "prefixed" || topics.has(acl.name)),
       )
       .map(({ name }) => name);
-  const onTopics = (operation: Operation) => ({
-    topics: named("topic", "literal", operation),
-    prefixes: named("topic", "prefixed", operation),
+  const onTopics = (operation: AclOperation) => ({
+    topics: resourceNames("topic", "literal", operation),
+    prefixes: resourceNames("topic", "prefixed", operation),
   });
-  const producer: Grant = {
-    ...NOTHING,
+  const producer: RoleGrant = {
+    ...EMPTY_ROLE_GRANT,
     role: "producer",
     ...onTopics("Write"),
-    transactionalIds: named("transactionalId", "literal", "Write"),
-    transactionalIdPrefixes: named("transactionalId", "prefixed", "Write"),
+    transactionalIds: resourceNames("transactionalId", "literal", "Write"),
+    transactionalIdPrefixes: resourceNames("transactionalId", "prefixed", "Write"),
   };
-  const consumer: Grant = {
-    ...NOTHING,
+  const consumer: RoleGrant = {
+    ...EMPTY_ROLE_GRANT,
     role: "consumer",
     ...onTopics("Read"),
-    groups: named("group", "literal", "Read"),
-    groupPrefixes: named("group", "prefixed", "Read"),
+    groups: resourceNames("group", "literal", "Read"),
+    groupPrefixes: resourceNames("group", "prefixed", "Read"),
   };
   const readsInGroup = consumer.groups.length + consumer.groupPrefixes.length > 0;
   const grants = [producer, ...(readsInGroup ? [consumer] : [])].filter(
-    (one) => one.topics.length + one.prefixes.length > 0,
+    (grant) => grant.topics.length + grant.prefixes.length > 0,
   );
-  const derived = new Set(deriveAcls(grants).map(aclText));
-  return { grants, acls: merged(acls.filter((acl) => !derived.has(aclText(acl)) && !isImplied(acl, derived))) };
+  const derived = new Set(deriveAcls(grants).map(formatAcl));
+  return {
+    grants,
+    acls: groupByResource(acls.filter((acl) => !derived.has(formatAcl(acl)) && !isImplied(acl, derived))),
+  };
 }
 
-/** What comes with a derived entry, or with any login since Kafka 2.8 (KIP-679). */
+/** Checks whether an ACL is implied by a role's ACLs, or is granted to every user since Kafka 2.8 (KIP-679). */
 function isImplied(acl: Acl, derived: ReadonlySet<string>): boolean {
   if (acl.permission !== "allow") return false;
   if (acl.operation === "IdempotentWrite") return true;
-  const others: readonly Operation[] = ["Read", "Write"];
-  return acl.operation === "Describe" && others.some((operation) => derived.has(aclText({ ...acl, operation })));
+  const others: readonly AclOperation[] = ["Read", "Write"];
+  return acl.operation === "Describe" && others.some((operation) => derived.has(formatAcl({ ...acl, operation })));
 }
 
-function merged(acls: readonly Acl[]): OwnAcl[] {
-  const groups = new Map<string, OwnAcl>();
+function groupByResource(acls: readonly Acl[]): ExplicitUserAcl[] {
+  const groups = new Map<string, ExplicitUserAcl>();
   for (const { operation, ...others } of acls) {
-    const key = aclText({ ...others, operation: "All" });
+    const key = formatAcl({ ...others, operation: "All" });
     groups.set(key, { ...others, operations: [...(groups.get(key)?.operations ?? []), operation].sort() });
   }
   return [...groups.values()];

@@ -1,4 +1,7 @@
-/** What a stack file can take over of another Kafka, wherever that was read. */
+/**
+ * Describes the importable parts of an existing Kafka cluster, whether they were read from brokers or from Strimzi
+ * resources.
+ */
 
 import type { SettingsInput } from "../../components/schema.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
@@ -9,7 +12,7 @@ export interface SourceTopic {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor: number;
-  /** What is set on the topic itself. */
+  /** The configs that are set explicitly on the topic. */
   readonly config: Readonly<Record<string, string>>;
 }
 
@@ -19,24 +22,24 @@ export interface SourceUser {
   readonly quotas: UserQuotas;
 }
 
-/** What is there of brokers and controllers, in the words of a stack file. */
-export type SourceNodes = Pick<SettingsInput, "kafka" | "controllers" | "rackAwareness">;
+/** The source's broker and controller sizes, as stack file settings. */
+export type SourceNodeSettings = Pick<SettingsInput, "kafka" | "controllers" | "rackAwareness">;
 
 export interface SourceCluster {
-  /** Where it was read, in words. */
+  /** A human-readable description of where the cluster was read from. */
   readonly from: string;
   readonly mode: SecurityMode;
   readonly brokers: number;
-  /** Bytes of a broker's volume; undefined where nobody knows. */
+  /** The size of a broker's volume in bytes, or undefined if it is unknown. */
   readonly volumeBytes?: number | undefined;
-  /** Default: nothing is known of them. */
-  readonly nodes?: SourceNodes;
-  /** Properties that somebody has set for all brokers. */
+  /** Absent if nothing is known about the Kafka nodes. */
+  readonly nodes?: SourceNodeSettings;
+  /** The properties that are set explicitly on all brokers. */
   readonly config: Readonly<Record<string, string>>;
   readonly topics: readonly SourceTopic[];
   readonly users: readonly SourceUser[];
-  /** What can't be taken over, and why, a line each. */
+  /** One line for each item that cannot be imported, with the reason. */
   readonly notes: readonly string[];
-  /** What is otherwise in the stack, a line each; default nothing. */
+  /** One line for each way in which the stack will differ from the source. Defaults to none. */
   readonly changes?: readonly string[];
 }

@@ -1,42 +1,48 @@
-/** The stack file that gives what another Kafka has, with what it leaves out and why in its first lines. */
+/**
+ * Generates a stack file that matches an existing Kafka cluster. Comments at the top of the file list what was skipped
+ * and why.
+ */
 import { stringify } from "yaml";
-import { CLUSTER_NAME } from "../../kafka/access/acl.ts";
-import { ANONYMOUS, PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
-import type { Grant } from "../../kafka/access/roles.ts";
-import { ANY_CLIENT, type Quotas, USER_NAME } from "../../kafka/access/userFile.ts";
-import { topicKey } from "../../kafka/catalogue/catalogue.ts";
-import { ownedTopicKey } from "../../kafka/ownedKeys.ts";
-import { shownText } from "../../kafka/values/plainSecrets.ts";
-import { defaultVersion } from "../../kafka/versions.ts";
-import { formatProblem, loadSettings, type Problem, SettingsError } from "../../stacks/settings/load.ts";
-import { type BrokerPart, brokerPart } from "./brokerProperties.ts";
-import { TOPIC_SETTINGS } from "./brokerSettings.ts";
-import { type OwnAcl, rightsOf } from "./roles.ts";
+import { ACL_CLUSTER_RESOURCE_NAME } from "../../kafka/access/acl.ts";
+import { ANONYMOUS_USER, PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
+import type { RoleGrant } from "../../kafka/access/roles.ts";
+import { ANY_CLIENT_ID, type QuotaLimits, USER_NAME_PATTERN } from "../../kafka/access/userFile.ts";
+import { isKnownTopicConfigKey } from "../../kafka/catalogue/catalogue.ts";
+import { managedTopicKeyReason } from "../../kafka/managedKeys.ts";
+import { redactPropertyValue } from "../../kafka/values/redaction.ts";
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { formatProblem, loadSettings, SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
+import { convertBrokerProperties, type ImportedBrokerSettings } from "./brokerProperties.ts";
+import { TOPIC_PROPERTY_MAPPINGS } from "./brokerSettings.ts";
+import { convertAclsToRoles, type ExplicitUserAcl } from "./roles.ts";
 import type { SourceCluster, SourceTopic, SourceUser } from "./source.ts";
 
-export interface Imported {
+export interface ImportedStackFile {
   readonly text: string;
-  /** What is left out, and why. */
+  /** The items that were not imported, with the reasons. */
   readonly notes: readonly string[];
-  /** What is otherwise than there. */
+  /** The ways in which the stack differs from the source. */
   readonly changes: readonly string[];
-  /** What `config check` says of it that has to be mended before an `up`. */
+  /** The errors that `config check` reports for the file. They must be fixed before deploying. */
   readonly errors: readonly string[];
 }
 
-type Tree = Record<string, unknown>;
+type SettingsObject = Record<string, unknown>;
 
-const VERSION = defaultVersion("kraft");
+const VERSION = defaultKafkaVersion("kraft");
 const GIB = 2 ** 30;
-/** Where the applications are is not known: it stands for their namespaces until somebody names them. */
-const APPLICATIONS = "applications";
+/** The applications' namespaces are unknown, so this placeholder is used until the user replaces it. */
+const PLACEHOLDER_NAMESPACE = "applications";
 
-export function stackFileOf(source: SourceCluster, today = new Date().toISOString().slice(0, 10)): Imported {
+export function generateImportedStackFile(
+  source: SourceCluster,
+  today = new Date().toISOString().slice(0, 10),
+): ImportedStackFile {
   const notes = [...source.notes];
   const changes = [...(source.changes ?? [])];
-  // Without what is undefined.
-  const settings = JSON.parse(JSON.stringify(settingsOf(source, notes, changes))) as Tree;
-  const errorsOf = (input: Tree): readonly Problem[] => {
+  // The JSON round trip drops undefined values.
+  const settings = JSON.parse(JSON.stringify(buildSettings(source, notes, changes))) as SettingsObject;
+  const validate = (input: SettingsObject): readonly SettingsProblem[] => {
     try {
       loadSettings(input, { today });
       return [];
@@ -46,15 +52,18 @@ export function stackFileOf(source: SourceCluster, today = new Date().toISOStrin
     }
   };
   const production = { ...settings, environment: "prod", profile: "production" };
-  const refused = errorsOf(production);
-  // What is no error but in production is said there, and stands in nobody's way here.
-  const isFit = refused.length === 0;
-  const own = isFit ? production : { ...settings, environment: "prod", profile: "development" };
-  const errors = isFit ? [] : errorsOf(own);
-  const keys = new Set(errors.map(keyOf));
-  const strict = refused.filter((problem) => !keys.has(keyOf(problem)));
-  if (strict.length > 0) changes.push(developmentFor(strict));
-  const config = Object.fromEntries(Object.entries(own).map(([key, value]) => [`kafka-platform:${key}`, value]));
+  const refused = validate(production);
+  // If the settings fail under the production profile, the development profile is used, so that production-only rules
+  // do not block the import.
+  const passesProduction = refused.length === 0;
+  const finalSettings = passesProduction ? production : { ...settings, environment: "prod", profile: "development" };
+  const errors = passesProduction ? [] : validate(finalSettings);
+  const keys = new Set(errors.map(problemKey));
+  const productionOnly = refused.filter((problem) => !keys.has(problemKey(problem)));
+  if (productionOnly.length > 0) changes.push(describeProfileDowngrade(productionOnly));
+  const config = Object.fromEntries(
+    Object.entries(finalSettings).map(([key, value]) => [`kafka-platform:${key}`, value]),
+  );
   const comments = [
     `Made of ${source.from}.`,
     ...notes.map((note) => `Not taken over: ${note}.`),
@@ -65,26 +74,26 @@ export function stackFileOf(source: SourceCluster, today = new Date().toISOStrin
   return { text, notes, changes, errors: errors.map(formatProblem) };
 }
 
-const keyOf = ({ rule, path }: Problem): string => `${rule} ${path}`;
+const problemKey = ({ rule, path }: SettingsProblem): string => `${rule} ${path}`;
 
-/** One line, by rule: the same is often true of each topic. */
-function developmentFor(refused: readonly Problem[]): string {
+/** Returns one line with the problems grouped by rule, because the same rule often fails for every topic. */
+function describeProfileDowngrade(refused: readonly SettingsProblem[]): string {
   const rules = new Map<string, string[]>();
   for (const { rule, path } of refused) rules.set(rule, [...(rules.get(rule) ?? []), path]);
-  const told = [...rules].map(([rule, [first = "", ...others]]) =>
+  const summaries = [...rules].map(([rule, [first = "", ...others]]) =>
     others.length === 0 ? `${rule} (${first})` : `${rule} (${first} and ${others.length} more)`,
   );
-  return `profile is development, as production refuses what is so there: ${told.join(", ")}; with profile production "npm run config -- check" names each`;
+  return `profile is development, as production refuses what is so there: ${summaries.join(", ")}; with profile production "npm run config -- check" names each`;
 }
 
-function settingsOf(source: SourceCluster, notes: string[], changes: string[]): Tree {
+function buildSettings(source: SourceCluster, notes: string[], changes: string[]): SettingsObject {
   const { brokers, volumeBytes, topics, nodes = {} } = source;
-  const users = source.users.filter(({ name }) => isFree(name, notes));
+  const users = source.users.filter(({ name }) => checkUserName(name, notes));
   const mode = source.mode === "plaintext" && users.length > 0 ? "scram" : source.mode;
   if (mode !== source.mode)
     changes.push("clients log in, so that users have their rights; by the listener that was read they don't");
-  const part = brokerPart(source.config, brokers);
-  notes.push(...part.notes);
+  const brokerSettings = convertBrokerProperties(source.config, brokers);
+  notes.push(...brokerSettings.notes);
   const names = new Set(topics.map(({ name }) => name));
   const storage = {
     ...nodes.kafka?.storage,
@@ -96,106 +105,114 @@ function settingsOf(source: SourceCluster, notes: string[], changes: string[]): 
       replicas: brokers,
       ...nodes.kafka,
       ...(Object.keys(storage).length > 0 ? { storage } : {}),
-      ...part.settings,
+      ...brokerSettings.settings,
     },
     controllers: nodes.controllers ?? { mode: brokers === 1 ? "combined" : "dedicated" },
     ...(nodes.rackAwareness ? { rackAwareness: nodes.rackAwareness } : {}),
     ...(mode === "plaintext" ? {} : { security: { mode } }),
-    topics: { items: topicsOf(source, part, notes) },
+    topics: { items: convertTopics(source, brokerSettings, notes) },
     ...(mode === "plaintext" || users.length === 0
       ? {}
       : {
-          clients: { namespaces: { [APPLICATIONS]: { create: true } } },
-          users: { items: Object.fromEntries(users.map((user) => [user.name, userOf(user, names, notes)])) },
+          clients: { namespaces: { [PLACEHOLDER_NAMESPACE]: { create: true } } },
+          users: { items: Object.fromEntries(users.map((user) => [user.name, convertUser(user, names, notes)])) },
         }),
   };
 }
 
-/** Whether a user may have that name here. */
-function isFree(name: string, notes: string[]): boolean {
-  const isTaken = [ANONYMOUS, ...Object.values(PLATFORM_USERS)].includes(name);
+/** Checks whether a user name is valid and not reserved, and adds a note otherwise. */
+function checkUserName(name: string, notes: string[]): boolean {
+  const isTaken = [ANONYMOUS_USER, ...Object.values(PLATFORM_USERS)].includes(name);
   if (isTaken) notes.push(`user ${name}: the platform has one of its own by that name`);
-  else if (!USER_NAME.test(name)) notes.push(`user ${name}: no name that logs in with a password here`);
-  return !isTaken && USER_NAME.test(name);
+  else if (!USER_NAME_PATTERN.test(name)) notes.push(`user ${name}: no name that logs in with a password here`);
+  return !isTaken && USER_NAME_PATTERN.test(name);
 }
 
-/** Topics by name, and the configs that none of them can have here, told once. */
-function topicsOf({ topics, config }: SourceCluster, { replicationFactor }: BrokerPart, notes: string[]): Tree {
-  const left = new Map<string, string[]>();
+/** Returns the topics' settings by name, and adds one note for each config that cannot be imported. */
+function convertTopics(
+  { topics, config }: SourceCluster,
+  { replicationFactor }: ImportedBrokerSettings,
+  notes: string[],
+): SettingsObject {
+  const topicsBySkippedConfig = new Map<string, string[]>();
   const policy = config["log.cleanup.policy"];
-  // A stack's topics have that of their own, and delete where they state none.
+  // The broker's cleanup policy is copied to each topic, because a stack's topics default to `delete` instead of
+  // inheriting it.
   const inherited = policy === undefined ? {} : { "cleanup.policy": policy };
   const items = topics.map((topic) => {
-    const { settings, unknown } = topicOf({ ...topic, config: { ...inherited, ...topic.config } }, replicationFactor);
-    for (const key of unknown) left.set(key, [...(left.get(key) ?? []), topic.name]);
+    const { settings, unknown } = convertTopic(
+      { ...topic, config: { ...inherited, ...topic.config } },
+      replicationFactor,
+    );
+    for (const key of unknown) topicsBySkippedConfig.set(key, [...(topicsBySkippedConfig.get(key) ?? []), topic.name]);
     return [topic.name, settings] as const;
   });
-  for (const [key, names] of left)
+  for (const [key, names] of topicsBySkippedConfig)
     notes.push(`config ${key} of topic ${names.join(", ")}: a topic can't have it here, or not that value`);
   return Object.fromEntries(items);
 }
 
-function topicOf({ partitions, replicationFactor, config }: SourceTopic, usual: number) {
-  const settings: Tree = {};
+function convertTopic({ partitions, replicationFactor, config }: SourceTopic, defaultFactor: number) {
+  const settings: SettingsObject = {};
   const others: Record<string, string> = {};
   const unknown: string[] = [];
   for (const [key, value] of Object.entries(config)) {
-    const [setting, read] = TOPIC_SETTINGS[key] ?? [];
-    const taken = read?.(value);
-    if (setting !== undefined && taken !== undefined) settings[setting] = taken;
-    else if (setting !== undefined || ownedTopicKey(key) !== undefined || !topicKey(VERSION, key))
-      unknown.push(`${key}=${shownText(key, value)}`);
+    const [setting, read] = TOPIC_PROPERTY_MAPPINGS[key] ?? [];
+    const converted = read?.(value);
+    if (setting !== undefined && converted !== undefined) settings[setting] = converted;
+    else if (setting !== undefined || managedTopicKeyReason(key) !== undefined || !isKnownTopicConfigKey(VERSION, key))
+      unknown.push(`${key}=${redactPropertyValue(key, value)}`);
     else others[key] = value;
   }
   return {
     unknown,
     settings: {
       partitions,
-      ...(replicationFactor === usual ? {} : { replicationFactor }),
+      ...(replicationFactor === defaultFactor ? {} : { replicationFactor }),
       ...settings,
       ...(Object.keys(others).length > 0 ? { config: others } : {}),
     },
   };
 }
 
-/** Client ids as people name them; Kafka takes any text. */
+/** Matches conventional client IDs. Kafka itself accepts any string. */
 const CLIENT_ID = /^[\w.-]+$/;
 
-function userOf({ name, acls, quotas }: SourceUser, topics: ReadonlySet<string>, notes: string[]): Tree {
-  const rights = rightsOf(acls, topics);
-  const { [ANY_CLIENT]: own = {}, ...clients } = quotas;
+function convertUser({ name, acls, quotas }: SourceUser, topics: ReadonlySet<string>, notes: string[]): SettingsObject {
+  const permissions = convertAclsToRoles(acls, topics);
+  const { [ANY_CLIENT_ID]: own = {}, ...clients } = quotas;
   const known = Object.entries(clients).filter(([client]) => CLIENT_ID.test(client));
-  const strange = Object.keys(clients).filter((client) => !CLIENT_ID.test(client));
-  if (strange.length > 0) notes.push(`quotas of user ${name} for client ids ${strange.join(", ")}`);
-  const none = [own, ...Object.values(clients)].some((limits) => Object.values(limits).includes(0));
-  if (none)
+  const invalidClientIds = Object.keys(clients).filter((client) => !CLIENT_ID.test(client));
+  if (invalidClientIds.length > 0) notes.push(`quotas of user ${name} for client ids ${invalidClientIds.join(", ")}`);
+  const hasZeroQuota = [own, ...Object.values(clients)].some((limits) => Object.values(limits).includes(0));
+  if (hasZeroQuota)
     notes.push(`quotas of user ${name} that are 0, by which it could do nothing: a stack has none of that kind`);
-  const clientIds = Object.fromEntries(known.map(([client, limits]) => [client, limitsOf(limits)]));
-  const limits = { ...limitsOf(own), ...(Object.keys(clientIds).length > 0 ? { clientIds } : {}) };
+  const clientIds = Object.fromEntries(known.map(([client, limits]) => [client, toQuotaSettings(limits)]));
+  const limits = { ...toQuotaSettings(own), ...(Object.keys(clientIds).length > 0 ? { clientIds } : {}) };
   return {
-    ...(rights.grants.length > 0 ? { roles: rights.grants.map(roleOf) } : {}),
-    ...(rights.acls.length > 0 ? { acls: rights.acls.map(aclOf) } : {}),
+    ...(permissions.grants.length > 0 ? { roles: permissions.grants.map(toRoleEntry) } : {}),
+    ...(permissions.acls.length > 0 ? { acls: permissions.acls.map(toAclEntry) } : {}),
     ...(Object.keys(limits).length > 0 ? { quotas: limits } : {}),
   };
 }
 
-const roleOf = (grant: Grant): Tree =>
+const toRoleEntry = (grant: RoleGrant): SettingsObject =>
   Object.fromEntries(
     Object.entries<string | readonly string[] | null>({ ...grant }).filter(
       ([, value]) => value !== null && value.length > 0,
     ),
   );
 
-const aclOf = ({ permission, operations, resource, name, pattern, host }: OwnAcl): Tree => ({
+const toAclEntry = ({ permission, operations, resource, name, pattern, host }: ExplicitUserAcl): SettingsObject => ({
   ...(permission === "allow" ? {} : { permission }),
   operations,
   resource,
-  ...(name === CLUSTER_NAME ? {} : { name }),
+  ...(name === ACL_CLUSTER_RESOURCE_NAME ? {} : { name }),
   ...(pattern === "literal" ? {} : { pattern }),
   ...(host === "*" ? {} : { host }),
 });
 
-const limitsOf = (quotas: Quotas): Tree => {
+const toQuotaSettings = (quotas: QuotaLimits): SettingsObject => {
   const { producer_byte_rate, consumer_byte_rate, request_percentage, controller_mutation_rate } = quotas;
   const limits = {
     producerRate: producer_byte_rate,
@@ -203,6 +220,6 @@ const limitsOf = (quotas: Quotas): Tree => {
     requestPercentage: request_percentage,
     mutationRate: controller_mutation_rate,
   };
-  // A quota of 0 would be none here.
+  // Zero quotas are dropped, because 0 would mean no quota in a stack file.
   return Object.fromEntries(Object.entries(limits).filter(([, value]) => value !== undefined && value > 0));
 };

@@ -1,43 +1,53 @@
-/** A Kafka of Strimzi as its custom resources say: Kafka, KafkaNodePool, KafkaTopic and KafkaUser. */
-import { defaultVersion } from "../../kafka/versions.ts";
-import { Fields, type Problems } from "./fields.ts";
-import { isOwnTopic, tellOwnTopics } from "./ownTopics.ts";
-import { type Resource, readResources } from "./resources.ts";
+/** Reads a Strimzi cluster from its Kafka, KafkaNodePool, KafkaTopic and KafkaUser resources. */
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { type StrimziFieldProblems, StrimziFieldReader } from "./fields.ts";
+import { describeSkippedInternalTopics, isSourceInternalTopic } from "./internalTopics.ts";
+import { readStrimziResources, type StrimziResource } from "./resources.ts";
 import type { SourceCluster, SourceTopic } from "./source.ts";
-import { type Kind, tellLeft } from "./strimziLeft.ts";
-import { listenersOf } from "./strimziListeners.ts";
-import { nodesOf } from "./strimziNodes.ts";
-import { choose } from "./strimziOwner.ts";
-import { usersOf } from "./strimziUsers.ts";
+import { selectStrimziCluster } from "./strimziCluster.ts";
+import { convertStrimziListeners } from "./strimziListeners.ts";
+import { convertStrimziNodes } from "./strimziNodes.ts";
+import { describeSkippedStrimziFields, type StrimziKind } from "./strimziSkipped.ts";
+import { convertStrimziUsers } from "./strimziUsers.ts";
 
-const VERSION = defaultVersion("kraft");
-/** The label by which nodes tell their zone. */
-const ZONE = "topology.kubernetes.io/zone";
+const VERSION = defaultKafkaVersion("kraft");
+/** The label that holds a Kubernetes node's zone. */
+const ZONE_LABEL = "topology.kubernetes.io/zone";
 
 /**
+ * Returns the cluster that the Strimzi resources describe.
  * @param path a file or a folder
- * @param wanted name of the Kafka resource, where there are several
- * @throws Error where none or several fit, or where something can't be read
+ * @param clusterName the name of the Kafka resource, if there are several
+ * @throws Error unless exactly one Kafka resource matches, or if a resource cannot be read
  */
-export function readStrimzi(path: string, wanted?: string): SourceCluster {
-  const { resources, notes: others } = readResources(path);
-  const { cluster, ofKind, notes, changes } = choose(path, resources, wanted);
-  const problems: Problems = [];
-  const fields = (one: Resource) => new Fields(one.spec, `${one.file}: ${one.kind} ${one.name}`, problems);
-  const read = (kind: Kind) => ofKind(kind).map((one) => ({ ...one, spec: fields(one) }));
-  const [whole, pools, topics, users] = [fields(cluster), read("KafkaNodePool"), read("KafkaTopic"), read("KafkaUser")];
-  const kafka = whole.at("kafka");
+export function readClusterFromStrimzi(path: string, clusterName?: string): SourceCluster {
+  const { resources, notes: others } = readStrimziResources(path);
+  const { cluster, resourcesOfKind: ofKind, notes, changes } = selectStrimziCluster(path, resources, clusterName);
+  const problems: StrimziFieldProblems = [];
+  const fields = (resource: StrimziResource) =>
+    new StrimziFieldReader(resource.spec, `${resource.file}: ${resource.kind} ${resource.name}`, problems);
+  const read = (kind: StrimziKind) => ofKind(kind).map((resource) => ({ ...resource, spec: fields(resource) }));
+  const [clusterSpec, pools, topics, users] = [
+    fields(cluster),
+    read("KafkaNodePool"),
+    read("KafkaTopic"),
+    read("KafkaUser"),
+  ];
+  const kafka = clusterSpec.at("kafka");
   const config = kafka.properties("config");
-  const nodes = nodesOf(kafka, pools);
-  const listeners = listenersOf(kafka, users.length > 0);
-  const rights = usersOf(kafka, listeners.mode, users);
-  const all = topics.map(({ name, spec }) => topicOf(name, spec, config));
-  const taken = all.filter(
-    ({ name }, index) => !isOwnTopic(name) && all.findIndex((one) => one.name === name) === index,
+  const nodes = convertStrimziNodes(kafka, pools);
+  const listeners = convertStrimziListeners(kafka, users.length > 0);
+  const userImport = convertStrimziUsers(kafka, listeners.mode, users);
+  const all = topics.map(({ name, spec }) => toSourceTopic(name, spec, config));
+  const importedTopics = all.filter(
+    ({ name }, index) => !isSourceInternalTopic(name) && all.findIndex((topic) => topic.name === name) === index,
   );
-  const release = releaseOf(kafka);
-  const isSpread = rackOf(kafka);
-  const left = [{ kind: "Kafka" as const, name: cluster.name, paths: whole.left() }, ...leftOf(pools, topics, users)];
+  const release = readKafkaVersion(kafka);
+  const isSpread = usesZoneAwareness(kafka);
+  const unreadFields = [
+    { kind: "Kafka" as const, name: cluster.name, paths: clusterSpec.unreadPaths() },
+    ...collectUnreadFields(pools, topics, users),
+  ];
   if (problems.length > 0) throw new Error(problems.join("\n"));
   return {
     from: `the resources of Strimzi in ${path}, cluster ${cluster.name}`,
@@ -46,14 +56,14 @@ export function readStrimzi(path: string, wanted?: string): SourceCluster {
     volumeBytes: nodes.volumeBytes,
     nodes: { ...nodes.settings, ...(isSpread ? { rackAwareness: { enabled: true } } : {}) },
     config: { ...KAFKA_DEFAULTS, ...release.config, ...config },
-    topics: taken,
-    users: rights.users,
+    topics: importedTopics,
+    users: userImport.users,
     notes: [
-      ...rights.notes,
+      ...userImport.notes,
       ...listeners.notes,
-      ...tellOwnTopics(all.map(({ name }) => name)),
-      ...twice(topics, all),
-      ...tellLeft(left),
+      ...describeSkippedInternalTopics(all.map(({ name }) => name)),
+      ...describeDuplicateTopics(topics, all),
+      ...describeSkippedStrimziFields(unreadFields),
       ...notes,
       ...others,
     ],
@@ -62,23 +72,28 @@ export function readStrimzi(path: string, wanted?: string): SourceCluster {
       ...release.changes,
       ...nodes.changes,
       ...listeners.changes,
-      ...rights.changes,
-      ...unmanaged(topics),
+      ...userImport.changes,
+      ...describeUnmanagedTopics(topics),
     ],
   };
 }
 
-const leftOf = (...kinds: readonly (readonly { kind: string; name: string; spec: Fields }[])[]) =>
-  kinds.flat().map(({ kind, name, spec }) => ({ kind: kind as Kind, name, paths: spec.left() }));
+const collectUnreadFields = (
+  ...kinds: readonly (readonly { kind: string; name: string; spec: StrimziFieldReader }[])[]
+) => kinds.flat().map(({ kind, name, spec }) => ({ kind: kind as StrimziKind, name, paths: spec.unreadPaths() }));
 
-/** Where nobody states them this program has others. */
+/** Kafka's defaults for the properties that have a different default in this program. */
 const KAFKA_DEFAULTS = { "auto.create.topics.enable": "true", "min.insync.replicas": "1" };
 
-const topicOf = (name: string, spec: Fields, brokers: Readonly<Record<string, string>>): SourceTopic => {
-  // -1 leaves it to the brokers.
-  const count = (key: string, usual: string) => {
-    const stated = spec.count(key) ?? -1;
-    return stated >= 0 ? stated : Number(brokers[usual] ?? 1);
+const toSourceTopic = (
+  name: string,
+  spec: StrimziFieldReader,
+  brokers: Readonly<Record<string, string>>,
+): SourceTopic => {
+  // A value of -1 means the broker's default.
+  const count = (key: string, brokerProperty: string) => {
+    const value = spec.count(key) ?? -1;
+    return value >= 0 ? value : Number(brokers[brokerProperty] ?? 1);
   };
   return {
     name: spec.text("topicName") ?? name,
@@ -88,17 +103,22 @@ const topicOf = (name: string, spec: Fields, brokers: Readonly<Record<string, st
   };
 };
 
-/** Topics that two resources declare: Strimzi takes the older one, which files don't tell. */
-const twice = (resources: readonly Pick<Resource, "name" | "file">[], topics: readonly SourceTopic[]) =>
+/**
+ * Reports topics that two resources declare. Strimzi uses the older resource, but the files do not show which is older.
+ */
+const describeDuplicateTopics = (
+  resources: readonly Pick<StrimziResource, "name" | "file">[],
+  topics: readonly SourceTopic[],
+) =>
   topics.flatMap(({ name }, index) => {
-    const first = topics.findIndex((one) => one.name === name);
+    const first = topics.findIndex((topic) => topic.name === name);
     const [taken, left] = [resources[first], resources[index]];
     return first === index || !taken || !left
       ? []
       : [`KafkaTopic ${left.name} of ${left.file}: KafkaTopic ${taken.name} has topic ${name}, too, and is taken over`];
   });
 
-function unmanaged(topics: readonly Pick<Resource, "name" | "annotations">[]): string[] {
+function describeUnmanagedTopics(topics: readonly Pick<StrimziResource, "name" | "annotations">[]): string[] {
   const names = topics
     .filter(({ annotations }) => annotations["strimzi.io/managed"] === "false")
     .map(({ name }) => name);
@@ -107,21 +127,33 @@ function unmanaged(topics: readonly Pick<Resource, "name" | "annotations">[]): s
     : [`topics ${names.join(", ")} are as their resources say, which Strimzi doesn't apply there (strimzi.io/managed)`];
 }
 
-/** The release there, and what it does that a newer one doesn't. */
-function releaseOf(kafka: Fields): { readonly config: Record<string, string>; readonly changes: string[] } {
+/**
+ * Compares the source's Kafka version with the stack's, and returns the properties that preserve an older version's
+ * behaviour.
+ */
+function readKafkaVersion(kafka: StrimziFieldReader): {
+  readonly config: Record<string, string>;
+  readonly changes: string[];
+} {
   const [version, metadata] = [kafka.text("version"), kafka.text("metadataVersion")];
-  const told = [
+  const differences = [
     ...(version === undefined || version === VERSION ? [] : [`Kafka ${VERSION}, there ${version}`]),
     ...(metadata === undefined ? [] : [`metadata.version is that of Kafka ${VERSION}, there ${metadata}`]),
   ];
   const isOld = version !== undefined && /^[0-3]\./.test(version);
-  return { config: isOld ? { "log.message.timestamp.difference.max.ms": String(2n ** 63n - 1n) } : {}, changes: told };
+  return {
+    config: isOld ? { "log.message.timestamp.difference.max.ms": String(2n ** 63n - 1n) } : {},
+    changes: differences,
+  };
 }
 
-/** Whether replicas are spread over the zones that a stack knows. */
-function rackOf(kafka: Fields): boolean {
+/**
+ * Checks whether the source spreads replicas by the standard zone label, which is the only label that a stack supports.
+ */
+function usesZoneAwareness(kafka: StrimziFieldReader): boolean {
   const rack = kafka.at("rack");
-  const isZone = rack.peek("topologyKey") === ZONE && (rack.peek("type") ?? "topology-label") === "topology-label";
-  if (isZone) rack.take();
+  const isZone =
+    rack.peek("topologyKey") === ZONE_LABEL && (rack.peek("type") ?? "topology-label") === "topology-label";
+  if (isZone) rack.markAsRead();
   return isZone;
 }

@@ -1,8 +1,8 @@
-/** How clients connect to a Kafka of Strimzi, and what of it a stack has. */
+/** Reads a Strimzi cluster's listeners, and maps them to a stack's security mode. */
 import type { SecurityMode } from "../../kafka/security/modes.ts";
-import type { Fields } from "./fields.ts";
+import type { StrimziFieldReader } from "./fields.ts";
 
-export interface Listeners {
+export interface ImportedListeners {
   readonly mode: SecurityMode;
   readonly notes: readonly string[];
   readonly changes: readonly string[];
@@ -13,93 +13,105 @@ interface Listener {
   readonly port: string;
   readonly type: string;
   readonly tls: boolean;
-  /** undefined where nobody logs in. */
-  readonly login: string | undefined;
+  /** The authentication type, or undefined if the listener is unauthenticated. */
+  readonly authentication: string | undefined;
 }
 
-const INSIDE = ["internal", "cluster-ip"];
-/** What a stack has in place of it: a password. */
-const BY_NAME: readonly (string | undefined)[] = ["scram-sha-512", "tls"];
-const OURS = "9092";
+const INTERNAL_TYPES = ["internal", "cluster-ip"];
+/** The authentication types that a stack replaces with a password. */
+const USER_AUTH_TYPES: readonly (string | undefined)[] = ["scram-sha-512", "tls"];
+const CLIENT_PORT = "9092";
 
-/** @param hasUsers whether some log in by name */
-export function listenersOf(kafka: Fields, hasUsers: boolean): Listeners {
-  const listeners = read(kafka);
-  const logIn = listeners.filter(({ login }) => login !== undefined);
-  const open = listeners.filter(({ login }) => login === undefined);
-  const tls = (some: readonly Listener[]) => some.some((one) => one.tls);
+/**
+ * Chooses the security mode, and describes the listeners that are not imported.
+ * @param hasUsers whether the source has any KafkaUser resources
+ */
+export function convertStrimziListeners(kafka: StrimziFieldReader, hasUsers: boolean): ImportedListeners {
+  const listeners = readListeners(kafka);
+  const authenticated = listeners.filter(({ authentication: login }) => login !== undefined);
+  const anonymous = listeners.filter(({ authentication: login }) => login === undefined);
+  const tls = (some: readonly Listener[]) => some.some((listener) => listener.tls);
   const mode = (): SecurityMode => {
-    if (logIn.length > 0) return tls(logIn) ? "scram-tls" : "scram";
-    // Encryption isn't given up for want of a login.
-    if (hasUsers || (open.length > 0 && open.every((one) => one.tls))) return tls(open) ? "scram-tls" : "scram";
+    if (authenticated.length > 0) return tls(authenticated) ? "scram-tls" : "scram";
+    // An encrypted listener stays encrypted, even though that adds authentication.
+    if (hasUsers || (anonymous.length > 0 && anonymous.every((listener) => listener.tls)))
+      return tls(anonymous) ? "scram-tls" : "scram";
     return "plaintext";
   };
   const chosen = mode();
-  const main = mainOf(listeners, chosen);
+  const main = findMainListener(listeners, chosen);
   return {
     mode: chosen,
-    notes: listeners.flatMap((one) => {
-      const why = leftOf(one, chosen, one === main);
-      return why.length === 0 ? [] : [`listener ${one.name} (${one.type}, port ${one.port}): ${why.join("; ")}`];
+    notes: listeners.flatMap((listener) => {
+      const why = describeSkippedListener(listener, chosen, listener === main);
+      return why.length === 0
+        ? []
+        : [`listener ${listener.name} (${listener.type}, port ${listener.port}): ${why.join("; ")}`];
     }),
     changes: [
-      ...(main && main.port !== OURS
-        ? [`clients connect to port ${OURS} (listeners.client.port), there to ${main.port}`]
+      ...(main && main.port !== CLIENT_PORT
+        ? [`clients connect to port ${CLIENT_PORT} (listeners.client.port), there to ${main.port}`]
         : []),
-      ...(logIn.length === 0 && chosen !== "plaintext"
+      ...(authenticated.length === 0 && chosen !== "plaintext"
         ? ["clients log in, as security.mode has it; there they don't"]
         : []),
     ],
   };
 }
 
-/** The listener that the one for clients stands for. */
-function mainOf(listeners: readonly Listener[], mode: SecurityMode): Listener | undefined {
-  const inside = listeners.filter(({ type }) => INSIDE.includes(type));
-  const fits = inside.filter(({ tls, login }) => tls === (mode === "scram-tls") && login !== "oauth");
-  return fits.find(({ login }) => BY_NAME.includes(login)) ?? fits[0];
+/** Returns the source listener that the stack's client listener replaces. */
+function findMainListener(listeners: readonly Listener[], mode: SecurityMode): Listener | undefined {
+  const internal = listeners.filter(({ type }) => INTERNAL_TYPES.includes(type));
+  const candidates = internal.filter(
+    ({ tls, authentication: login }) => tls === (mode === "scram-tls") && login !== "oauth",
+  );
+  return candidates.find(({ authentication: login }) => USER_AUTH_TYPES.includes(login)) ?? candidates[0];
 }
 
-function leftOf({ type, tls, login }: Listener, mode: SecurityMode, isMain: boolean): string[] {
+function describeSkippedListener(
+  { type, tls, authentication: login }: Listener,
+  mode: SecurityMode,
+  isMain: boolean,
+): string[] {
   return [
-    ...(INSIDE.includes(type)
+    ...(INTERNAL_TYPES.includes(type)
       ? []
       : ["clients outside the cluster need externalAccess, with addresses that the old cluster doesn't have"]),
     ...(login === "oauth" ? ["security.tokens has logins by tokens"] : []),
-    ...(login === undefined || login === "oauth" || BY_NAME.includes(login)
+    ...(login === undefined || login === "oauth" || USER_AUTH_TYPES.includes(login)
       ? []
       : [`a login of type ${login} isn't known here`]),
-    ...(!isMain && INSIDE.includes(type) && login !== "oauth" ? [otherOf(tls, login, mode)] : []),
+    ...(!isMain && INTERNAL_TYPES.includes(type) && login !== "oauth" ? [describeExtraListener(tls, login, mode)] : []),
   ];
 }
 
-function otherOf(tls: boolean, login: string | undefined, mode: SecurityMode): string {
+function describeExtraListener(tls: boolean, login: string | undefined, mode: SecurityMode): string {
   if (mode === "plaintext" && tls) return "security.mode scram-tls encrypts, with logins";
   if (mode !== "plaintext" && login === undefined) return "every client logs in here";
   return `clients have one listener, of security.mode ${mode}`;
 }
 
-function read(kafka: Fields): Listener[] {
+function readListeners(kafka: StrimziFieldReader): Listener[] {
   const listeners = kafka.at("listeners");
-  if (listeners.isList) return kafka.list("listeners").map((one) => listenerOf(one, {}));
-  // Up to 0.22: plain, tls and external, with ports of their own.
+  if (listeners.isList) return kafka.list("listeners").map((listener) => toListener(listener, {}));
+  // Up to Strimzi 0.22, listeners were a mapping of plain, tls and external, each with a fixed port.
   const older = { plain: { port: "9092" }, tls: { port: "9093", tls: true }, external: { port: "9094", tls: true } };
   return Object.entries(older)
     .filter(([name]) => listeners.keys.includes(name))
-    .map(([name, usual]) => {
-      const one = listeners.at(name);
-      if (one.keys.length === 0) one.take();
-      return listenerOf(one, { name, ...usual });
+    .map(([name, defaults]) => {
+      const listener = listeners.at(name);
+      if (listener.keys.length === 0) listener.markAsRead();
+      return toListener(listener, { name, ...defaults });
     });
 }
 
-function listenerOf(one: Fields, usual: Partial<Listener>): Listener {
-  const tls = one.text("tls");
+function toListener(listener: StrimziFieldReader, defaults: Partial<Listener>): Listener {
+  const tls = listener.text("tls");
   return {
-    name: one.text("name") ?? usual.name ?? "",
-    port: one.text("port") ?? usual.port ?? "",
-    type: one.text("type") ?? "internal",
-    tls: tls === undefined ? usual.tls === true : tls === "true",
-    login: one.at("authentication").text("type"),
+    name: listener.text("name") ?? defaults.name ?? "",
+    port: listener.text("port") ?? defaults.port ?? "",
+    type: listener.text("type") ?? "internal",
+    tls: tls === undefined ? defaults.tls === true : tls === "true",
+    authentication: listener.at("authentication").text("type"),
   };
 }

@@ -1,110 +1,120 @@
-/** Users of a Kafka of Strimzi, with their ACLs and quotas. */
+/** Reads a Strimzi cluster's users, with their ACLs and quotas. */
 import {
+  ACL_CLUSTER_RESOURCE_NAME,
+  ACL_OPERATIONS,
+  ACL_PATTERN_TYPES,
+  ACL_PERMISSIONS,
+  ACL_RESOURCE_TYPES,
   type Acl,
-  CLUSTER_NAME,
-  hostText,
-  OPERATIONS,
-  PATTERNS,
-  PERMISSIONS,
-  RESOURCES,
+  normalizeAclHost,
 } from "../../kafka/access/acl.ts";
-import { ANY_CLIENT, type QuotaKey } from "../../kafka/access/userFile.ts";
+import { ANY_CLIENT_ID, type QuotaKey } from "../../kafka/access/userFile.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
-import type { Fields } from "./fields.ts";
+import type { StrimziFieldReader } from "./fields.ts";
 import type { SourceUser } from "./source.ts";
 
-export interface Users {
+export interface ImportedUsers {
   readonly users: readonly SourceUser[];
   readonly notes: readonly string[];
   readonly changes: readonly string[];
 }
 
 /**
- * @param kafka that part of the Kafka resource
- * @param mode of the stack: without logins everybody may do everything there as well
+ * Converts KafkaUser resources to source users.
+ * @param kafka the Kafka resource's `spec.kafka`
+ * @param mode the stack's security mode. In plaintext mode every client keeps full access, so a missing authorizer is
+ * not reported.
  */
-export function usersOf(
-  kafka: Fields,
+export function convertStrimziUsers(
+  kafka: StrimziFieldReader,
   mode: SecurityMode,
-  resources: readonly { name: string; spec: Fields }[],
-): Users {
+  resources: readonly { name: string; spec: StrimziFieldReader }[],
+): ImportedUsers {
   const notes: string[] = [];
-  const logins = new Map<string, string[]>();
+  const usersByAuthType = new Map<string, string[]>();
   const users = resources.map(({ name, spec }) => {
     const type = spec.at("authentication").text("type") ?? "none";
-    logins.set(type, [...(logins.get(type) ?? []), name]);
+    usersByAuthType.set(type, [...(usersByAuthType.get(type) ?? []), name]);
     spec.at("authorization").text("type");
     const acls = spec.at("authorization").list("acls");
-    return { name, acls: acls.flatMap((acl) => aclsOf(acl, name, notes)), quotas: quotasOf(spec.at("quotas")) };
+    return { name, acls: acls.flatMap((acl) => readAcls(acl, name, notes)), quotas: readQuotas(spec.at("quotas")) };
   });
   const authorization = kafka.at("authorization");
-  const isOpen = !authorization.isThere && mode !== "plaintext";
-  // Other kinds are told as left out.
+  const isOpen = !authorization.isPresent && mode !== "plaintext";
+  // Other authorization types stay unread, so they are reported as skipped.
   if (authorization.peek("type") === "simple") authorization.text("type");
-  const supers = authorization.texts("superUsers").map((name) => name.replace(/^CN=([^,]+).*$/, "$1"));
-  const idle = users.filter(({ name, acls }) => acls.length === 0 && !supers.includes(name)).map(({ name }) => name);
+  const superUsers = authorization.texts("superUsers").map((name) => name.replace(/^CN=([^,]+).*$/, "$1"));
+  const usersWithoutAcls = users
+    .filter(({ name, acls }) => acls.length === 0 && !superUsers.includes(name))
+    .map(({ name }) => name);
   return {
     users,
     notes: [
       ...(users.length > 0 ? ["passwords stay in Strimzi's Secrets: the stack draws new ones"] : []),
-      ...(supers.length > 0
-        ? [`super users ${supers.join(", ")}: here they may do only what roles and acls of users.items say`]
+      ...(superUsers.length > 0
+        ? [`super users ${superUsers.join(", ")}: here they may do only what roles and acls of users.items say`]
         : []),
-      ...(isOpen ? [openTo(idle)] : []),
-      ...(authorization.isThere && idle.length > 0
-        ? [`rights of ${idle.join(", ")}: no ACL is for them there, and a stack refuses what no role or ACL allows`]
+      ...(isOpen ? [describeMissingAuthorizer(usersWithoutAcls)] : []),
+      ...(authorization.isPresent && usersWithoutAcls.length > 0
+        ? [
+            `rights of ${usersWithoutAcls.join(", ")}: no ACL is for them there, and a stack refuses what no role or ACL allows`,
+          ]
         : []),
       ...notes,
     ],
-    changes: [...logins]
+    changes: [...usersByAuthType]
       .filter(([type]) => type !== "scram-sha-512")
-      .map(([type, names]) => `${names.join(", ")} log in by a password, there by ${WORDS[type] ?? type}`),
+      .map(([type, names]) => `${names.join(", ")} log in by a password, there by ${AUTH_DESCRIPTIONS[type] ?? type}`),
   };
 }
 
-const WORDS: Readonly<Record<string, string>> = {
+const AUTH_DESCRIPTIONS: Readonly<Record<string, string>> = {
   tls: "a certificate (tls)",
   "tls-external": "a certificate of another CA (tls-external)",
   none: "none that their resource states",
 };
 
-const openTo = (idle: readonly string[]): string =>
-  idle.length === 0
+const describeMissingAuthorizer = (usersWithoutAcls: readonly string[]): string =>
+  usersWithoutAcls.length === 0
     ? "rights: without an authorizer everybody may do everything there, here only what roles and ACLs allow"
-    : `rights: without an authorizer everybody may do everything there; here ${idle.join(", ")} have no rights until roles or acls of users.items give them some`;
+    : `rights: without an authorizer everybody may do everything there; here ${usersWithoutAcls.join(", ")} have no rights until roles or acls of users.items give them some`;
 
-const QUOTAS: Readonly<Record<string, QuotaKey>> = {
+const QUOTA_KEYS: Readonly<Record<string, QuotaKey>> = {
   producerByteRate: "producer_byte_rate",
   consumerByteRate: "consumer_byte_rate",
   requestPercentage: "request_percentage",
   controllerMutationRate: "controller_mutation_rate",
 };
 
-function quotasOf(stated: Fields): SourceUser["quotas"] {
-  const found = Object.entries(QUOTAS).flatMap(([field, key]) => {
-    const value = stated.count(field);
+function readQuotas(fields: StrimziFieldReader): SourceUser["quotas"] {
+  const found = Object.entries(QUOTA_KEYS).flatMap(([field, key]) => {
+    const value = fields.count(field);
     return value === undefined ? [] : [[key, value] as const];
   });
-  return found.length === 0 ? {} : { [ANY_CLIENT]: Object.fromEntries(found) };
+  return found.length === 0 ? {} : { [ANY_CLIENT_ID]: Object.fromEntries(found) };
 }
 
-function aclsOf(acl: Fields, user: string, notes: string[]): Acl[] {
+function readAcls(acl: StrimziFieldReader, user: string, notes: string[]): Acl[] {
   const resource = acl.at("resource");
   const [type, name, form] = [resource.text("type"), resource.text("name"), resource.text("patternType")];
-  const permission = PERMISSIONS.find((one) => one === (acl.text("type") ?? "allow"));
-  const kind = RESOURCES.find((one) => one === type);
-  const pattern = PATTERNS.find((one) => one === (form === "prefix" ? "prefixed" : (form ?? "literal")));
+  const permission = ACL_PERMISSIONS.find((candidate) => candidate === (acl.text("type") ?? "allow"));
+  const kind = ACL_RESOURCE_TYPES.find((candidate) => candidate === type);
+  const pattern = ACL_PATTERN_TYPES.find(
+    (candidate) => candidate === (form === "prefix" ? "prefixed" : (form ?? "literal")),
+  );
   const host = acl.text("host") ?? "*";
-  // Up to 0.32 an entry had one.
-  const older = acl.text("operation");
-  const operations = [...acl.texts("operations"), ...(older === undefined ? [] : [older])];
+  // Up to Strimzi 0.32, an ACL rule had a single `operation`.
+  const legacyOperation = acl.text("operation");
+  const operations = [...acl.texts("operations"), ...(legacyOperation === undefined ? [] : [legacyOperation])];
   return operations.flatMap((operation): Acl[] => {
-    const known = OPERATIONS.find((one) => one === operation);
+    const known = ACL_OPERATIONS.find((candidate) => candidate === operation);
     if (!permission || !kind || !pattern || !known) {
       notes.push(`user ${user}: ${operation} on ${[form, type, name].filter(Boolean).join(" ") || "nothing"}`);
       return [];
     }
-    const whose = kind === "cluster" ? CLUSTER_NAME : (name ?? "*");
-    return [{ permission, operation: known, resource: kind, pattern, name: whose, host: hostText(host) }];
+    const resourceName = kind === "cluster" ? ACL_CLUSTER_RESOURCE_NAME : (name ?? "*");
+    return [
+      { permission, operation: known, resource: kind, pattern, name: resourceName, host: normalizeAclHost(host) },
+    ];
   });
 }

@@ -1,103 +1,116 @@
 /**
- * What a preview stands for, in one word that can be kept, sent and compared: who approves a plan approves that, and an `up` with it
- * applies this plan or nothing. Each part has its own digest, so that a refusal can say which one is another now.
+ * Computes a fingerprint, a token that identifies a preview's plan and can be stored, sent and compared. An approver
+ * approves the fingerprint, and a deployment with it applies exactly that plan or nothing. Each part has its own
+ * digest, so that an error can report which part changed.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
-import { type AppliedValues, changeLine } from "../../stacks/lastUp/appliedSettings.ts";
-import { isFinishedStash, readFinished } from "../../stacks/lastUp/read.ts";
+import { type AppliedValues, formatSettingChange } from "../../stacks/state/appliedSettings.ts";
+import { isFinishedStashUrn, parseFinishedRecord } from "../../stacks/state/read.ts";
 import { whyItMatters } from "./dataLoss.ts";
 
-/** What can differ, in the order of what explains the next: other settings make other steps. */
-const PARTS = {
+/**
+ * The parts of a fingerprint. Causes come before their effects: for example, different settings lead to different
+ * steps.
+ */
+const DIFFERENCE_MESSAGES = {
   target: "the cluster or the state backend is another one",
   versions: "kafka-platform, Pulumi or a provider has another version",
   settings: "the settings differ",
   state: "the stack was changed after the preview",
   steps: "the planned steps differ",
 } as const;
-export type FingerprintPart = keyof typeof PARTS;
-const NAMES = Object.keys(PARTS) as FingerprintPart[];
+export type FingerprintPart = keyof typeof DIFFERENCE_MESSAGES;
+const PART_NAMES = Object.keys(DIFFERENCE_MESSAGES) as FingerprintPart[];
 
-/** Said first, so that a later form is another one and no shorter one. */
-const FORM = "1";
-/** 96 bits each: nobody finds another plan to the same digest. */
-const CHARACTERS = 16;
+/**
+ * The version comes first, so that a fingerprint in a future format is recognised as different and not as truncated.
+ */
+const FORMAT_VERSION = "1";
+/** Each digest has 96 bits, which makes it infeasible to find another plan with the same digest. */
+const DIGEST_LENGTH = 16;
 
 const digest = (value: unknown): string =>
   createHash("sha256")
-    .update(JSON.stringify(value ?? null, (_, item: unknown) => sorted(item)))
+    .update(JSON.stringify(value ?? null, (_, item: unknown) => sortKeys(item)))
     .digest("base64url")
-    .slice(0, CHARACTERS);
+    .slice(0, DIGEST_LENGTH);
 
-const sorted = (item: unknown): unknown =>
+const sortKeys = (item: unknown): unknown =>
   typeof item === "object" && item !== null && !Array.isArray(item)
     ? Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1)))
     : item;
 
-export const fingerprintOf = (parts: Readonly<Record<FingerprintPart, unknown>>): string =>
-  [FORM, ...NAMES.map((name) => digest(parts[name]))].join(".");
+export const createPlanFingerprint = (parts: Readonly<Record<FingerprintPart, unknown>>): string =>
+  [FORMAT_VERSION, ...PART_NAMES.map((name) => digest(parts[name]))].join(".");
 
-/** The parts that differ; all of them where one is no fingerprint of this form. */
-export function differingParts(approved: string, now: string): FingerprintPart[] {
+/** Returns the parts that differ, or all parts if the approved fingerprint has a different format. */
+export function diffFingerprints(approved: string, now: string): FingerprintPart[] {
   const [before, after] = [approved.split("."), now.split(".")];
-  if (before[0] !== FORM || before.length !== after.length) return NAMES;
-  return NAMES.filter((_, index) => before[index + 1] !== after[index + 1]);
+  if (before[0] !== FORMAT_VERSION || before.length !== after.length) return PART_NAMES;
+  return PART_NAMES.filter((_, index) => before[index + 1] !== after[index + 1]);
 }
 
-export const partsText = (parts: readonly FingerprintPart[]): string => parts.map((part) => PARTS[part]).join("; ");
+export const describeFingerprintDiff = (parts: readonly FingerprintPart[]): string =>
+  parts.map((part) => DIFFERENCE_MESSAGES[part]).join("; ");
 
-interface State {
+interface ResourceState {
   readonly id?: string;
   readonly inputs?: { readonly input?: unknown };
 }
 
-export interface PlannedResources {
+export interface PlanRecorder {
   readonly onEvent: (event: EngineEvent) => void;
   readonly parts: () => Pick<Readonly<Record<FingerprintPart, unknown>>, "settings" | "state" | "steps">;
-  /** Settings that are others than those applied last, a line each; none of a new stack. */
+  /** Returns one line for each setting that differs from the last applied value. A new stack has no lines. */
   readonly settingsPlan: () => string[];
 }
 
-/** Reads off the engine's events what each resource is and would be. Secrets are masked in them. */
-export function plannedResources(): PlannedResources {
-  const had = new Map<string, unknown>();
-  const gets = new Map<string, unknown>();
+/**
+ * Records the current and planned state of each resource from the engine's events, in which secrets are already masked.
+ */
+export function createPlanRecorder(): PlanRecorder {
+  const currentByUrn = new Map<string, unknown>();
+  const plannedByUrn = new Map<string, unknown>();
   let [before, after]: (AppliedValues | undefined)[] = [];
   return {
     onEvent: ({ resourcePreEvent }) => {
       if (resourcePreEvent === undefined) return;
       const { op, urn, type, ...metadata } = resourcePreEvent.metadata;
-      const [old, next] = [metadata.old, metadata.new] as (State | undefined)[];
-      // What the provider has found out says when it was asked, which is no matter of an approval.
-      if (old) had.set(urn, [old.id, digest(old.inputs)]);
-      // Whether it is updated or replaced matters where data is lost. A Job that has not ended is replaced, and updated a minute later.
+      const [old, next] = [metadata.old, metadata.new] as (ResourceState | undefined)[];
+      // Outputs are excluded, because they depend on when the provider read them, which is irrelevant to an approval.
+      if (old) currentByUrn.set(urn, [old.id, digest(old.inputs)]);
+      // Update and replace are distinguished only if data would be lost, because an unfinished Job is replaced but
+      // would be updated a minute later.
       const loses = whyItMatters(type) !== undefined && /delete|replace/.test(op);
-      if (op !== "delete-replaced") gets.set(urn, [digest(next?.inputs), loses]);
-      if (!isFinishedStash(urn)) return;
-      before = readFinished(old?.inputs?.input)?.settings;
-      after = readFinished(next?.inputs?.input)?.settings;
+      if (op !== "delete-replaced") plannedByUrn.set(urn, [digest(next?.inputs), loses]);
+      if (!isFinishedStashUrn(urn)) return;
+      before = parseFinishedRecord(old?.inputs?.input)?.settings;
+      after = parseFinishedRecord(next?.inputs?.input)?.settings;
     },
-    parts: () => ({ settings: after, state: entries(had), steps: entries(gets) }),
-    settingsPlan: () => (before && after ? changes(before, after) : []),
+    parts: () => ({ settings: after, state: toUnorderedObject(currentByUrn), steps: toUnorderedObject(plannedByUrn) }),
+    settingsPlan: () => (before && after ? diffSettings(before, after) : []),
   };
 }
 
-/** The engine works on several at a time, in any order. */
-const entries = (map: ReadonlyMap<string, unknown>): unknown => Object.fromEntries(map);
+/** The order must not affect the digest, because the engine processes resources in parallel. */
+const toUnorderedObject = (map: ReadonlyMap<string, unknown>): unknown => Object.fromEntries(map);
 
-const changes = (before: AppliedValues, after: AppliedValues): string[] =>
+const diffSettings = (before: AppliedValues, after: AppliedValues): string[] =>
   [...new Set([...Object.keys(before), ...Object.keys(after)])]
     .filter((path) => before[path] !== after[path])
     .sort()
-    .map((path) => changeLine(path, before, after));
+    .map((path) => formatSettingChange(path, before, after));
 
-/** Of what makes the plan; the providers are those that the package asks for. */
-export function ownVersions(): Readonly<Record<string, string>> {
+/**
+ * Returns the versions of the software that produces the plan. The provider versions come from this package's
+ * dependencies.
+ */
+export function readPackageVersions(): Readonly<Record<string, string>> {
   const file = readFileSync(join(import.meta.dirname, "..", "..", "package.json"), "utf8");
   const { version, dependencies } = JSON.parse(file) as { version: string; dependencies: Record<string, string> };
-  const ofPulumi = Object.entries(dependencies).filter(([name]) => name.startsWith("@pulumi/"));
-  return { "kafka-platform": version, ...Object.fromEntries(ofPulumi) };
+  const pulumiPackages = Object.entries(dependencies).filter(([name]) => name.startsWith("@pulumi/"));
+  return { "kafka-platform": version, ...Object.fromEntries(pulumiPackages) };
 }

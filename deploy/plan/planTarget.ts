@@ -1,31 +1,49 @@
-/** Where a plan would be carried out: the state that it belongs to, and the cluster, whichever name a kubeconfig has for it. */
+/**
+ * Identifies the state backend and the cluster that a plan applies to, independently of the cluster's name in a
+ * kubeconfig.
+ */
 import { basename } from "node:path";
 import type { Workspace } from "@pulumi/pulumi/automation/index.js";
-import { valueAt } from "../../components/shared/settings/path.ts";
-import { apiServer } from "../../stacks/apiServer/client.ts";
-import { defaultKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
+import { getAtPath } from "../../components/shared/settings/path.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import { defaultKubeconfigPath } from "../../stacks/apiServer/kubeconfig.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { readStackFile } from "../../stacks/settings/files/stackFile.ts";
-import { type EngineOptions, stackFileOf } from "../engine/engine.ts";
-import { escDefinition } from "../engine/esc.ts";
+import { type EngineOptions, stackFilePath } from "../engine/engine.ts";
+import { readEscDefinition } from "../engine/esc.ts";
 
-/** Lives as long as its cluster does. */
-const OLDEST = "kube-system";
+/** This namespace exists for the cluster's whole lifetime, so its UID identifies the cluster. */
+const IDENTITY_NAMESPACE = "kube-system";
 
-/** What can't be found out is told apart from what can: an approval does not pass from one to the other. */
-export async function planTarget(stack: string, options: EngineOptions, workspace: Workspace): Promise<unknown> {
+/**
+ * A part that cannot be determined is recorded as "unknown", so an approval does not carry over between a known and an
+ * unknown target.
+ */
+export async function identifyPlanTarget(
+  stack: string,
+  options: EngineOptions,
+  workspace: Workspace,
+): Promise<unknown> {
   const backend = { ...process.env, ...options.env }["PULUMI_BACKEND_URL"] || workspace.whoAmI().then(({ url }) => url);
-  const environments = Promise.resolve().then(() => escDefinition(stack, options));
-  const parts = [backend, clusterOf(stack, options), environments];
-  return Promise.all(parts.map((one) => Promise.resolve(one).catch(() => "unknown")));
+  const environments = Promise.resolve().then(() => readEscDefinition(stack, options));
+  const parts = [backend, readClusterUid(stack, options), environments];
+  return Promise.all(parts.map((part) => Promise.resolve(part).catch(() => "unknown")));
 }
 
-/** By the key `kubernetes` alone: other settings may name files that only the program finds, and must not make the cluster unknown. */
-async function clusterOf(stack: string, options: EngineOptions): Promise<string | undefined> {
-  const { input } = readStackFile(options.workDir ?? PROJECT_ROOT, basename(stack), stackFileOf(stack, options), true);
-  const [stated, context] = ["kubeconfig", "context"].map((key) => valueAt(input, ["kubernetes", key]));
-  const kubeconfig = typeof stated === "string" ? stated : defaultKubeconfig({ ...process.env, ...options.env });
+/**
+ * Reads only the `kubernetes` key, because other settings may refer to files that only the program can find, and such a
+ * failure must not make the cluster unknown.
+ */
+async function readClusterUid(stack: string, options: EngineOptions): Promise<string | undefined> {
+  const { input } = readStackFile(
+    options.workDir ?? PROJECT_ROOT,
+    basename(stack),
+    stackFilePath(stack, options),
+    true,
+  );
+  const [stated, context] = ["kubeconfig", "context"].map((key) => getAtPath(input, ["kubernetes", key]));
+  const kubeconfig = typeof stated === "string" ? stated : defaultKubeconfigPath({ ...process.env, ...options.env });
   const access = typeof context === "string" ? { kubeconfig, context } : { kubeconfig };
-  const { metadata } = await apiServer(access).core.readNamespace({ name: OLDEST });
+  const { metadata } = await createKubernetesClient(access).core.readNamespace({ name: IDENTITY_NAMESPACE });
   return metadata?.uid;
 }

@@ -1,37 +1,41 @@
-/** A preview for whoever has to approve it, on a page or in a pull request. A refusal by rules is a result here, not an error. */
+/**
+ * Previews a stack for an approver, on a web page or in a pull request. A refusal by rules is returned as a result
+ * instead of being thrown.
+ */
 import { connections } from "../cluster/connections.ts";
 import { RefusedByRuleError } from "../engine/errors.ts";
 import { type DeployOptions, preview } from "../engine/operations.ts";
 import { losses } from "./notices.ts";
-import { isComponent } from "./progress.ts";
-import { cutsClientsOff, type PlanPart, planParts, problemParts } from "./reading.ts";
+import { type PlanPart, planClosesListener, planParts, problemParts } from "./planParts.ts";
+import { isComponentStep } from "./progress.ts";
 
 export interface Review {
   readonly stack: string;
   readonly outcome: "refused" | "unchanged" | "changes";
-  /** The most dangerous first. */
+  /** The plan's sections, with the most dangerous first. */
   readonly parts: readonly PlanPart[];
-  /** For `up({ approved })`; absent where the settings are refused. */
+  /** The value to pass to `up({ approved })`. It is absent if the settings were refused. */
   readonly fingerprint?: string | undefined;
   /** Whether the plan deletes records or resources that hold data. For such resources, `up` needs `dataLoss: "allow"`. */
   readonly losesData: boolean;
-  /** What `Progress.done` counts up to. */
+  /** The total number of steps, which `Progress.done` counts towards. */
   readonly steps: number;
 }
 
-/** Touches nothing. */
+/** Previews a stack for approval, without changing anything. */
 export async function review(stack: string, options: DeployOptions = {}): Promise<Review> {
   try {
     const plan = await preview(stack, options);
-    // An account that may only read cannot look into the brokers' pods; the plan holds without the list.
-    const found = cutsClientsOff(plan) ? await connections(stack, options).catch(() => undefined) : [];
+    // A read-only account cannot run commands in the broker pods, but the plan is valid without the list of
+    // connections.
+    const found = planClosesListener(plan) ? await connections(stack, options).catch(() => undefined) : [];
     return {
       stack,
       outcome: plan.isUpToDate ? "unchanged" : "changes",
       parts: planParts(plan, found?.filter(({ closes }) => closes) ?? "unknown"),
       fingerprint: plan.fingerprint,
       losesData: losses(plan).losesData,
-      steps: plan.steps.filter((step) => !isComponent(step)).length,
+      steps: plan.steps.filter((step) => !isComponentStep(step)).length,
     };
   } catch (error) {
     if (!(error instanceof RefusedByRuleError)) throw error;

@@ -1,16 +1,16 @@
-/** Reads CHANGELOG.md, the one source of a release's version, its tag's message and its upgrade notes. */
+/** Reads CHANGELOG.md, which is the only source of a release's version, tag message and upgrade notes. */
 
-export const UNRELEASED = "Unreleased";
+export const UNRELEASED_HEADING = "Unreleased";
 
-export interface Entry {
-  /** A version, or {@link UNRELEASED}. */
+export interface ChangelogEntry {
+  /** A version number, or {@link UNRELEASED_HEADING}. */
   readonly version: string;
-  /** Markdown, without the entry's heading. */
+  /** The entry's Markdown, without its heading. */
   readonly text: string;
 }
 
-/** The newest first. */
-export function entries(changelog: string): Entry[] {
+/** Returns the changelog's entries, newest first. */
+export function parseChangelog(changelog: string): ChangelogEntry[] {
   const [, ...all] = changelog.replaceAll("\r\n", "\n").split(/^## /m);
   return all.map((entry) => {
     const [heading = "", ...lines] = entry.split("\n");
@@ -18,19 +18,20 @@ export function entries(changelog: string): Entry[] {
   });
 }
 
-/** Sections that ask nothing of a running stack. */
-const NEWS = /^### (?:Added|Fixed)$/m;
+/** Matches the sections that require no action for a running stack. */
+const INFORMATIONAL_SECTION = /^### (?:Added|Fixed)$/m;
 
 /**
- * What a running stack has to know of each release after the installed one, the oldest first.
- * @returns undefined where the changelog doesn't know the installed release, as that of an older one
+ * Returns the upgrade notes of each release after the installed release, oldest first.
+ * @returns undefined if the changelog does not list the installed release, for example because it belongs to an older
+ * release
  */
-export function upgradeNotes(changelog: string, installed: string): Entry[] | undefined {
-  const all = entries(changelog);
+export function extractUpgradeNotes(changelog: string, installed: string): ChangelogEntry[] | undefined {
+  const all = parseChangelog(changelog);
   const index = all.findIndex(({ version }) => version === installed);
   if (index === -1) return undefined;
   const notes = all.slice(0, index).map(({ version, text }) => {
-    const sections = text.split(/^(?=### )/m).filter((section) => !NEWS.test(section));
+    const sections = text.split(/^(?=### )/m).filter((section) => !INFORMATIONAL_SECTION.test(section));
     return { version, text: sections.join("").trim() };
   });
   return notes.filter(({ text }) => text !== "").reverse();

@@ -1,69 +1,74 @@
 /**
- * `deploy preview --release`: what another release of kafka-platform would do to a stack, before it is installed. That release makes the
- * preview itself, with its own rules; all that this one relies on is its command line and its CHANGELOG.md.
+ * Implements `deploy preview --release`, which shows what another release of kafka-platform would do to a stack before
+ * it is installed. The other release runs the preview with its own rules, so this code depends only on its command line
+ * and its CHANGELOG.md.
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { refusedProblems } from "../engine/classify.ts";
-import { type Entry, upgradeNotes } from "./changelog.ts";
-import { type Ended, type Place, run, withoutLogins } from "./run.ts";
-import { updatedCopy } from "./updatedCopy.ts";
+import { parseRefusedProblems } from "../engine/classify.ts";
+import { type ChangelogEntry, extractUpgradeNotes } from "./changelog.ts";
+import { runSubprocess, type SubprocessContext, type SubprocessResult, stripUrlCredentials } from "./run.ts";
+import { createUpgradedCopy } from "./updatedCopy.ts";
 
-export interface ReleasePreview extends Ended {
+export interface ReleasePreview extends SubprocessResult {
   readonly release: {
     readonly installed: string;
     readonly next: string;
-    /** Null where the release's changelog doesn't know the installed one. */
-    readonly notes: readonly Entry[] | null;
+    /** Null if the new release's changelog does not list the installed release. */
+    readonly notes: readonly ChangelogEntry[] | null;
   };
 }
 
-/** @param args of `deploy preview` */
+/**
+ * Installs a release in a temporary copy of the project, and runs its preview.
+ * @param args the arguments for `deploy preview`
+ */
 export async function previewRelease(
-  project: Place,
+  project: SubprocessContext,
   release: string,
   args: readonly string[],
   say: (line: string) => void,
 ): Promise<ReleasePreview> {
   const scratch = await mkdtemp(join(tmpdir(), "kafka-platform-release-"));
-  // The copy has the project's ignored files, which may be secret, and `process.exit` runs no `finally`.
+  // An exit handler also removes the copy, because it contains ignored files that may be secret, and `process.exit`
+  // skips `finally`.
   const remove = () => {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
   };
   process.once("exit", remove);
   try {
-    say(`Installing ${withoutLogins(release)} in a temporary copy of this project …`);
-    const { project: cwd, platform, installed, next } = await updatedCopy(project, release, scratch);
+    say(`Installing ${stripUrlCredentials(release)} in a temporary copy of this project …`);
+    const { project: cwd, platform, installed, next } = await createUpgradedCopy(project, release, scratch);
     const changelog = join(platform, "CHANGELOG.md");
-    const notes = existsSync(changelog) ? upgradeNotes(readFileSync(changelog, "utf8"), installed) : undefined;
+    const notes = existsSync(changelog) ? extractUpgradeNotes(readFileSync(changelog, "utf8"), installed) : undefined;
     say("Previewing with it …");
     const command = [join(platform, "deploy", "command.mjs"), "deploy", "preview", ...args];
-    const ended = await run({ ...project, cwd }, process.execPath, command);
-    return { ...ended, release: { installed, next, notes: notes ?? null } };
+    const result = await runSubprocess({ ...project, cwd }, process.execPath, command);
+    return { ...result, release: { installed, next, notes: notes ?? null } };
   } finally {
     process.off("exit", remove);
     remove();
   }
 }
 
-/** The upgrade notes, then the plan. */
-export function releaseText({ release: { installed, next, notes }, stdout }: ReleasePreview): string {
-  const told = notes?.map(({ version, text }) => `## Upgrade notes: ${version}\n\n${text}`) ?? [
+/** Formats the upgrade notes, followed by the plan. */
+export function formatReleasePreview({ release: { installed, next, notes }, stdout }: ReleasePreview): string {
+  const noteSections = notes?.map(({ version, text }) => `## Upgrade notes: ${version}\n\n${text}`) ?? [
     `The changelog of ${next} doesn't know ${installed}: is it an older release? Going back is not supported.`,
   ];
-  const parts = told.length > 0 ? told : ["There are no upgrade notes."];
+  const parts = noteSections.length > 0 ? noteSections : ["There are no upgrade notes."];
   return [`# kafka-platform ${installed} → ${next}`, ...parts, "## Preview of this stack", stdout]
     .join("\n\n")
     .trimEnd();
 }
 
-/** The JSON of the preview, or the problems of its refusal, with the release beside them. */
-export function releaseJson(stack: string, { release, code, stdout, stderr }: ReleasePreview): object {
+/** Returns the preview's JSON, or the problems if it was refused, together with the release information. */
+export function releasePreviewToJson(stack: string, { release, code, stdout, stderr }: ReleasePreview): object {
   return {
     ...(code === 0 ? (JSON.parse(stdout) as object) : { stack }),
-    problems: code === 0 ? [] : refusedProblems(stderr),
+    problems: code === 0 ? [] : parseRefusedProblems(stderr),
     release,
   };
 }

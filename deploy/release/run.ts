@@ -3,24 +3,34 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
 
-export interface Place {
+export interface SubprocessContext {
   readonly cwd: string;
   readonly signal?: AbortSignal;
 }
 
-export interface Ended {
+export interface SubprocessResult {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** A git hook sets these, and git would then work on the hook's repository in every folder. */
-const OF_A_HOOK = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
+/**
+ * These variables are unset, because a git hook sets them and git would then use the hook's repository in every folder.
+ */
+const UNSET_GIT_HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
 
-/** Waits for the program's end also after a signal, so that its folder can be removed then. */
-export async function run({ cwd, signal }: Place, program: string, args: readonly string[]): Promise<Ended> {
+/** Runs a program and waits for it to exit, even after an abort, so that its folder can then be removed. */
+export async function runSubprocess(
+  { cwd, signal }: SubprocessContext,
+  program: string,
+  args: readonly string[],
+): Promise<SubprocessResult> {
   signal?.throwIfAborted();
-  const child = spawn(program, args, { cwd, env: { ...process.env, ...OF_A_HOOK }, stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(program, args, {
+    cwd,
+    env: { ...process.env, ...UNSET_GIT_HOOK_VARIABLES },
+    stdio: ["ignore", "pipe", "pipe"],
+  });
   const stop = () => child.kill();
   signal?.addEventListener("abort", stop);
   try {
@@ -31,23 +41,31 @@ export async function run({ cwd, signal }: Place, program: string, args: readonl
   }
 }
 
-/** Addresses may have a token in them. */
-export const withoutLogins = (words: string): string => words.replaceAll(/(?<=:\/\/)[^\s/]+@/g, "");
+/** Removes the credentials from URLs, because they may contain a token. */
+export const stripUrlCredentials = (text: string): string => text.replaceAll(/(?<=:\/\/)[^\s/]+@/g, "");
 
-function output(name: string, { code, stdout, stderr }: Ended): string {
-  if (code !== 0) throw new Error(withoutLogins(`${name} failed:\n${stdout}${stderr}`.trim()));
+function stdoutOrThrow(name: string, { code, stdout, stderr }: SubprocessResult): string {
+  if (code !== 0) throw new Error(stripUrlCredentials(`${name} failed:\n${stdout}${stderr}`.trim()));
   return stdout.trim();
 }
 
-/** @returns its standard output @throws Error with git's own words */
-export const git = async (place: Place, ...args: readonly string[]): Promise<string> =>
-  output("git", await run(place, "git", args));
+/**
+ * Runs git and returns its standard output.
+ * @throws Error with git's output if it fails
+ */
+export const runGit = async (context: SubprocessContext, ...args: readonly string[]): Promise<string> =>
+  stdoutOrThrow("git", await runSubprocess(context, "git", args));
 
-/** @returns its standard output @throws Error with npm's own words */
-export async function npm(place: Place, ...args: readonly string[]): Promise<string> {
-  // On Windows `npm` is a script for a shell; `npm run` and `npx` say where its JavaScript is.
+/**
+ * Runs npm and returns its standard output.
+ * @throws Error with npm's output if it fails
+ */
+export async function runNpm(context: SubprocessContext, ...args: readonly string[]): Promise<string> {
+  // On Windows `npm` is a shell script, so its JavaScript is run directly. `npm run` and `npx` provide the path.
   const cli = process.env["npm_execpath"] ?? "";
   const all = ["--no-audit", "--no-fund", "--loglevel=error", ...args];
-  const running = cli.endsWith("npm-cli.js") ? run(place, process.execPath, [cli, ...all]) : run(place, "npm", all);
-  return output("npm", await running);
+  const running = cli.endsWith("npm-cli.js")
+    ? runSubprocess(context, process.execPath, [cli, ...all])
+    : runSubprocess(context, "npm", all);
+  return stdoutOrThrow("npm", await running);
 }

@@ -1,36 +1,40 @@
 /**
- * The cluster id of a rendering without one: a placeholder, and start scripts that begin nothing under it. Kafka itself takes any
- * text for an id; then all clusters made so would have the same, and would take each other's volumes for their own.
+ * Handles manifests that are rendered without a cluster ID. They get a placeholder, and start scripts that refuse to
+ * format storage with it. Kafka accepts any string as an ID, so all such clusters would otherwise share one ID and
+ * accept each other's volumes.
  */
 
-import { ID_IS_SET } from "../../components/brokers/start/startScripts.ts";
-import { shellText, type Values } from "../../components/shared/shellText.ts";
-import { dataDirectories, FILES, NODE_PATHS } from "../../kafka/paths.ts";
-import type { Manifest } from "./manifests.ts";
+import { CLUSTER_ID_CHECK_SCRIPT } from "../../components/brokers/start/startScripts.ts";
+import { renderShellTemplate, type ShellTemplateValues } from "../../components/shared/shellTemplate.ts";
+import { dataDirectories, KAFKA_NODE_PATHS, NODE_CONFIG_FILES } from "../../kafka/paths.ts";
+import type { RenderedManifest } from "./manifests.ts";
 
-/** What stands where a stack's own cluster id belongs. */
-export const CLUSTER_ID = "REPLACE-WITH-CLUSTER-ID";
+/** The text that is rendered in place of the cluster ID. */
+export const CLUSTER_ID_PLACEHOLDER = "REPLACE-WITH-CLUSTER-ID";
 
-/** Not the whole placeholder: whoever puts an id in its place in all files must not put it here. */
+/** The pattern differs from the placeholder, so that replacing the placeholder in all files leaves the guard intact. */
 const PATTERN = "REPLACE-WITH-*";
 
-const guard = (): string => {
-  const { log, metadata } = dataDirectories(NODE_PATHS);
-  const values: Values = { PATTERN, LOG: log, METADATA: metadata };
-  return `${ID_IS_SET}\n${shellText("clusterId", values, {}, import.meta.dirname)}`;
+const placeholderGuardScript = (): string => {
+  const { log, metadata } = dataDirectories(KAFKA_NODE_PATHS);
+  const values: ShellTemplateValues = { PATTERN, LOG: log, METADATA: metadata };
+  return `${CLUSTER_ID_CHECK_SCRIPT}\n${renderShellTemplate("clusterId", values, {}, import.meta.dirname)}`;
 };
 
-/** The manifest, with a start script that refuses new storage under the placeholder. */
-export function refusingPlaceholder(manifest: Manifest): Manifest {
+/** Returns the manifest with a start script that refuses to format new storage while the placeholder is in use. */
+export function addClusterIdGuard(manifest: RenderedManifest): RenderedManifest {
   const data = manifest.object["data"] as Readonly<Record<string, string>> | undefined;
-  const script = data?.[FILES.init];
+  const script = data?.[NODE_CONFIG_FILES.init];
   if (script === undefined) return manifest;
   return {
     ...manifest,
-    object: { ...manifest.object, data: { ...data, [FILES.init]: script.replace(ID_IS_SET, guard) } },
+    object: {
+      ...manifest.object,
+      data: { ...data, [NODE_CONFIG_FILES.init]: script.replace(CLUSTER_ID_CHECK_SCRIPT, placeholderGuardScript) },
+    },
   };
 }
 
-/** Whether nodes of this rendering wait for an id. */
-export const lacksClusterId = (rendered: readonly Manifest[]): boolean =>
+/** Checks whether the rendered Kafka nodes still need a cluster ID before they can start. */
+export const lacksClusterId = (rendered: readonly RenderedManifest[]): boolean =>
   rendered.some(({ object }) => JSON.stringify(object).includes(PATTERN));

@@ -1,65 +1,68 @@
-/** A folder of rendered objects: one YAML file each, and a kustomization.yaml that `kubectl apply --server-side -k` and GitOps tools take. */
+/**
+ * Writes rendered objects to a folder, with one YAML file each and a kustomization.yaml for `kubectl apply
+ * --server-side -k` and GitOps tools.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { AFTER_FIRST_START } from "../../components/brokers/votersObjects.ts";
+import { AFTER_FIRST_START_ANNOTATION } from "../../components/brokers/votersObjects.ts";
 import { TLS_FILES } from "../../kafka/security/tls.ts";
-import { CLUSTER_ID, lacksClusterId } from "./clusterId.ts";
-import { type Manifest, manifestText } from "./manifests.ts";
+import { CLUSTER_ID_PLACEHOLDER, lacksClusterId } from "./clusterId.ts";
+import { formatManifestYaml, type RenderedManifest } from "./manifests.ts";
 
-/** Lists what a rendering wrote, so that the next one takes away its own files and no other. */
-const LEDGER = ".rendered";
+/** This file lists what a render wrote, so that the next render removes only those files. */
+const FILE_LIST = ".rendered";
 
 /**
- * Writes one file an object and a kustomization.yaml that lists them in the order of their dependence.
- * @param folder made where it is missing
- * @returns names of the files
- * @throws Error for a folder that holds files and was not made by a rendering
+ * Writes one file per object, and a kustomization.yaml that lists them in dependency order.
+ * @param folder is created if it does not exist
+ * @returns the names of the files
+ * @throws Error if the folder contains files but was not written by an earlier render
  */
-export function writeManifests(folder: string, rendered: readonly Manifest[], title: string): string[] {
-  const ledger = join(folder, LEDGER);
+export function writeManifests(folder: string, rendered: readonly RenderedManifest[], title: string): string[] {
+  const fileList = join(folder, FILE_LIST);
   if (existsSync(folder) && readdirSync(folder).length > 0) {
-    if (!existsSync(ledger)) {
+    if (!existsSync(fileList)) {
       throw new Error(
         `--out ${folder}: found a folder with files that no rendering wrote, expected an empty or a rendered one; ` +
           "name another folder",
       );
     }
-    const earlier = readFileSync(ledger, "utf8").split("\n");
+    const earlier = readFileSync(fileList, "utf8").split("\n");
     for (const file of earlier.map((line) => basename(line)))
       if (file !== "") rmSync(join(folder, file), { force: true });
   }
   mkdirSync(folder, { recursive: true });
   const files: readonly (readonly [string, string])[] = [
-    ...rendered.map(({ file, object }) => [file, manifestText(object)] as const),
-    ["kustomization.yaml", kustomization(rendered, title)],
+    ...rendered.map(({ file, object }) => [file, formatManifestYaml(object)] as const),
+    ["kustomization.yaml", buildKustomization(rendered, title)],
   ];
   for (const [file, text] of files) writeFileSync(join(folder, file), text);
   const names = files.map(([file]) => file);
-  writeFileSync(ledger, `${names.join("\n")}\n`);
+  writeFileSync(fileList, `${names.join("\n")}\n`);
   return names;
 }
 
-/** What only a cluster or a secret store can tell is left out of it. */
-function isUnfilled({ kind, object }: Manifest): boolean {
+/** Checks whether a manifest lacks values that only a cluster or a secret store can provide. */
+function hasOmittedValues({ kind, object }: RenderedManifest): boolean {
   const data = object["data"] as Readonly<Record<string, unknown>> | undefined;
   return kind === "Secret" || (kind === "ConfigMap" && data?.[TLS_FILES.ca] === "");
 }
 
-/** Names of the files of what must not be there before the nodes have started. */
-export const afterFirstStart = (rendered: readonly Manifest[]): string[] =>
+/** Returns the files that must not be applied until the Kafka nodes have started. */
+export const filesToApplyAfterStart = (rendered: readonly RenderedManifest[]): string[] =>
   rendered.flatMap(({ file, object }) => {
     const { annotations = {} } = object["metadata"] as { annotations?: object };
-    return AFTER_FIRST_START in annotations ? [file] : [];
+    return AFTER_FIRST_START_ANNOTATION in annotations ? [file] : [];
   });
 
-function kustomization(rendered: readonly Manifest[], title: string): string {
-  const unfilled = rendered.filter(isUnfilled);
-  const later = afterFirstStart(rendered);
+function buildKustomization(rendered: readonly RenderedManifest[], title: string): string {
+  const unfilled = rendered.filter(hasOmittedValues);
+  const later = filesToApplyAfterStart(rendered);
   const comments = [
     title,
     ...(lacksClusterId(rendered)
       ? [
-          `Before the first apply: put a cluster id of your own in place of ${CLUSTER_ID} and keep it. Render with`,
+          `Before the first apply: put a cluster id of your own in place of ${CLUSTER_ID_PLACEHOLDER} and keep it. Render with`,
           "--cluster-id <id>, or patch it here; `kafka-storage.sh random-uuid` makes one.",
         ]
       : []),
@@ -81,7 +84,9 @@ function kustomization(rendered: readonly Manifest[], title: string): string {
   const list = {
     apiVersion: "kustomize.config.k8s.io/v1beta1",
     kind: "Kustomization",
-    resources: rendered.filter((one) => !isUnfilled(one) && !later.includes(one.file)).map(({ file }) => file),
+    resources: rendered
+      .filter((manifest) => !hasOmittedValues(manifest) && !later.includes(manifest.file))
+      .map(({ file }) => file),
   };
-  return header + manifestText(list);
+  return header + formatManifestYaml(list);
 }

@@ -1,33 +1,34 @@
 /**
- * Jobs of a rendering. An `up` makes each when its turn has come; `kubectl apply` makes all at once, and again with what has changed
- * since. So they try until the others have done their work, and are named by all that is in them.
+ * Adapts rendered Jobs for `kubectl apply`. A deployment creates each Job after its dependencies, but kubectl creates
+ * all objects at once and later reapplies any changes. The Jobs therefore retry until their dependencies are ready, and
+ * their names include a hash of the pod template.
  */
 import { shortDigest } from "../../components/shared/digest.ts";
-import type { Manifest } from "./manifests.ts";
+import type { RenderedManifest } from "./manifests.ts";
 
-/** With the pauses of Kubernetes between them, half an hour. */
-const TRIES = 9;
-const SECONDS = 2_400;
+/** With Kubernetes' back-off delays, these retries last half an hour. */
+const BACKOFF_LIMIT = 9;
+const MIN_DEADLINE_SECONDS = 2_400;
 
 interface JobSpec {
   readonly activeDeadlineSeconds?: number;
   readonly template: unknown;
 }
 
-/** The manifest as it is, or that of a Job as `kubectl apply` needs it. */
-export function appliedAtOnce(manifest: Manifest): Manifest {
+/** Returns a Job's manifest in the form that `kubectl apply` needs. Other manifests are returned unchanged. */
+export function adaptJobForKubectl(manifest: RenderedManifest): RenderedManifest {
   if (manifest.kind !== "Job") return manifest;
   const { metadata, spec } = manifest.object as { metadata: { name: string }; spec: JobSpec };
-  // What a Job runs can't be changed: one with another template needs a name that was not there.
+  // A Job's template is immutable, so a changed template needs a new name.
   const name = metadata.name.replace(/-[0-9a-f]{8}$/, `-${shortDigest(spec.template)}`);
-  const deadline = Math.max(SECONDS, spec.activeDeadlineSeconds ?? 0);
+  const deadline = Math.max(MIN_DEADLINE_SECONDS, spec.activeDeadlineSeconds ?? 0);
   return {
     ...manifest,
     file: manifest.file.replace(metadata.name, name),
     object: {
       ...manifest.object,
       metadata: { ...metadata, name },
-      spec: { ...spec, backoffLimit: TRIES, activeDeadlineSeconds: deadline },
+      spec: { ...spec, backoffLimit: BACKOFF_LIMIT, activeDeadlineSeconds: deadline },
     },
   };
 }

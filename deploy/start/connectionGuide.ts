@@ -1,32 +1,34 @@
-/** What `npm start` says at its end: where Kafka is, how to talk to it, how to take it down. */
+/**
+ * Formats the closing message of `npm start`, which shows Kafka's addresses, how to connect and how to shut it down.
+ */
 
-import { externalClients } from "../../components/externalAccess/clientSettings.ts";
-import { SERVICES } from "../../components/shared/services.ts";
-import { isDynamic } from "../../kafka/quorum.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { hasVoters, isDedicated } from "../../stacks/lastUp/rules/rule.ts";
-import type { Platform } from "../cluster/roundTrip.ts";
-import { targetOf } from "./local.ts";
-import { localhostPorts } from "./localhost.ts";
+import { externalClientConfig } from "../../components/externalAccess/clientSettings.ts";
+import { SHARED_SERVICES } from "../../components/shared/services.ts";
+import { isDynamicQuorum } from "../../kafka/quorum.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { hasDedicatedControllers, hasKraftVoters } from "../../stacks/state/rules/rule.ts";
+import type { DeployedPlatform } from "../cluster/roundTrip.ts";
+import { formatKubeconfigFlags } from "./local.ts";
+import { localhostPortMappings } from "./localhost.ts";
 
-export function connectionGuide(
-  { namespace, brokers, bootstrap, brokerSet, ui, uiPath = "", settings }: Platform,
-  access: ClusterAccess,
+export function formatConnectionGuide(
+  { namespace, brokers, bootstrap, brokerSet, ui, uiPath = "", settings }: DeployedPlatform,
+  access: KubeconfigSource,
   { stack, topic = settings.topics.items[0]?.name ?? "events" }: { readonly stack: string; readonly topic?: string },
-  own: boolean,
+  isLocal: boolean,
 ): string {
-  const target = own ? "--local" : targetOf(access);
+  const target = isLocal ? "--local" : formatKubeconfigFlags(access);
   const { kubeconfig, context } = access;
   const kubectl = `${context === undefined ? "kubectl" : `kubectl --context ${context}`} -n ${namespace}`;
   const tool = `  npm run -s deploy -- tool ${stack} ${target}`;
-  const ports = localhostPorts(settings.externalAccess, settings.kafka.replicas);
+  const ports = localhostPortMappings(settings.externalAccess, settings.kafka.replicas);
   const lines = [
     "Kafka is up. In the cluster, clients connect to:",
     `  bootstrap  ${bootstrap}`,
     `  brokers    ${brokers}`,
     "",
     "From this terminal:",
-    own ? '  eval "$(npm run -s local -- env)"' : `  export KUBECONFIG=${kubeconfig}`,
+    isLocal ? '  eval "$(npm run -s local -- env)"' : `  export KUBECONFIG=${kubeconfig}`,
     `  ${kubectl} get pods`,
     `${tool} kafka-topics.sh --list`,
     `${tool} kafka-console-producer.sh --topic ${topic}`,
@@ -40,26 +42,26 @@ export function connectionGuide(
               `  ${kubectl} port-forward ${brokerSet}-${ordinal} ${port}:${listener}${ordinal < ports.length - 1 ? " &" : ""}`,
           ),
         ]
-      : fromOutside(settings)),
+      : externalClientLines(settings)),
     ...(ui
       ? [
           "",
-          `In a browser, at http://localhost:${SERVICES.ui.port}${uiPath}:`,
-          `  ${kubectl} port-forward service/${SERVICES.ui.app} ${SERVICES.ui.port}`,
+          `In a browser, at http://localhost:${SHARED_SERVICES.ui.port}${uiPath}:`,
+          `  ${kubectl} port-forward service/${SHARED_SERVICES.ui.app} ${SHARED_SERVICES.ui.port}`,
         ]
       : []),
     "",
     `Edit Pulumi.${stack}.yaml and see what would change, then apply it:`,
     `  npm run deploy -- preview ${stack} ${target}`,
     `  npm run deploy -- up ${stack} ${target}`,
-    ...fixedSize(settings),
-    ...(own ? ["", "Take it down, data included:", "  npm run local -- down"] : []),
+    ...fixedSizeWarning(settings),
+    ...(isLocal ? ["", "Take it down, data included:", "  npm run local -- down"] : []),
   ];
   return lines.join("\n");
 }
 
-function fromOutside({ externalAccess, kafka, security, names }: Platform["settings"]): string[] {
-  const external = externalClients(externalAccess, kafka.replicas);
+function externalClientLines({ externalAccess, kafka, security, names }: DeployedPlatform["settings"]): string[] {
+  const external = externalClientConfig(externalAccess, kafka.replicas);
   if (external === undefined) return [];
   const trust = external.trustsClusterCa
     ? "the CA certificate"
@@ -76,9 +78,9 @@ function fromOutside({ externalAccess, kafka, security, names }: Platform["setti
   ];
 }
 
-/** What cannot be changed by an edit: said before anybody has records in it. */
-function fixedSize(settings: Platform["settings"]): string[] {
-  if (!hasVoters(settings) || isDedicated(settings) || isDynamic(settings)) return [];
+/** Warns that the number of Kafka nodes cannot be changed later, so that the user knows this before storing records. */
+function fixedSizeWarning(settings: DeployedPlatform["settings"]): string[] {
+  if (!hasKraftVoters(settings) || hasDedicatedControllers(settings) || isDynamicQuorum(settings)) return [];
   const { replicas } = settings.kafka;
   return [
     "",

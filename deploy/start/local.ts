@@ -1,90 +1,112 @@
-/** Where `npm start` works: a cluster, the engine that was found or built, and a state beside them. */
+/**
+ * Prepares what `npm start` works with: a cluster, a Pulumi engine that was found or built, and a local state backend.
+ */
 import { createHash, randomBytes } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Settings } from "../../components/settings.ts";
-import { imagesOf } from "../../components/shared/objects.ts";
-import type { Tree } from "../../components/shared/settings/path.ts";
-import { encrypts } from "../../kafka/security/modes.ts";
-import { cacheFolder, stateHome } from "../../local/cache.ts";
+import { listContainerImages } from "../../components/shared/objects.ts";
+import type { JsonObject } from "../../components/shared/settings/path.ts";
+import { usesTls } from "../../kafka/security/modes.ts";
+import { cacheFolder, localStateFolder } from "../../local/cache.ts";
 import {
-  type Engine,
-  ensureEngine,
-  ensureOwnCluster,
-  type Needs,
-  type OwnCluster,
-  ownCluster,
+  type ClusterRequirements,
+  ensureLocalCluster,
+  ensurePulumiEngine,
+  findLocalCluster,
+  type LocalCluster,
+  type PulumiEngine,
 } from "../../local/index.ts";
-import type { ClusterAccess } from "../../stacks/apiServer/kubeconfig.ts";
-import { objectsOf } from "../../stacks/contents.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { componentSpecsForSettings } from "../../stacks/contents.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { decodeYaml, parseYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { stackFileInput } from "../../stacks/settings/files/stackFile.ts";
+import { decodeYamlBytes, parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { readStackFileSettings } from "../../stacks/settings/files/stackFile.ts";
 import { SettingsError } from "../../stacks/settings/load.ts";
-import { type EngineOptions, settingsFile } from "../engine/engine.ts";
-import { stackSettings } from "../stackSettings.ts";
-import { largeParts, leftOutHere, leftOutText, withoutParts } from "./leftOut.ts";
-import { withLocalhost } from "./localhost.ts";
-
-/** Where a stack file names its cluster; the engine takes a key without namespace for the project's. */
-const CLUSTER_KEYS = ["kafka-platform:kubernetes", "kubernetes"];
-
-const namesCluster = (stackFile: string): boolean =>
-  CLUSTER_KEYS.some((key) => parseYaml(stackFile).hasIn(["config", key]));
+import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
+import { loadStackSettings } from "../stackSettings.ts";
+import { addLocalhostListener } from "./localhost.ts";
+import {
+  describeOmittedComponents,
+  disableComponentsInYaml,
+  enabledLargeComponents,
+  selectOmittedComponents,
+} from "./omittedComponents.ts";
 
 /**
- * The text of a stack file's working copy: the salt that the engine wrote into the copy before stays, and the cluster is the one
- * that the command names, whichever the stack file says.
- * @param ownPassphrase whether the passphrase was made here: a salt of the stack file belongs to another one
+ * The keys under which a stack file can specify its cluster. The engine treats an unprefixed key as belonging to the
+ * project.
  */
-export function workingCopy(stackFile: string, previous: string, context?: string, ownPassphrase = false): string {
-  const copy = parseYaml(stackFile);
-  const former: unknown = parseYaml(previous).get("encryptionsalt");
-  const salt = ownPassphrase && former === copy.get("encryptionsalt") ? undefined : former;
-  if (ownPassphrase) copy.delete("encryptionsalt");
+const CLUSTER_KEYS = ["kafka-platform:kubernetes", "kubernetes"];
+
+const specifiesCluster = (stackFile: string): boolean =>
+  CLUSTER_KEYS.some((key) => parsePulumiYaml(stackFile).hasIn(["config", key]));
+
+/**
+ * Returns the text of a stack file's working copy. It keeps the salt that the engine wrote into the previous copy, and
+ * replaces the stack file's cluster with the cluster that the command selected.
+ * @param hasLocalPassphrase whether the passphrase was generated here, in which case the stack file's salt belongs to a
+ * different passphrase
+ */
+export function buildStackWorkingCopy(
+  stackFile: string,
+  previous: string,
+  context?: string,
+  hasLocalPassphrase = false,
+): string {
+  const copy = parsePulumiYaml(stackFile);
+  const previousSalt: unknown = parsePulumiYaml(previous).get("encryptionsalt");
+  const salt = hasLocalPassphrase && previousSalt === copy.get("encryptionsalt") ? undefined : previousSalt;
+  if (hasLocalPassphrase) copy.delete("encryptionsalt");
   if (typeof salt === "string" && !copy.has("encryptionsalt")) copy.set("encryptionsalt", salt);
   for (const key of CLUSTER_KEYS) if (copy.hasIn(["config", key])) copy.deleteIn(["config", key]);
   if (context !== undefined) copy.setIn(["config", "kafka-platform:kubernetes", "context"], context);
   return copy.toString();
 }
 
-/** Folder of the state that belongs to a cluster: of a machine's own it goes down with it, of others it is no cache. */
-export function stateFolder({ kubeconfig, context }: ClusterAccess, own: boolean): string {
-  if (own) return join(dirname(kubeconfig), "pulumi");
+/**
+ * Returns the folder for a cluster's Pulumi state. The local cluster's state is deleted with the cluster. Other
+ * clusters' state is kept outside the cache.
+ */
+export function resolveStateFolder({ kubeconfig, context }: KubeconfigSource, isLocal: boolean): string {
+  if (isLocal) return join(dirname(kubeconfig), "pulumi");
   const key = createHash("sha256")
     .update(`${kubeconfig} ${context ?? ""}`)
     .digest("hex")
     .slice(0, 8);
-  const [folder, former] = [join(stateHome(), key), join(cacheFolder(), "state", key)];
-  // Where it lay before, from where somebody who clears caches would take it.
-  if (!existsSync(folder) && existsSync(former)) cpSync(former, folder, { recursive: true });
+  const [folder, legacyFolder] = [join(localStateFolder(), key), join(cacheFolder(), "state", key)];
+  // Copies the state from its old location in the cache folder, where clearing caches would delete it.
+  if (!existsSync(folder) && existsSync(legacyFolder)) cpSync(legacyFolder, folder, { recursive: true });
   return folder;
 }
 
 /**
- * How the engine reaches a cluster and the state that belongs to it. The passphrase is made once; the stack file is worked
- * on as a copy, so that the engine's salt does not change the checkout.
- * @param own whether it is the cluster of this machine alone: its stacks are none of the backend that PULUMI_BACKEND_URL names
- * @param without parts to leave out
+ * Returns the engine options for a cluster and its state. The passphrase is generated once. The engine works on a copy
+ * of the stack file, so that its salt does not modify the checkout.
+ * @param isLocal whether this is the local cluster, whose stacks never use the backend in PULUMI_BACKEND_URL
+ * @param without the components to omit
  */
-export function engineOptions(
+export function prepareEngineOptions(
   stack: string,
-  engine: Engine,
-  access: ClusterAccess,
+  engine: PulumiEngine,
+  access: KubeconfigSource,
   folder: string,
-  own = true,
+  isLocal = true,
   without: readonly string[] = [],
 ): EngineOptions {
   const env = { ...engine.env, KUBECONFIG: access.kubeconfig };
   mkdirSync(join(folder, "backend"), { recursive: true, mode: 0o700 });
-  const configFile = join(folder, copyName(stack));
+  const configFile = join(folder, workingCopyName(stack));
   const previous = existsSync(configFile) ? readFileSync(configFile, "utf8") : "";
-  const source = decodeYaml(readFileSync(settingsFile(stack))).text;
-  const ownBackend = own || (process.env["PULUMI_BACKEND_URL"] ?? "") === "";
-  const copy = withoutParts(workingCopy(source, previous, access.context, ownBackend), without);
-  writeFileSync(configFile, own ? reachable(copy, stack, previous, folder) : copy);
-  if (!ownBackend) {
-    return access.context === undefined && !namesCluster(source) ? { env } : { env, configFile };
+  const source = decodeYamlBytes(readFileSync(requireStackFile(stack))).text;
+  const usesLocalBackend = isLocal || (process.env["PULUMI_BACKEND_URL"] ?? "") === "";
+  const copy = disableComponentsInYaml(
+    buildStackWorkingCopy(source, previous, access.context, usesLocalBackend),
+    without,
+  );
+  writeFileSync(configFile, isLocal ? addLocalhostAccess(copy, stack, previous, folder) : copy);
+  if (!usesLocalBackend) {
+    return access.context === undefined && !specifiesCluster(source) ? { env } : { env, configFile };
   }
   const secret = join(folder, "passphrase");
   if (!existsSync(secret)) writeFileSync(secret, randomBytes(24).toString("base64url"), { mode: 0o600 });
@@ -95,95 +117,125 @@ export function engineOptions(
   return { env: { ...env, ...backend }, configFile };
 }
 
-/** With a way for programs on this machine, which a stack on its own cluster gets. */
-function reachable(copy: string, stack: string, previous: string, folder: string): string {
+/** Adds the listener through which programs on this machine reach a stack on the local cluster. */
+function addLocalhostAccess(copy: string, stack: string, previous: string, folder: string): string {
   const others = readdirSync(folder)
-    .filter((file) => /^Pulumi\..*\.yaml$/.test(file) && file !== copyName(stack))
+    .filter((file) => /^Pulumi\..*\.yaml$/.test(file) && file !== workingCopyName(stack))
     .map((file) => readFileSync(join(folder, file), "utf8"));
-  const [text = copy] = partsOf(stack, (stackFile) => [withLocalhost(copy, stackFile, previous, others)]);
+  const [text = copy] = selectFromStackFile(stack, (stackFile) => [
+    addLocalhostListener(copy, stackFile, previous, others),
+  ]);
   return text;
 }
 
-const IN_CLOUDS = /^(s3|gs|azblob|postgres|awskms|azurekeyvault|gcpkms|hashivault):/;
+const CLOUD_URL = /^(s3|gs|azblob|postgres|awskms|azurekeyvault|gcpkms|hashivault):/;
 
-/** Whether the engine has to reach a cloud for the state of a stack, or for the key of its secrets. */
-export function usesClouds(stackFile: string, own: boolean, backend = process.env["PULUMI_BACKEND_URL"]): boolean {
-  const secrets: unknown = parseYaml(stackFile).get("secretsprovider");
-  return [own ? undefined : backend, secrets].some((address) => typeof address === "string" && IN_CLOUDS.test(address));
+/** Checks whether the engine needs a cloud service for the stack's state or for its secrets key. */
+export function needsCloudAccess(
+  stackFile: string,
+  isLocal: boolean,
+  backend = process.env["PULUMI_BACKEND_URL"],
+): boolean {
+  const secrets: unknown = parsePulumiYaml(stackFile).get("secretsprovider");
+  return [isLocal ? undefined : backend, secrets].some(
+    (address) => typeof address === "string" && CLOUD_URL.test(address),
+  );
 }
 
-/** The engine for a stack. */
-export function engineFor(stack: string, own: boolean, progress: (line: string) => void): Promise<Engine> {
-  const clouds = usesClouds(decodeYaml(readFileSync(settingsFile(stack))).text, own);
-  return ensureEngine({ progress, fetch: true, clouds });
+/** Finds, downloads or builds a Pulumi engine that supports the stack. */
+export function ensureEngineForStack(
+  stack: string,
+  isLocal: boolean,
+  progress: (line: string) => void,
+): Promise<PulumiEngine> {
+  const clouds = needsCloudAccess(decodeYamlBytes(readFileSync(requireStackFile(stack))).text, isLocal);
+  return ensurePulumiEngine({ progress, fetch: true, clouds });
 }
 
-/** Parts of a stack that the cluster of this machine leaves out. */
-export const missingHere = (stack: string, { origin }: Pick<OwnCluster, "origin">): string[] =>
-  partsOf(stack, (stackFile) => leftOutHere(stackFile, origin === "embedded"));
+/** Returns the stack's components that the local cluster omits. */
+export const componentsOmittedLocally = (stack: string, { origin }: Pick<LocalCluster, "origin">): string[] =>
+  selectFromStackFile(stack, (stackFile) => selectOmittedComponents(stackFile, origin === "embedded"));
 
-/** Parts that a stack gets after its first record: those that take long to start, where the machine's cluster has none of the stack yet. */
-export function laterParts(stack: string): string[] {
-  const { kubeconfig } = ownCluster() ?? {};
-  const begun = kubeconfig !== undefined && existsSync(join(stateFolder({ kubeconfig }, true), copyName(stack)));
-  const missing = missingHere(stack, { origin: "embedded" });
-  return begun ? [] : partsOf(stack, largeParts).filter((part) => !missing.includes(part));
+/**
+ * Returns the slow-starting components to deploy after the first records are written. This applies only if the local
+ * cluster does not have the stack yet.
+ */
+export function componentsToDeployLater(stack: string): string[] {
+  const { kubeconfig } = findLocalCluster() ?? {};
+  const hasStarted =
+    kubeconfig !== undefined && existsSync(join(resolveStateFolder({ kubeconfig }, true), workingCopyName(stack)));
+  const missing = componentsOmittedLocally(stack, { origin: "embedded" });
+  return hasStarted
+    ? []
+    : selectFromStackFile(stack, enabledLargeComponents).filter((component) => !missing.includes(component));
 }
 
-/** A stack's settings while some parts are still to come; undefined where the program refuses the file, in its own words. */
-export function settingsOf(stack: string, later: readonly string[] = []): Settings | undefined {
+/**
+ * Loads a stack's settings with omitted and deferred components disabled. Returns undefined for invalid settings, which
+ * the program reports later.
+ */
+export function tryLoadLocalSettings(stack: string, later: readonly string[] = []): Settings | undefined {
   try {
-    const without = [...later, ...missingHere(stack, { origin: "embedded" })];
-    const set = without.map((part) => [`${part}.enabled`, false] as const);
-    return stackSettings(stack, { file: settingsFile(stack), set }).settings;
+    const without = [...later, ...componentsOmittedLocally(stack, { origin: "embedded" })];
+    const set = without.map((component) => [`${component}.enabled`, false] as const);
+    return loadStackSettings(stack, { file: requireStackFile(stack), set }).settings;
   } catch (error) {
     if (error instanceof SettingsError) return undefined;
     throw error;
   }
 }
 
-/** What a stack needs of the embedded cluster: everything where its settings are not known. */
-export const needsOf = (settings: Settings | undefined): Needs | undefined =>
+/**
+ * Returns what a stack needs from the embedded cluster. Returns undefined, which means everything, if the settings are
+ * unknown.
+ */
+export const localClusterRequirements = (settings: Settings | undefined): ClusterRequirements | undefined =>
   settings && {
-    images: imagesOf(objectsOf(settings)),
-    certManager: encrypts(settings),
+    images: listContainerImages(componentSpecsForSettings(settings)),
+    certManager: usesTls(settings),
   };
 
-const copyName = (stack: string): string => `Pulumi.${stack.replaceAll("/", ".")}.yaml`;
+const workingCopyName = (stack: string): string => `Pulumi.${stack.replaceAll("/", ".")}.yaml`;
 
-function partsOf(stack: string, which: (stackFile: Tree) => string[]): string[] {
+function selectFromStackFile(stack: string, select: (stackFile: JsonObject) => string[]): string[] {
   try {
-    return which(stackFileInput(PROJECT_ROOT, basename(stack), settingsFile(stack)));
+    return select(readStackFileSettings(PROJECT_ROOT, basename(stack), requireStackFile(stack)));
   } catch (error) {
-    // The program refuses the file, in its own words.
+    // The program reports an invalid stack file itself.
     if (error instanceof SettingsError) return [];
     throw error;
   }
 }
 
-/** The target of `npm run deploy -- … --local`: what `npm start` works on, brought up where it is not. */
-export async function localTarget(stack: string, say: (line: string) => void): Promise<EngineOptions> {
-  const cluster = await ensureOwnCluster(say, needsOf(settingsOf(stack)));
-  const engine = await engineFor(stack, true, say);
-  const missing = missingHere(stack, cluster);
-  const text = leftOutText(stack, missing);
+/** Returns the engine options for `npm run deploy -- … --local`, and starts the local cluster if it is not running. */
+export async function prepareLocalTarget(stack: string, say: (line: string) => void): Promise<EngineOptions> {
+  const cluster = await ensureLocalCluster(say, localClusterRequirements(tryLoadLocalSettings(stack)));
+  const engine = await ensureEngineForStack(stack, true, say);
+  const missing = componentsOmittedLocally(stack, cluster);
+  const text = describeOmittedComponents(stack, missing);
   if (text !== undefined) say(text);
   const { kubeconfig } = cluster;
-  const folder = stateFolder({ kubeconfig }, true);
-  return { ...engineOptions(stack, engine, { kubeconfig }, folder, true, missing), target: "--local" };
+  const folder = resolveStateFolder({ kubeconfig }, true);
+  return { ...prepareEngineOptions(stack, engine, { kubeconfig }, folder, true, missing), target: "--local" };
 }
 
-/** The target of `npm run deploy -- … --kubeconfig`: what `npm start -- --kubeconfig` works on. */
-export async function clusterTarget(
+/**
+ * Returns the engine options for `npm run deploy -- … --kubeconfig`, which uses the same state as `npm start --
+ * --kubeconfig`.
+ */
+export async function prepareKubeconfigTarget(
   stack: string,
-  access: ClusterAccess,
+  access: KubeconfigSource,
   say: (line: string) => void,
 ): Promise<EngineOptions> {
-  const engine = await engineFor(stack, false, say);
-  return { ...engineOptions(stack, engine, access, stateFolder(access, false), false), target: targetOf(access) };
+  const engine = await ensureEngineForStack(stack, false, say);
+  return {
+    ...prepareEngineOptions(stack, engine, access, resolveStateFolder(access, false), false),
+    target: formatKubeconfigFlags(access),
+  };
 }
 
-/** The options by which `npm run deploy` finds a cluster again. */
-export function targetOf({ kubeconfig, context }: ClusterAccess): string {
+/** Returns the flags that select the same cluster in `npm run deploy`. */
+export function formatKubeconfigFlags({ kubeconfig, context }: KubeconfigSource): string {
   return [`--kubeconfig ${kubeconfig}`, ...(context ? [`--context ${context}`] : [])].join(" ");
 }

@@ -1,65 +1,87 @@
 /**
- * A listener for programs on the machine that a cluster of its own runs on. Kafka's clients go where brokers send them, which inside the
- * cluster is a name that only pods resolve: here it is localhost, from where `kubectl port-forward` leads to the broker.
+ * Adds a listener for programs on the machine that runs the local cluster. Kafka clients connect to the addresses that
+ * brokers advertise, which normally only pods can resolve. This listener advertises localhost, and `kubectl
+ * port-forward` connects that to the broker.
  */
 import { isSeq } from "yaml";
-import { type ExternalAccess, externalPort } from "../../components/externalAccess/listener.ts";
-import { isTree, type Tree, valueAt } from "../../components/shared/settings/path.ts";
-import { parseYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { layersOf } from "../../stacks/settings/layers.ts";
-import { mergeLayers } from "../../stacks/settings/merge.ts";
+import { type ExternalAccessSettings, externalBrokerPort } from "../../components/externalAccess/listener.ts";
+import { getAtPath, isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
+import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { buildSettingsLayers } from "../../stacks/settings/layers.ts";
+import { mergeSettingsLayers } from "../../stacks/settings/merge.ts";
 
 const HOST = "localhost";
-const ACCESS = "kafka-platform:externalAccess";
-const OPEN = { rule: "external-access-open", reason: "node ports of this cluster are open to this machine alone" };
-/** Kubernetes gives the first 86 node ports to nobody who does not ask for them. */
+const EXTERNAL_ACCESS_KEY = "kafka-platform:externalAccess";
+const OPEN_ACCESS_OVERRIDE = {
+  rule: "external-access-open",
+  reason: "node ports of this cluster are open to this machine alone",
+};
+/** Kubernetes never assigns the first 86 node ports automatically. */
 const FIRST_PORT = 30_000;
-/** More than the brokers of a stack on one machine. */
-const PORTS = 10;
+/** This is more than the number of brokers that a stack runs on one machine. */
+const PORTS_PER_STACK = 10;
 
-/** The settings of that listener. @param first port of broker 0 */
-export const localhost = (first: number) =>
+/**
+ * Returns the `externalAccess` settings of the localhost listener.
+ * @param first the port of broker 0
+ */
+export const localhostListenerSettings = (first: number) =>
   ({ enabled: true, type: "nodePort", hostTemplate: HOST, nodePorts: { first } }) as const;
 
 /**
- * The text of a working copy with that listener: in a stack that is new, or had it before. One that runs without it would restart.
- * @param stackFile what the stack file says; where that has access from outside of its own, nothing is added
- * @param previous the working copy of before; empty for a new stack
- * @param others working copies of the other stacks on the same cluster, where each port is one stack's
+ * Adds the localhost listener to a working copy if the stack is new or already had it. Adding it to a running stack
+ * would restart the brokers.
+ * @param stackFile the stack file's settings. If they configure external access, nothing is added.
+ * @param previous the previous working copy, which is empty for a new stack
+ * @param others the working copies of the other stacks on the cluster, whose ports must not be reused
  */
-export function withLocalhost(text: string, stackFile: Tree, previous: string, others: readonly string[]): string {
-  const settings = mergeLayers(layersOf(stackFile));
-  const stated = stackFile["externalAccess"];
-  const hasOwn = isTree(stated) && Object.keys(stated).length > 0;
-  const first = previous === "" ? freePort(others.map(portOf)) : portOf(previous);
-  if (hasOwn || valueAt(settings, ["externalAccess", "enabled"]) === true || first === undefined) return text;
-  const copy = parseYaml(text);
+export function addLocalhostListener(
+  text: string,
+  stackFile: JsonObject,
+  previous: string,
+  others: readonly string[],
+): string {
+  const settings = mergeSettingsLayers(buildSettingsLayers(stackFile));
+  const externalAccess = stackFile["externalAccess"];
+  const hasExternalAccess = isJsonObject(externalAccess) && Object.keys(externalAccess).length > 0;
+  const first = previous === "" ? findFreePort(others.map(readFirstPort)) : readFirstPort(previous);
+  if (hasExternalAccess || getAtPath(settings, ["externalAccess", "enabled"]) === true || first === undefined)
+    return text;
+  const copy = parsePulumiYaml(text);
   if (copy.hasIn(["config", "externalAccess"])) copy.deleteIn(["config", "externalAccess"]);
-  copy.setIn(["config", ACCESS], copy.createNode(localhost(first)));
+  copy.setIn(["config", EXTERNAL_ACCESS_KEY], copy.createNode(localhostListenerSettings(first)));
   const allowed = ["allowUnsafe", "kafka-platform:allowUnsafe"].find((key) => isSeq(copy.getIn(["config", key])));
   if (allowed === undefined) {
-    // A list of the stack file stands in place of the preset's.
-    const ofPreset = valueAt(settings, ["allowUnsafe"]) as readonly unknown[];
-    copy.setIn(["config", "kafka-platform:allowUnsafe"], copy.createNode([...ofPreset, OPEN]));
-  } else copy.addIn(["config", allowed], copy.createNode(OPEN));
+    // A list in the stack file replaces the preset's list, so the preset's entries are copied.
+    const presetOverrides = getAtPath(settings, ["allowUnsafe"]) as readonly unknown[];
+    copy.setIn(["config", "kafka-platform:allowUnsafe"], copy.createNode([...presetOverrides, OPEN_ACCESS_OVERRIDE]));
+  } else copy.addIn(["config", allowed], copy.createNode(OPEN_ACCESS_OVERRIDE));
   return copy.toString();
 }
 
-/** First port of the listener that a working copy has. */
-function portOf(workingCopy: string): number | undefined {
-  const config = (parseYaml(workingCopy).toJS() as { readonly config?: Tree } | null)?.config ?? {};
-  const port = valueAt(config, [ACCESS, "nodePorts", "first"]);
-  return valueAt(config, [ACCESS, "hostTemplate"]) === HOST && typeof port === "number" ? port : undefined;
+/** Returns the first port of a working copy's localhost listener, or undefined if it has no such listener. */
+function readFirstPort(workingCopy: string): number | undefined {
+  const config = (parsePulumiYaml(workingCopy).toJS() as { readonly config?: JsonObject } | null)?.config ?? {};
+  const port = getAtPath(config, [EXTERNAL_ACCESS_KEY, "nodePorts", "first"]);
+  return getAtPath(config, [EXTERNAL_ACCESS_KEY, "hostTemplate"]) === HOST && typeof port === "number"
+    ? port
+    : undefined;
 }
 
-function freePort(taken: readonly (number | undefined)[]): number {
+function findFreePort(taken: readonly (number | undefined)[]): number {
   let port = FIRST_PORT;
-  while (taken.includes(port)) port += PORTS;
+  while (taken.includes(port)) port += PORTS_PER_STACK;
   return port;
 }
 
-/** Ports of this machine that brokers advertise, each with that of the broker's listener, by ordinal; none without the listener. */
-export function localhostPorts(access: ExternalAccess, brokers: number): readonly (readonly [number, number])[] {
+/**
+ * Returns each broker's advertised localhost port and its listener port, by ordinal. The list is empty without the
+ * localhost listener.
+ */
+export function localhostPortMappings(
+  access: ExternalAccessSettings,
+  brokers: number,
+): readonly (readonly [number, number])[] {
   if (!access.enabled || access.hostTemplate !== HOST) return [];
-  return Array.from({ length: brokers }, (_, ordinal) => [externalPort(access, ordinal), access.port] as const);
+  return Array.from({ length: brokers }, (_, ordinal) => [externalBrokerPort(access, ordinal), access.port] as const);
 }

@@ -1,21 +1,27 @@
-/** `npm start` has no `--refresh`, and a refresh of every start would take longer than the rest of it. */
+/**
+ * Refreshes only when necessary, because `npm start` has no `--refresh` flag and always refreshing would take longer
+ * than the rest of the start.
+ */
 import { DeployError } from "../engine/errors.ts";
 
-/** The API server's words, such as `jobs.batch "x" not found`. The kubelet names a kind in the singular, and no refresh makes a namespace. */
+/**
+ * Matches API server errors such as `jobs.batch "x" not found`. It excludes the kubelet's errors, which use the
+ * singular, and namespaces, which a refresh does not create.
+ */
 const DELETED_OBJECT = /\b(?!namespaces )[a-z]+s(?:\.[\w.-]+)? "[^"]+" not found/;
 
 /**
- * Runs an `up`, and once more with a refresh where the state has an object that the cluster lacks: an `up` that was stopped may have
- * deleted a Job that it was about to replace.
+ * Runs a deployment, and retries it with a refresh if the state contains an object that the cluster lacks. This happens
+ * when an interrupted deployment has deleted a Job that it was about to replace.
  */
-export async function refreshingIfNeeded<T>(
+export async function retryWithRefresh<T>(
   up: (refresh: boolean) => Promise<T>,
   say: (line: string) => void,
 ): Promise<T> {
   try {
     return await up(false);
   } catch (error) {
-    // The preview may fail of it, or the `up`.
+    // The error can come from either the preview or the deployment.
     if (!(error instanceof DeployError && DELETED_OBJECT.test(error.message))) throw error;
     say("the state has an object that the cluster lacks: once more, with a refresh");
     return up(true);

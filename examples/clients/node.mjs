@@ -1,5 +1,6 @@
-// Writes a record and reads it back, as the user whose Secret is mounted at a folder, by the pod's token where one is beside it:
-//   node node.mjs <folder> <topic> <group>
+// Writes a record and reads it back, as the user whose Secret is mounted in a folder. If the folder also contains the
+// pod's token, the client authenticates with the token.
+// Usage: node node.mjs <folder> <topic> <group>
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import {
@@ -12,22 +13,22 @@ import {
 } from "@platformatic/kafka";
 
 const [folder, topic, groupId] = process.argv.slice(2);
-const file = (name) => readFileSync(join(folder, name), "utf8");
+const readSecretKey = (name) => readFileSync(join(folder, name), "utf8");
 
-// The client retries for a long time where it reaches the first address but not the one that the broker advertises.
+// The client retries for a long time if it can reach the bootstrap address but not a broker's advertised address.
 setTimeout(() => {
   throw new Error("not written and read back within 60 s: are all advertised addresses reachable?");
 }, 60_000).unref();
 
 const connection = {
   clientId: "node-example",
-  bootstrapBrokers: file("bootstrap.servers").split(","),
+  bootstrapBrokers: readSecretKey("bootstrap.servers").split(","),
   sasl: existsSync(join(folder, "token"))
-    ? // Read anew for each login, as Kubernetes replaces it.
-      { mechanism: "OAUTHBEARER", token: () => file("token") }
-    : { mechanism: "SCRAM-SHA-512", username: file("username"), password: file("password") },
-  // tlsServerName has the broker's name checked against its certificate.
-  ...(existsSync(join(folder, "ca.crt")) ? { tls: { ca: file("ca.crt") }, tlsServerName: true } : {}),
+    ? // The token is read for each authentication, because Kubernetes rotates it.
+      { mechanism: "OAUTHBEARER", token: () => readSecretKey("token") }
+    : { mechanism: "SCRAM-SHA-512", username: readSecretKey("username"), password: readSecretKey("password") },
+  // tlsServerName makes the client verify the broker's host name against its certificate.
+  ...(existsSync(join(folder, "ca.crt")) ? { tls: { ca: readSecretKey("ca.crt") }, tlsServerName: true } : {}),
 };
 
 const producer = new Producer({

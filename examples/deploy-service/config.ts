@@ -1,37 +1,41 @@
-/** The service's own settings, from environment variables. */
+/** Reads the service's configuration from environment variables. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 
-export interface Config {
-  /** Origin at which people reach the service. */
+export interface DeployServiceConfig {
+  /** The public origin of the service. */
   readonly url: string;
   readonly host: string;
   readonly port: number;
   readonly proxySecret: string;
-  /** Absent where no pipeline may propose. */
+  /** Undefined if pipelines are not allowed to propose changes. */
   readonly ciToken: string | undefined;
   readonly approvers: string;
   readonly approvalHours: number;
   readonly repository: string;
   readonly branch: string;
-  /** Folder with `<stack>.env` for each stack. */
+  /** The folder that contains a `<stack>.env` file for each stack. */
   readonly stacks: string;
   readonly data: string;
 }
 
-/** A repository's address may hold a token. */
-export const SECRET_VARIABLES = ["PROXY_SECRET", "CI_TOKEN", "REPOSITORY"];
+/** REPOSITORY counts as a secret, because its URL may contain a token. */
+export const SECRET_ENV_VARIABLES = ["PROXY_SECRET", "CI_TOKEN", "REPOSITORY"];
 
-/** @throws Error that names the variable */
-export function readConfig(env: NodeJS.ProcessEnv): Config {
+/**
+ * Reads and validates the configuration.
+ * @throws Error with the name of the invalid variable
+ */
+export function readServiceConfig(env: NodeJS.ProcessEnv): DeployServiceConfig {
   function read(name: string, expected: string, isValid: (text: string) => boolean, fallback = ""): string {
     const text = env[name] || fallback;
     if (text !== "" && isValid(text)) return text;
-    const found = text === "" ? "nothing" : SECRET_VARIABLES.includes(name) ? "another value" : JSON.stringify(text);
+    const found =
+      text === "" ? "nothing" : SECRET_ENV_VARIABLES.includes(name) ? "another value" : JSON.stringify(text);
     throw new Error(`${name}: found ${found}, expected ${expected}. README.md lists the variables.`);
   }
   const matches = (pattern: RegExp) => (text: string) => pattern.test(text);
-  const upTo = (most: number) => (text: string) => Number(text) > 0 && Number(text) <= most;
+  const upTo = (max: number) => (text: string) => Number(text) > 0 && Number(text) <= max;
   const secret = (name: string) =>
     read(name, "32 or more letters and digits, as of `openssl rand -hex 32`", matches(/^[\w-]{32,}$/));
   const url = read("PUBLIC_URL", "an origin such as https://deploys.example.com", matches(/^https?:\/\/[\w.:-]+\/?$/));

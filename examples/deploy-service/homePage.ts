@@ -1,17 +1,24 @@
-/** The stacks, their changes with the open ones first, and the form for a new one. */
-import type { Person } from "./callers.ts";
-import { ago, badge, type Html, html, layout } from "./html.ts";
-import { changedAt, isOpen, lastApplied, type Proposal } from "./proposal.ts";
+/** Renders the home page, which shows the stacks, their open and past changes, and the form for a new change. */
+import type { AuthenticatedUser } from "./callers.ts";
+import { html, renderPageLayout, renderStateBadge, renderTimeAgo, type SafeHtml } from "./html.ts";
+import { type DeployProposal, findLastAppliedProposal, isProposalOpen, lastChangedAt } from "./proposal.ts";
 
-const HISTORY = 100;
+const MAX_HISTORY_ROWS = 100;
 
-export function homePage(all: readonly Proposal[], stacks: readonly string[], person: Person): Html {
-  const [open, past] = [all.filter(isOpen), all.filter((one) => !isOpen(one)).slice(0, HISTORY)];
+export function renderHomePage(
+  all: readonly DeployProposal[],
+  stacks: readonly string[],
+  person: AuthenticatedUser,
+): SafeHtml {
+  const [open, past] = [
+    all.filter(isProposalOpen),
+    all.filter((proposal) => !isProposalOpen(proposal)).slice(0, MAX_HISTORY_ROWS),
+  ];
   const content = html`<h1>Changes</h1>
 <div id="changes" data-live>
   <div class="stacks">${stacks.map((stack) => stackCard(stack, all))}</div>
-  <h2>Open</h2>${list(open, "Nothing is waiting.")}
-  <h2>History</h2>${list(past, "Nothing has been applied yet.")}
+  <h2>Open</h2>${proposalList(open, "Nothing is waiting.")}
+  <h2>History</h2>${proposalList(past, "Nothing has been applied yet.")}
 </div>
 <h2>Propose a change</h2>
 <form class="card propose" method="post" action="/proposals">
@@ -23,20 +30,20 @@ export function homePage(all: readonly Proposal[], stacks: readonly string[], pe
   <label class="wide">Stack file<textarea name="text" rows="5" spellcheck="false" placeholder="config: …"></textarea></label>
   <p><button class="primary">Preview</button></p>
 </form>`;
-  return layout("Kafka deployments", person, content);
+  return renderPageLayout("Kafka deployments", person, content);
 }
 
-function stackCard(stack: string, all: readonly Proposal[]): Html {
-  const own = all.filter((one) => one.stack === stack);
-  const last = lastApplied(own);
-  const running = own.find(({ state }) => state === "applying");
-  return html`<div class="card"><h3>${stack} ${running && badge(running)}</h3>
-<p class="soft">${last ? html`<a href="/proposals/${last.id}">#${last.id}</a> applied ${ago(changedAt(last))}` : "Nothing applied from here"}</p></div>`;
+function stackCard(stack: string, all: readonly DeployProposal[]): SafeHtml {
+  const stackProposals = all.filter((proposal) => proposal.stack === stack);
+  const last = findLastAppliedProposal(stackProposals);
+  const running = stackProposals.find(({ state }) => state === "applying");
+  return html`<div class="card"><h3>${stack} ${running && renderStateBadge(running)}</h3>
+<p class="soft">${last ? html`<a href="/proposals/${last.id}">#${last.id}</a> applied ${renderTimeAgo(lastChangedAt(last))}` : "Nothing applied from here"}</p></div>`;
 }
 
-function list(proposals: readonly Proposal[], empty: string): Html {
-  const row = (one: Proposal) => html`<a href="/proposals/${one.id}"><span><b>${one.title}</b>
-<small>#${one.id} · ${one.stack} · ${one.by} · ${ago(changedAt(one))}</small></span>${badge(one)}</a>`;
+function proposalList(proposals: readonly DeployProposal[], empty: string): SafeHtml {
+  const row = (proposal: DeployProposal) => html`<a href="/proposals/${proposal.id}"><span><b>${proposal.title}</b>
+<small>#${proposal.id} · ${proposal.stack} · ${proposal.by} · ${renderTimeAgo(lastChangedAt(proposal))}</small></span>${renderStateBadge(proposal)}</a>`;
   return proposals.length > 0
     ? html`<div class="card rows">${proposals.map(row)}</div>`
     : html`<p class="soft">${empty}</p>`;

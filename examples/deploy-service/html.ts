@@ -1,8 +1,8 @@
-/** What all pages are made of. `html` escapes every value that is not itself made by `html`. */
-import type { Person } from "./callers.ts";
-import type { Proposal, State } from "./proposal.ts";
+/** The HTML helpers that all pages use. The `html` tag escapes every value that was not itself created by `html`. */
+import type { AuthenticatedUser } from "./callers.ts";
+import type { DeployProposal, ProposalState } from "./proposal.ts";
 
-export class Html {
+export class SafeHtml {
   readonly text: string;
 
   constructor(text: string) {
@@ -10,20 +10,24 @@ export class Html {
   }
 }
 
-/** `false` and `undefined` stand for nothing, so that `condition && html` leaves a part out. */
-type Value = Html | string | number | false | undefined | readonly Value[];
+/** `false` and `undefined` render as nothing, so that `condition && html` can omit a fragment. */
+type TemplateValue = SafeHtml | string | number | false | undefined | readonly TemplateValue[];
 
-function escaped(value: Value): string {
-  if (value instanceof Html) return value.text;
+function escapeValue(value: TemplateValue): string {
+  if (value instanceof SafeHtml) return value.text;
   if (value === false || value === undefined) return "";
-  if (typeof value === "object") return value.map(escaped).join("");
+  if (typeof value === "object") return value.map(escapeValue).join("");
   return String(value).replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
-export const html = (parts: TemplateStringsArray, ...values: readonly Value[]): Html =>
-  new Html(parts.map((part, index) => part + escaped(values[index])).join(""));
+export const html = (parts: TemplateStringsArray, ...values: readonly TemplateValue[]): SafeHtml =>
+  new SafeHtml(parts.map((part, index) => part + escapeValue(values[index])).join(""));
 
-export const layout = (title: string, person: Person | undefined, content: Html): Html => html`<!doctype html>
+export const renderPageLayout = (
+  title: string,
+  person: AuthenticatedUser | undefined,
+  content: SafeHtml,
+): SafeHtml => html`<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -36,10 +40,14 @@ export const layout = (title: string, person: Person | undefined, content: Html)
 <main>${content}</main>
 </html>`;
 
-export const errorPage = (message: string): Html =>
-  layout("Not done", undefined, html`<h1>Not done</h1><p class="card">${message}</p><a href="/">All changes</a>`);
+export const renderErrorPage = (message: string): SafeHtml =>
+  renderPageLayout(
+    "Not done",
+    undefined,
+    html`<h1>Not done</h1><p class="card">${message}</p><a href="/">All changes</a>`,
+  );
 
-const LABELS: Readonly<Record<State, string>> = {
+const STATE_LABELS: Readonly<Record<ProposalState, string>> = {
   planning: "Previewing",
   refused: "Refused by rules",
   unchanged: "No changes",
@@ -50,17 +58,18 @@ const LABELS: Readonly<Record<State, string>> = {
   failed: "Not finished",
   closed: "Closed",
 };
-export const badge = ({ state }: Proposal): Html => html`<span class="badge ${state}">${LABELS[state]}</span>`;
+export const renderStateBadge = ({ state }: DeployProposal): SafeHtml =>
+  html`<span class="badge ${state}">${STATE_LABELS[state]}</span>`;
 
-export function duration(ms: number): string {
+export function formatRoundedDuration(ms: number): string {
   const [seconds, minutes, hours] = [Math.round(ms / 1_000), Math.round(ms / 60_000), Math.round(ms / 3_600_000)];
   if (seconds < 100) return `${seconds} s`;
   if (minutes < 100) return `${minutes} min`;
   return hours < 48 ? `${hours} h` : `${Math.round(hours / 24)} days`;
 }
 
-export function ago(at: number): Html {
+export function renderTimeAgo(at: number): SafeHtml {
   const [time, ms] = [new Date(at).toISOString(), Date.now() - at];
-  const text = ms < 100_000 ? "just now" : `${duration(ms)} ago`;
+  const text = ms < 100_000 ? "just now" : `${formatRoundedDuration(ms)} ago`;
   return html`<time datetime="${time}" title="${time}">${text}</time>`;
 }

@@ -1,7 +1,10 @@
-/** What the service knows of one change. It holds no secret: pages, the API and the history show all of it. */
+/**
+ * The data model of a proposed change. It contains no secrets, because the pages, the API and the history show all of
+ * it.
+ */
 import type { Progress, Review } from "kafka-platform/deploy";
 
-export const STATES = [
+export const PROPOSAL_STATES = [
   "planning",
   "refused",
   "unchanged",
@@ -12,62 +15,71 @@ export const STATES = [
   "failed",
   "closed",
 ] as const;
-export type State = (typeof STATES)[number];
+export type ProposalState = (typeof PROPOSAL_STATES)[number];
 
-/** What somebody asks for. Without a commit or a pull request, the settings are those of the reviewed branch. */
-export interface Change {
+/** A requested change. Without a commit or a pull request, it uses the settings of the reviewed branch. */
+export interface ChangeRequest {
   readonly stack: string;
   readonly title: string;
   readonly commit?: string | undefined;
   readonly pullRequest?: number | undefined;
-  /** A stack file in place of the branch's. It is kept apart from the proposal: it may hold what a rule refuses as a secret. */
+  /**
+   * A stack file that replaces the branch's file. It is stored separately from the proposal, because it may contain a
+   * secret that a rule will refuse.
+   */
   readonly text?: string | undefined;
-  /** Whether it is applied as soon as it is approved. */
+  /** Whether the change is applied as soon as it is approved. */
   readonly apply: boolean;
 }
 
-export interface Approval {
+export interface PlanApproval {
   readonly by: string;
   readonly until: number;
-  /** An approval is of this plan, whichever commit it comes from. */
+  /** Identifies the approved plan. The approval is valid for that plan, whichever commit produces it. */
   readonly fingerprint: string;
 }
 
-export interface Proposal extends Omit<Change, "text"> {
+export interface DeployProposal extends Omit<ChangeRequest, "text"> {
   readonly id: number;
   readonly by: string;
+  /** Whether the stack file was typed into the form instead of coming from the repository. */
   readonly isTyped: boolean;
-  state: State;
-  /** The commit that was previewed, and the e-mail addresses of who wrote it. */
+  state: ProposalState;
+  /** The commit that was previewed, and the e-mail addresses of its authors. */
   source?: { readonly commit: string; readonly authors: readonly string[] };
   review?: Review | undefined;
-  approval?: Approval | undefined;
+  approval?: PlanApproval | undefined;
   progress?: Progress | undefined;
   error?: string | undefined;
-  /** When the last attempt found the stack locked. */
+  /** The time at which the last attempt found the stack locked. */
   lockedAt?: number | undefined;
   readonly history: { readonly at: number; readonly who: string; readonly what: string }[];
 }
 
-export const isBusy = ({ state }: Proposal): boolean => state === "planning" || state === "applying";
-export const isOpen = (one: Proposal): boolean => isBusy(one) || ["waiting", "approved", "failed"].includes(one.state);
+export const isProposalBusy = ({ state }: DeployProposal): boolean => state === "planning" || state === "applying";
+export const isProposalOpen = (proposal: DeployProposal): boolean =>
+  isProposalBusy(proposal) || ["waiting", "approved", "failed"].includes(proposal.state);
 
-export const changedAt = ({ history }: Proposal): number => history.at(-1)?.at ?? 0;
+export const lastChangedAt = ({ history }: DeployProposal): number => history.at(-1)?.at ?? 0;
 
-/** The engine releases whichever lock is there. Later than this, it may be another one than the page shows, of a running update. */
-export const UNLOCK_MINUTES = 5;
-export const mayUnlock = ({ lockedAt = 0 }: Proposal): boolean => Date.now() - lockedAt < UNLOCK_MINUTES * 60_000;
+/**
+ * The engine releases whichever lock exists. After this time, the lock may belong to a running update instead of the
+ * holder that the page shows.
+ */
+export const UNLOCK_WINDOW_MINUTES = 5;
+export const canReleaseLock = ({ lockedAt = 0 }: DeployProposal): boolean =>
+  Date.now() - lockedAt < UNLOCK_WINDOW_MINUTES * 60_000;
 
-/** Of these, the one whose update ended last. */
-export const lastApplied = (proposals: readonly Proposal[]): Proposal | undefined =>
-  proposals.filter(({ state }) => state === "applied").sort((a, b) => changedAt(b) - changedAt(a))[0];
+/** Returns the proposal whose update finished most recently. */
+export const findLastAppliedProposal = (proposals: readonly DeployProposal[]): DeployProposal | undefined =>
+  proposals.filter(({ state }) => state === "applied").sort((a, b) => lastChangedAt(b) - lastChangedAt(a))[0];
 
-/** Neither who proposed a change nor who wrote it may approve it. */
-export const isOwn = ({ by, source }: Proposal, name: string): boolean =>
+/** Checks whether a person proposed the change or wrote its commits. Such a person must not approve it. */
+export const isProposalAuthor = ({ by, source }: DeployProposal, name: string): boolean =>
   [by, ...(source?.authors ?? [])].some((author) => author.toLowerCase() === name.toLowerCase());
 
-/** Why a request is not carried out, in words for whoever sent it. */
-export class Refusal extends Error {
+/** Rejects a request with an HTTP status and a message for the sender. */
+export class HttpRequestError extends Error {
   readonly status: number;
 
   constructor(status: number, message: string) {

@@ -1,39 +1,48 @@
-/** The project's git repository. Nothing is checked out: files are read as text, so that no link, hook or script of a commit gets here. */
+/**
+ * Reads the project's git repository. Files are copied as plain content and never checked out, so a commit cannot
+ * introduce links, hooks or scripts.
+ */
 import { execFile } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import type { Config } from "./config.ts";
-import type { Change } from "./proposal.ts";
+import type { DeployServiceConfig } from "./config.ts";
+import type { ChangeRequest } from "./proposal.ts";
 
-const MOST_FILES = 5_000;
-const MOST_BYTES = 32 * 2 ** 20;
-const SECONDS = 120;
-/** What a pull request would be after its merge, on GitHub. GitLab has `refs/merge-requests/<number>/merge`. */
+const MAX_FILES = 5_000;
+const MAX_BYTES = 32 * 2 ** 20;
+const GIT_TIMEOUT_SECONDS = 120;
+/** Returns GitHub's ref for a pull request's merge result. GitLab uses `refs/merge-requests/<number>/merge`. */
 const pullRequestRef = (number: number): string => `refs/pull/${number}/merge`;
 
-export class Repository {
-  readonly #config: Config;
+export class SettingsGitRepository {
+  readonly #config: DeployServiceConfig;
   readonly #folder: string;
-  /** Fetches follow each other, as all of them write FETCH_HEAD. */
+  /** Fetches run in sequence, because they all write FETCH_HEAD. */
   #fetches: Promise<unknown> = Promise.resolve();
 
-  constructor(config: Config) {
+  constructor(config: DeployServiceConfig) {
     this.#config = config;
     this.#folder = join(config.data, "repository.git");
   }
 
-  /** @returns the tip of the reviewed branch, and the commit of the change */
-  async fetch({ commit, pullRequest }: Change): Promise<{ readonly reviewed: string; readonly proposed: string }> {
-    // With a ref of its own, the next fetch gets only what is new.
+  /**
+   * Fetches a change.
+   * @returns the tip of the reviewed branch, and the commit of the change
+   */
+  async fetch({
+    commit,
+    pullRequest,
+  }: ChangeRequest): Promise<{ readonly reviewed: string; readonly proposed: string }> {
+    // The branch is stored under a local ref, so that the next fetch downloads only new commits.
     const reviewed = await this.#fetch(`+refs/heads/${this.#config.branch}:refs/heads/reviewed`);
     const ref = pullRequest === undefined ? commit : pullRequestRef(pullRequest);
     return { reviewed, proposed: ref === undefined ? reviewed : await this.#fetch(ref) };
   }
 
   /**
-   * Who wrote the commits that `commit` has and `base` has not. Who merged them is no author.
-   * @param paths only commits that change these; default all
+   * Returns the authors of the commits that are in `commit` but not in `base`. Merge commits are ignored.
+   * @param paths restricts the result to commits that change these paths. By default all commits count.
    */
   async authors(commit: string, base: string, paths: readonly string[] = []): Promise<string[]> {
     const range = [commit, `^${base}`, "--", ...paths];
@@ -43,18 +52,22 @@ export class Repository {
       .filter((line) => line !== "");
   }
 
-  /** Writes the commit's files that `isWanted` names below a folder. @returns their paths */
+  /**
+   * Writes the commit's files that `isWanted` selects into a folder.
+   * @returns the paths of the files
+   */
   async copy(commit: string, isWanted: (path: string) => boolean, folder: string): Promise<string[]> {
     const listing = String(await this.#git("ls-tree", "-r", "-l", "-z", commit)).split("\0");
     const files = listing.flatMap((entry) => {
       const [, mode = "", object = "", size, path] = /^(\d+) \w+ (\w+) +(\S+)\t(.+)$/s.exec(entry) ?? [];
       return path !== undefined && isWanted(path) ? [{ mode, object, size: Number(size), path }] : [];
     });
-    const odd = files.find(({ mode, path }) => !mode.startsWith("100") || /(?:^|\/)\.\.(?:\/|$)|\\/.test(path));
-    if (odd) throw new Error(`${odd.path}: found a link or a path that leaves the project, expected a plain file.`);
+    const unsafe = files.find(({ mode, path }) => !mode.startsWith("100") || /(?:^|\/)\.\.(?:\/|$)|\\/.test(path));
+    if (unsafe)
+      throw new Error(`${unsafe.path}: found a link or a path that leaves the project, expected a plain file.`);
     const bytes = files.reduce((sum, { size }) => sum + size, 0);
-    if (files.length > MOST_FILES || bytes > MOST_BYTES) {
-      const expected = `at most ${MOST_FILES} of ${MOST_BYTES} bytes`;
+    if (files.length > MAX_FILES || bytes > MAX_BYTES) {
+      const expected = `at most ${MAX_FILES} of ${MAX_BYTES} bytes`;
       throw new Error(`Found ${files.length} files with settings, of ${bytes} bytes; expected ${expected}.`);
     }
     for (const { object, path } of files) {
@@ -76,12 +89,13 @@ export class Repository {
 
   async #git(...args: readonly string[]): Promise<Buffer> {
     const env = { ...process.env, GIT_DIR: this.#folder, GIT_TERMINAL_PROMPT: "0" };
-    const options = { env, encoding: "buffer", maxBuffer: MOST_BYTES, timeout: SECONDS * 1_000 } as const;
+    const options = { env, encoding: "buffer", maxBuffer: MAX_BYTES, timeout: GIT_TIMEOUT_SECONDS * 1_000 } as const;
     const { stdout } = await promisify(execFile)("git", args, options).catch((error: unknown) => {
-      // The error's own message has the command line, and with it a token in the repository's address.
+      // The error's own message is not used, because it contains the command line, and the repository's URL may include
+      // a token.
       const { stderr, code, signal } = error as { stderr?: Buffer; code?: string; signal?: string };
-      const said = stderr?.toString().replaceAll(/\/\/[^/\s]*@/g, "//") || (code ?? signal);
-      throw new Error(`git ${args[0] ?? ""} failed: ${said ?? ""}`.trim());
+      const reason = stderr?.toString().replaceAll(/\/\/[^/\s]*@/g, "//") || (code ?? signal);
+      throw new Error(`git ${args[0] ?? ""} failed: ${reason ?? ""}`.trim());
     });
     return stdout;
   }

@@ -1,34 +1,39 @@
-/** The service's addresses: pages for people, /api for pipelines, health and metrics for anybody. */
+/**
+ * The service's HTTP routes: pages for people, /api for pipelines, and unauthenticated health and metrics endpoints.
+ */
 import { readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { personOf, requireOwnPage, requirePipeline } from "./callers.ts";
-import type { Config } from "./config.ts";
-import { homePage } from "./homePage.ts";
-import { errorPage, type Html } from "./html.ts";
-import { changeOf, formOf, jsonOf } from "./input.ts";
-import { isBusy, Refusal, STATES } from "./proposal.ts";
-import { proposalPage } from "./proposalPage.ts";
-import type { Library, Proposals } from "./proposals.ts";
+import { authenticateUser, requirePipelineToken, requireSameOrigin } from "./callers.ts";
+import type { DeployServiceConfig } from "./config.ts";
+import { renderHomePage } from "./homePage.ts";
+import { renderErrorPage, type SafeHtml } from "./html.ts";
+import { parseChangeRequest, readFormBody, readJsonBody } from "./input.ts";
+import { HttpRequestError, isProposalBusy, PROPOSAL_STATES } from "./proposal.ts";
+import { renderProposalPage } from "./proposalPage.ts";
+import type { DeployLibrary, ProposalManager } from "./proposals.ts";
 
-interface Answer {
+interface HttpReply {
   readonly status: number;
   readonly type: string;
   readonly body: string;
   readonly location?: string;
 }
-const plain = (body: string, type = "text/plain"): Answer => ({ status: 200, type, body });
-const page = ({ text }: Html, status = 200): Answer => ({ status, type: "text/html", body: text });
-const json = (value: unknown, status = 200): Answer => ({
-  ...plain(JSON.stringify(value), "application/json"),
+const textReply = (body: string, type = "text/plain"): HttpReply => ({ status: 200, type, body });
+const htmlReply = ({ text }: SafeHtml, status = 200): HttpReply => ({ status, type: "text/html", body: text });
+const jsonReply = (value: unknown, status = 200): HttpReply => ({
+  ...textReply(JSON.stringify(value), "application/json"),
   status,
 });
-const seeProposal = (id: number): Answer => ({ ...plain(""), status: 303, location: `/proposals/${id}` });
+const redirectToProposal = (id: number): HttpReply => ({ ...textReply(""), status: 303, location: `/proposals/${id}` });
 
-const FILES = new Map(
+const STATIC_FILES = new Map(
   Object.entries({ "style.css": "text/css", "live.mjs": "text/javascript", "icon.svg": "image/svg+xml" }).map(
-    ([name, type]) => [`GET /${name}`, plain(readFileSync(join(import.meta.dirname, "public", name), "utf8"), type)],
+    ([name, type]) => [
+      `GET /${name}`,
+      textReply(readFileSync(join(import.meta.dirname, "public", name), "utf8"), type),
+    ],
   ),
 );
 const HEADERS = {
@@ -38,82 +43,94 @@ const HEADERS = {
   "referrer-policy": "same-origin",
   "cache-control": "no-store",
 };
-const LONGEST_WAIT = 600;
+const MAX_WAIT_SECONDS = 600;
 
-export function createService(config: Config, proposals: Proposals, markdown: Library["reviewMarkdown"]): Server {
-  async function answer(request: IncomingMessage): Promise<Answer> {
+export function createDeployServer(
+  config: DeployServiceConfig,
+  proposals: ProposalManager,
+  markdown: DeployLibrary["reviewMarkdown"],
+): Server {
+  async function handleRequest(request: IncomingMessage): Promise<HttpReply> {
     const [path = "", query] = (request.url ?? "").split("?");
     const id = Number(/\/proposals\/(\d{1,9})(?:\/|$)/.exec(path)?.[1]);
     const route = `${request.method ?? ""} ${path.replace(`/proposals/${id}`, "/proposals/:id")}`;
-    if (route === "GET /health") return plain("ok\n");
-    if (route === "GET /metrics") return plain(metrics(proposals));
+    if (route === "GET /health") return textReply("ok\n");
+    if (route === "GET /metrics") return textReply(formatMetrics(proposals));
     const found = path.startsWith("/api/")
-      ? await forPipeline(request, route, id, new URLSearchParams(query))
-      : (FILES.get(route) ?? (await forPerson(request, route, id)));
-    if (found === undefined) throw new Refusal(404, "There is nothing at this address.");
+      ? await handleApiRequest(request, route, id, new URLSearchParams(query))
+      : (STATIC_FILES.get(route) ?? (await handlePageRequest(request, route, id)));
+    if (found === undefined) throw new HttpRequestError(404, "There is nothing at this address.");
     return found;
   }
 
-  async function forPerson(request: IncomingMessage, route: string, id: number): Promise<Answer | undefined> {
-    const person = personOf(request, config);
-    if (route === "GET /") return page(homePage(proposals.all(), proposals.stacks(), person));
-    if (route === "GET /proposals/:id") return page(proposalPage(proposals.get(id), person));
+  async function handlePageRequest(
+    request: IncomingMessage,
+    route: string,
+    id: number,
+  ): Promise<HttpReply | undefined> {
+    const person = authenticateUser(request, config);
+    if (route === "GET /") return htmlReply(renderHomePage(proposals.all(), proposals.stacks(), person));
+    if (route === "GET /proposals/:id") return htmlReply(renderProposalPage(proposals.get(id), person));
     if (request.method !== "POST") return undefined;
-    requireOwnPage(request, config);
-    const form = await formOf(request);
+    requireSameOrigin(request, config);
+    const form = await readFormBody(request);
     if (route === "POST /proposals")
-      return seeProposal(proposals.propose(changeOf(form, proposals.stacks()), person.name).id);
+      return redirectToProposal(proposals.propose(parseChangeRequest(form, proposals.stacks()), person.name).id);
     const verbs = ["approve", "apply", "stop", "again", "close", "unlock"] as const;
-    const verb = verbs.find((one) => route === `POST /proposals/:id/${one}`);
+    const verb = verbs.find((candidate) => route === `POST /proposals/:id/${candidate}`);
     if (verb === undefined) return undefined;
     const { fingerprint = "", confirmed = "" } = form;
     await proposals[verb](id, person, { fingerprint, confirmed });
-    return seeProposal(id);
+    return redirectToProposal(id);
   }
 
-  async function forPipeline(request: IncomingMessage, route: string, id: number, query: URLSearchParams) {
-    requirePipeline(request, config);
+  async function handleApiRequest(request: IncomingMessage, route: string, id: number, query: URLSearchParams) {
+    requirePipelineToken(request, config);
     const urlOf = (number: number) => `${config.url}/proposals/${number}`;
     if (route === "POST /api/proposals") {
-      const change = changeOf(await jsonOf(request), proposals.stacks());
-      // It would have no author, so whoever knows the token could approve their own change.
-      if (change.text !== undefined) throw new Refusal(400, "text: a pipeline proposes a commit or a pull request.");
-      const one = proposals.propose(change, "CI");
-      return json({ ...one, url: urlOf(one.id) }, 201);
+      const change = parseChangeRequest(await readJsonBody(request), proposals.stacks());
+      // A typed stack file has no author, so anyone who knows the token could approve their own change.
+      if (change.text !== undefined)
+        throw new HttpRequestError(400, "text: a pipeline proposes a commit or a pull request.");
+      const proposal = proposals.propose(change, "CI");
+      return jsonReply({ ...proposal, url: urlOf(proposal.id) }, 201);
     }
     if (route !== "GET /api/proposals/:id") return undefined;
-    const end = Date.now() + Math.min(Number(query.get("wait")), LONGEST_WAIT) * 1_000;
-    while (isBusy(proposals.get(id)) && Date.now() < end && !request.socket.destroyed) await sleep(250);
-    const one = proposals.get(id);
-    if (request.headers.accept !== "text/markdown") return json({ ...one, url: urlOf(id) });
-    const plan = one.review ? markdown(one.review) : `### ${one.stack}: no plan\n`;
-    return plain(`${plan}\n[Proposal #${id}](${urlOf(id)}): ${one.state}\n`, "text/markdown");
+    const end = Date.now() + Math.min(Number(query.get("wait")), MAX_WAIT_SECONDS) * 1_000;
+    while (isProposalBusy(proposals.get(id)) && Date.now() < end && !request.socket.destroyed) await sleep(250);
+    const proposal = proposals.get(id);
+    if (request.headers.accept !== "text/markdown") return jsonReply({ ...proposal, url: urlOf(id) });
+    const plan = proposal.review ? markdown(proposal.review) : `### ${proposal.stack}: no plan\n`;
+    return textReply(`${plan}\n[Proposal #${id}](${urlOf(id)}): ${proposal.state}\n`, "text/markdown");
   }
 
   return createServer({ requestTimeout: 30_000 }, (request, response) => {
-    void answer(request)
-      .catch((error: unknown) => failure(error, request))
+    void handleRequest(request)
+      .catch((error: unknown) => errorReply(error, request))
       .then(({ status, type, body, location }) => {
-        const own = { "content-type": `${type}; charset=utf-8`, ...(location === undefined ? {} : { location }) };
-        response.writeHead(status, { ...HEADERS, ...own }).end(body);
+        const replyHeaders = {
+          "content-type": `${type}; charset=utf-8`,
+          ...(location === undefined ? {} : { location }),
+        };
+        response.writeHead(status, { ...HEADERS, ...replyHeaders }).end(body);
         request.resume();
       });
   });
 }
 
-function failure(error: unknown, { url = "" }: IncomingMessage): Answer {
-  if (!(error instanceof Refusal)) console.error(error);
+function errorReply(error: unknown, { url = "" }: IncomingMessage): HttpReply {
+  if (!(error instanceof HttpRequestError)) console.error(error);
   const { status, message } =
-    error instanceof Refusal ? error : new Refusal(500, "The service's log says what failed.");
-  return url.startsWith("/api/") ? json({ error: message }, status) : page(errorPage(message), status);
+    error instanceof HttpRequestError ? error : new HttpRequestError(500, "The service's log says what failed.");
+  return url.startsWith("/api/") ? jsonReply({ error: message }, status) : htmlReply(renderErrorPage(message), status);
 }
 
-/** Every state has a series, so that an alert sees the step from 0 to 1. */
-function metrics(proposals: Proposals): string {
+/** Every state always has a series, so that an alert can detect the change from 0 to 1. */
+function formatMetrics(proposals: ProposalManager): string {
   const all = proposals.all();
   const series = proposals.stacks().flatMap((stack) =>
-    STATES.map((state) => {
-      const { length } = all.filter((one) => one.stack === stack && one.state === state);
+    PROPOSAL_STATES.map((state) => {
+      const { length } = all.filter((proposal) => proposal.stack === stack && proposal.state === state);
       return `kafka_platform_proposals{stack="${stack}",state="${state}"} ${length}\n`;
     }),
   );

@@ -1,31 +1,31 @@
-/** Proposals on disk, one JSON file each: the history, and what the next start goes on from. */
+/** Stores each proposal in a JSON file. The files provide the history, and let the service resume after a restart. */
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Proposal } from "./proposal.ts";
+import type { DeployProposal } from "./proposal.ts";
 
-export class Store {
+export class ProposalStore {
   readonly #folder: string;
-  readonly #all = new Map<number, Proposal>();
+  readonly #all = new Map<number, DeployProposal>();
 
   constructor(folder: string) {
     this.#folder = folder;
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     for (const file of readdirSync(folder).filter((name) => name.endsWith(".json"))) {
-      const one = JSON.parse(readFileSync(join(folder, file), "utf8")) as Proposal;
-      this.#all.set(one.id, one);
+      const proposal = JSON.parse(readFileSync(join(folder, file), "utf8")) as DeployProposal;
+      this.#all.set(proposal.id, proposal);
     }
   }
 
-  /** The newest first. */
-  all(): Proposal[] {
+  /** Returns all proposals, newest first. */
+  all(): DeployProposal[] {
     return [...this.#all.values()].sort((a, b) => b.id - a.id);
   }
 
-  /** A process that is killed meanwhile leaves the former file or the new one, never half of one. */
-  save(one: Proposal): void {
-    const file = join(this.#folder, `${one.id}.json`);
-    writeFileSync(`${file}.new`, JSON.stringify(one), { flush: true });
+  /** Writes atomically, so that a killed process leaves either the old file or the new file. */
+  save(proposal: DeployProposal): void {
+    const file = join(this.#folder, `${proposal.id}.json`);
+    writeFileSync(`${file}.new`, JSON.stringify(proposal), { flush: true });
     renameSync(`${file}.new`, file);
-    this.#all.set(one.id, one);
+    this.#all.set(proposal.id, proposal);
   }
 }

@@ -1,4 +1,7 @@
-/** Kafka as a part of a program of one's own, beside an application that uses it. docs/package.md has the commands. */
+/**
+ * Deploys Kafka from your own Pulumi program, together with an application that uses it. See docs/package.md for the
+ * commands.
+ */
 import * as k8s from "@pulumi/kubernetes";
 import { KafkaPlatform } from "kafka-platform";
 
@@ -40,7 +43,7 @@ new k8s.batch.v1.Job(
       },
     },
   },
-  // It starts once the brokers run and the topic exists.
+  // The Job starts after the brokers are running and the topic exists.
   { provider: cluster, dependsOn: kafka },
 );
 

@@ -1,20 +1,23 @@
 /**
- * One access control entry of Kafka, and its form as one line of text: what a review shows, and what tells two apart.
+ * Defines a Kafka ACL and its one-line text form, which is shown in reviews and used to compare ACLs. For example:
  *
- *     allow Read on topic "user.events" from "*"
- *     allow Write on prefixed topic "llm-" from "*"
+ * `allow Read on topic "user.events" from "*"`
+ * `allow Write on prefixed topic "llm-" from "*"`
  */
 
 import { ipVersion } from "../values/ipVersion.ts";
 
-export const RESOURCES = ["topic", "group", "transactionalId", "cluster", "delegationToken", "user"] as const;
-export type Resource = (typeof RESOURCES)[number];
+export const ACL_RESOURCE_TYPES = ["topic", "group", "transactionalId", "cluster", "delegationToken", "user"] as const;
+export type AclResourceType = (typeof ACL_RESOURCE_TYPES)[number];
 
-export const PATTERNS = ["literal", "prefixed"] as const;
-export type Pattern = (typeof PATTERNS)[number];
+export const ACL_PATTERN_TYPES = ["literal", "prefixed"] as const;
+export type AclPatternType = (typeof ACL_PATTERN_TYPES)[number];
 
-/** As Kafka names them (KIP-11 and later). Read, Write, Delete and Alter include Describe; AlterConfigs DescribeConfigs. */
-export const OPERATIONS = [
+/**
+ * The operations as Kafka names them (KIP-11 and later). Read, Write, Delete and Alter imply Describe, and AlterConfigs
+ * implies DescribeConfigs.
+ */
+export const ACL_OPERATIONS = [
   "All",
   "Read",
   "Write",
@@ -30,28 +33,31 @@ export const OPERATIONS = [
   "DescribeTokens",
   "TwoPhaseCommit",
 ] as const;
-export type Operation = (typeof OPERATIONS)[number];
+export type AclOperation = (typeof ACL_OPERATIONS)[number];
 
-export const PERMISSIONS = ["allow", "deny"] as const;
-export type Permission = (typeof PERMISSIONS)[number];
+export const ACL_PERMISSIONS = ["allow", "deny"] as const;
+export type AclPermission = (typeof ACL_PERMISSIONS)[number];
 
-/** What a principal may or may not do; whose it is stands beside it. */
+/** An ACL without its principal, which is stored separately. */
 export interface Acl {
-  readonly permission: Permission;
-  readonly operation: Operation;
-  readonly resource: Resource;
-  readonly pattern: Pattern;
-  /** Name of the resource; `*` with a literal pattern is every one. */
+  readonly permission: AclPermission;
+  readonly operation: AclOperation;
+  readonly resource: AclResourceType;
+  readonly pattern: AclPatternType;
+  /** The name of the resource. With a literal pattern, `*` matches every resource. */
   readonly name: string;
-  /** Address of the client; `*` is any. */
+  /** The client's address, or `*` for any address. */
   readonly host: string;
 }
 
-/** The one name that a cluster has in access control entries. */
-export const CLUSTER_NAME = "kafka-cluster";
+/** The fixed name that Kafka uses for the cluster resource in ACLs. */
+export const ACL_CLUSTER_RESOURCE_NAME = "kafka-cluster";
 
-/** An address as Java writes it, since Kafka compares these as text: every group of an IPv6 one. Others stay as they are. */
-export function hostText(host: string): string {
+/**
+ * Expands an IPv6 address to all eight groups, as Java writes it, because Kafka compares hosts as text. Other hosts are
+ * returned unchanged.
+ */
+export function normalizeAclHost(host: string): string {
   if (ipVersion(host) !== 6 || /[.%]/.test(host)) return host;
   const [head = [], tail = []] = host
     .split("::")
@@ -59,22 +65,22 @@ export function hostText(host: string): string {
   return [...head, ...Array<string>(8 - head.length - tail.length).fill("0"), ...tail].join(":");
 }
 
-/** The entry as a line; equal entries give equal lines. */
-export function aclText({ permission, operation, resource, pattern, name, host }: Acl): string {
+/** Formats an ACL as one line. Equal ACLs give equal lines. */
+export function formatAcl({ permission, operation, resource, pattern, name, host }: Acl): string {
   const prefixed = pattern === "prefixed" ? "prefixed " : "";
   return `${permission} ${operation} on ${prefixed}${resource} ${JSON.stringify(name)} from ${JSON.stringify(host)}`;
 }
 
-const TEXT = '("(?:[^"\\\\]|\\\\.)*")';
-const LINE = new RegExp(`^(\\w+) (\\w+) on (prefixed )?(\\w+) ${TEXT} from ${TEXT}$`);
+const QUOTED_STRING = '("(?:[^"\\\\]|\\\\.)*")';
+const ACL_LINE = new RegExp(`^(\\w+) (\\w+) on (prefixed )?(\\w+) ${QUOTED_STRING} from ${QUOTED_STRING}$`);
 
-/** Reads a line back; undefined where it is none. */
+/** Parses a line that {@link formatAcl} wrote. Returns undefined if the line is not an ACL. */
 export function parseAcl(line: string): Acl | undefined {
-  const [, permission, operation, prefixed, resource, name, host] = LINE.exec(line) ?? [];
+  const [, permission, operation, prefixed, resource, name, host] = ACL_LINE.exec(line) ?? [];
   const known = {
-    permission: PERMISSIONS.find((one) => one === permission),
-    operation: OPERATIONS.find((one) => one === operation),
-    resource: RESOURCES.find((one) => one === resource),
+    permission: ACL_PERMISSIONS.find((candidate) => candidate === permission),
+    operation: ACL_OPERATIONS.find((candidate) => candidate === operation),
+    resource: ACL_RESOURCE_TYPES.find((candidate) => candidate === resource),
   };
   if (!known.permission || !known.operation || !known.resource || name === undefined || host === undefined) {
     return undefined;
@@ -93,16 +99,16 @@ export function parseAcl(line: string): Acl | undefined {
   }
 }
 
-/** Each entry once, in the order of their lines. */
-export function distinct(acls: readonly Acl[]): Acl[] {
-  const byText = new Map(acls.map((acl) => [aclText(acl), acl]));
+/** Removes duplicate ACLs and sorts the rest by their text form. */
+export function uniqueSortedAcls(acls: readonly Acl[]): Acl[] {
+  const byText = new Map(acls.map((acl) => [formatAcl(acl), acl]));
   return [...byText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, acl]) => acl);
 }
 
-/** An ACL that allows it, for each operation. */
-export const may = (
-  operations: readonly Operation[],
-  resource: Resource,
+/** Returns one ALLOW ACL on the resource for each operation. */
+export const allowAcls = (
+  operations: readonly AclOperation[],
+  resource: AclResourceType,
   name: string,
   pattern: Acl["pattern"] = "literal",
 ): Acl[] => operations.map((operation) => ({ permission: "allow", operation, resource, pattern, name, host: "*" }));

@@ -1,32 +1,36 @@
 /**
- * DENY entries, and whose they are. Kafka tells nobody who made an entry, and one that an operator made by hand at night has to outlive every
- * `up`. So each DENY entry that a stack declares has a second one beside it, which is the same for a host that no client has: it denies
- * nobody anything, and says that the first one goes when the stack no longer declares it.
+ * Tracks which DENY ACLs the stack owns. Kafka does not record who created an ACL, and a DENY that an operator adds by
+ * hand in an emergency must survive every deployment. Each DENY that the stack declares therefore gets a marker, which
+ * is the same ACL for a host that no client has. The marker blocks nobody, and shows that the DENY can be deleted once
+ * the stack no longer declares it.
  */
-import { type Acl, aclText, CLUSTER_NAME, type Resource } from "./acl.ts";
+import { ACL_CLUSTER_RESOURCE_NAME, type Acl, type AclResourceType, formatAcl } from "./acl.ts";
 
-const MARK = "kafka-platform:";
+const MARKER_HOST_PREFIX = "kafka-platform:";
 
-const markOf = (denial: Acl): Acl => ({ ...denial, host: `${MARK}${denial.host}` });
-const isMark = ({ permission, host }: Acl): boolean => permission === "deny" && host.startsWith(MARK);
+const toMarkerAcl = (denial: Acl): Acl => ({ ...denial, host: `${MARKER_HOST_PREFIX}${denial.host}` });
+const isMarkerAcl = ({ permission, host }: Acl): boolean =>
+  permission === "deny" && host.startsWith(MARKER_HOST_PREFIX);
 
-/** Entries as they are in Kafka. */
-export const withMarks = (acls: readonly Acl[]): Acl[] =>
-  acls.flatMap((acl) => (acl.permission === "deny" ? [markOf(acl), acl] : [acl]));
+/** Adds a marker for each DENY ACL, which gives the list as it is stored in Kafka. */
+export const withDenyMarkers = (acls: readonly Acl[]): Acl[] =>
+  acls.flatMap((acl) => (acl.permission === "deny" ? [toMarkerAcl(acl), acl] : [acl]));
 
-/** In the order in which they are made, so that no DENY entry is there without its mark. */
-export const marksFirst = (acls: readonly Acl[]): Acl[] => [
-  ...acls.filter(isMark),
-  ...acls.filter((acl) => !isMark(acl)),
+/** Sorts ACLs into creation order, so that a DENY ACL never exists without its marker. */
+export const sortDenyMarkersFirst = (acls: readonly Acl[]): Acl[] => [
+  ...acls.filter(isMarkerAcl),
+  ...acls.filter((acl) => !isMarkerAcl(acl)),
 ];
 
-/** Those of one name that somebody denied by hand. */
-export function deniedByHand(found: readonly Acl[]): Acl[] {
-  const known = new Set(found.map(aclText));
-  return found.filter((acl) => acl.permission === "deny" && !isMark(acl) && !known.has(aclText(markOf(acl))));
+/** Returns those of a principal's DENY ACLs that have no marker, which means that someone added them by hand. */
+export function findManualDenyAcls(found: readonly Acl[]): Acl[] {
+  const known = new Set(found.map(formatAcl));
+  return found.filter(
+    (acl) => acl.permission === "deny" && !isMarkerAcl(acl) && !known.has(formatAcl(toMarkerAcl(acl))),
+  );
 }
 
-const everything = (resource: Resource, name: string): Acl => ({
+const denyAll = (resource: AclResourceType, name: string): Acl => ({
   permission: "deny",
   operation: "All",
   pattern: "literal",
@@ -35,10 +39,13 @@ const everything = (resource: Resource, name: string): Acl => ({
   name,
 });
 
-/** What ends all that a name does: brokers look at entries with every request, so that open connections are of no more use either. */
-export const LOCK: readonly Acl[] = [
-  everything("topic", "*"),
-  everything("group", "*"),
-  everything("transactionalId", "*"),
-  everything("cluster", CLUSTER_NAME),
+/**
+ * The ACLs that block everything a user does. They also affect open connections, because brokers check ACLs on every
+ * request.
+ */
+export const USER_LOCK_ACLS: readonly Acl[] = [
+  denyAll("topic", "*"),
+  denyAll("group", "*"),
+  denyAll("transactionalId", "*"),
+  denyAll("cluster", ACL_CLUSTER_RESOURCE_NAME),
 ];

@@ -1,27 +1,30 @@
-/** The file that Kafka's tools and Java clients take to log in. */
+/** Builds the properties file that Kafka's tools and Java clients use to authenticate. */
 import type { SecurityProtocol } from "../listeners.ts";
-import { type Property, propertyLine } from "../properties.ts";
-import { jaasLine } from "./jaas.ts";
+import { formatPropertyLine, type KafkaProperty } from "../properties.ts";
+import { formatJaasConfig } from "./jaas.ts";
 
-export const MECHANISM = "SCRAM-SHA-512";
+export const SCRAM_MECHANISM = "SCRAM-SHA-512";
 
-export const passwordLogin = (username: string, password: string): Property[] => [
-  ["sasl.mechanism", MECHANISM],
-  ["sasl.jaas.config", jaasLine(MECHANISM, { username, password })],
+export const scramClientProperties = (username: string, password: string): KafkaProperty[] => [
+  ["sasl.mechanism", SCRAM_MECHANISM],
+  ["sasl.jaas.config", formatJaasConfig(SCRAM_MECHANISM, { username, password })],
 ];
 
-export interface LoginEndpoint {
+export interface EndpointSecurity {
   readonly protocol: SecurityProtocol;
-  /** Certificates to trust, in PEM. */
+  /** The CA certificates to trust, in PEM format. */
   readonly ca?: string | undefined;
 }
 
-/** @param login properties that say who it is */
-export function loginProperties({ protocol, ca }: LoginEndpoint, login: readonly Property[]): string {
-  const properties: Property[] = [
+/**
+ * Returns the content of a client properties file.
+ * @param login the properties that hold the client's credentials
+ */
+export function renderClientProperties({ protocol, ca }: EndpointSecurity, login: readonly KafkaProperty[]): string {
+  const properties: KafkaProperty[] = [
     ["security.protocol", protocol],
     ...login,
-    // In the file itself (KIP-651), as no path is known where it will be mounted.
+    // The certificates are inlined (KIP-651), because the path where the file will be mounted is unknown.
     ...(ca === undefined || ca === ""
       ? []
       : ([
@@ -29,5 +32,5 @@ export function loginProperties({ protocol, ca }: LoginEndpoint, login: readonly
           ["ssl.truststore.certificates", ca],
         ] as const)),
   ];
-  return properties.map((entry) => `${propertyLine(entry)}\n`).join("");
+  return properties.map((entry) => `${formatPropertyLine(entry)}\n`).join("");
 }

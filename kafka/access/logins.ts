@@ -1,38 +1,43 @@
 /**
- * Names under which a user logs in. Kafka holds one password for a name and mechanism, so a password that is to be replaced
- * while clients run needs a second name for a while: names take turns, and rights and limits hold for both. (Known as
- * alternating users; the other way, changing the password under a name, locks out whoever reconnects too early or too late.)
+ * Defines the usernames that a user authenticates with. Kafka stores one password per name and mechanism, so rotating a
+ * password while clients run needs a second name for a while. The two names alternate, and ACLs and quotas apply to
+ * both. This is known as alternating users. Changing the password of a single name would lock out clients that
+ * reconnect too early or too late.
  */
 
-/** A user's credential in the settings. */
-export interface Credential {
-  /** Counts the passwords of a user, from 1; a new number is a new password under the other name. */
+/** A user's `credential` settings. */
+export interface CredentialSettings {
+  /** Numbers the user's passwords, starting at 1. The next number creates a new password under the other username. */
   readonly generation: number;
-  /** Whether the generation before this one still opens. */
+  /** Whether the password of the previous generation is still valid. */
   readonly keepPrevious: boolean;
 }
 
-const SECOND = ".2";
+const ALTERNATE_SUFFIX = ".2";
 
-/** Both names that a user may ever have. */
-export const namesOf = (user: string): readonly [string, string] => [user, `${user}${SECOND}`];
+/** Returns the two usernames that a user alternates between. */
+export const alternatingUsernames = (user: string): readonly [string, string] => [user, `${user}${ALTERNATE_SUFFIX}`];
 
-/** Users that are there beside another one alone, and go where that goes. */
-const GOES_WITH: Readonly<Record<string, readonly string[]>> = { "kafka-platform-archive": ["kafka-platform-drill"] };
+/** Users that only exist alongside another user and are deleted with it. */
+const DEPENDENT_USERS: Readonly<Record<string, readonly string[]>> = {
+  "kafka-platform-archive": ["kafka-platform-drill"],
+};
 
-/** All names that go where a user goes. */
-export const namesGoingWith = (user: string): string[] => [user, ...(GOES_WITH[user] ?? [])].flatMap(namesOf);
+/** Returns all usernames that are deleted when a user is deleted. */
+export const usernamesDeletedWithUser = (user: string): string[] =>
+  [user, ...(DEPENDENT_USERS[user] ?? [])].flatMap(alternatingUsernames);
 
-/** The name that belongs to a generation: odd ones have the user's own. */
-export function loginOf(user: string, generation: number): string {
-  const [own, second] = namesOf(user);
-  return generation % 2 === 1 ? own : second;
+/** Returns the username for a password generation. Odd generations use the user's plain name. */
+export function usernameForGeneration(user: string, generation: number): string {
+  const [primary, alternate] = alternatingUsernames(user);
+  return generation % 2 === 1 ? primary : alternate;
 }
 
-/** Generations that open at present, the newest first. */
-export function generations({ generation, keepPrevious }: Credential): number[] {
+/** Returns the generations whose passwords are currently valid, newest first. */
+export function validPasswordGenerations({ generation, keepPrevious }: CredentialSettings): number[] {
   return keepPrevious && generation > 1 ? [generation, generation - 1] : [generation];
 }
 
-/** The user that a name belongs to. */
-export const userOf = (login: string): string => (login.endsWith(SECOND) ? login.slice(0, -SECOND.length) : login);
+/** Returns the user that a username belongs to. */
+export const baseUsername = (login: string): string =>
+  login.endsWith(ALTERNATE_SUFFIX) ? login.slice(0, -ALTERNATE_SUFFIX.length) : login;

@@ -1,66 +1,74 @@
 /**
- * Logins of the platform itself, and how others take their place on a running cluster. Names take turns as those of users do
- * (logins.ts), but nodes both show a password and ask for it, so it takes a roll more: whoever shows the new one first must meet
- * nobody who does not know it.
+ * Defines the platform's own credentials and how they are rotated on a running cluster. Usernames alternate as they do
+ * for other users (see kafka/access/logins.ts). Nodes both present and verify passwords, so the rotation needs one more
+ * rolling restart: every node must accept the new password before any node presents it.
  */
 import {
   acceptedGenerations,
   activeGeneration,
   generationSuffix,
-  nextStates,
-  type Rollover,
+  nextRotationStates,
+  type RotationState,
 } from "../security/rotation.ts";
-import { loginOf } from "./logins.ts";
+import { usernameForGeneration } from "./logins.ts";
 import { PLATFORM_USERS } from "./platformUsers.ts";
 
-/** done: there is one; trust: both open, the one before is still used; use: both open, this one is used. */
-export const PASSWORD_ROTATIONS = ["done", "trust", "use"] as const;
-export type PlatformPasswords = Rollover<"use">;
+/**
+ * The steps of a rotation. In `done`, only one password is valid. In `trust`, both are valid and the old one is used.
+ * In `use`, both are valid and the new one is used.
+ */
+export const PASSWORD_ROTATION_STEPS = ["done", "trust", "use"] as const;
+export type PlatformPasswordRotation = RotationState<"use">;
 
-export const FIRST_PASSWORDS: PlatformPasswords = { generation: 1, rotation: "done" };
+export const INITIAL_PASSWORD_ROTATION: PlatformPasswordRotation = { generation: 1, rotation: "done" };
 
 /**
- * Passwords of a generation. Three are files of the nodes' Secret: broker: of {@link PLATFORM_USERS}.broker, among brokers; admin:
- * of {@link PLATFORM_USERS}.admin, for the first formatting, and for tools in the pod; controller: of the brokers' user at
- * controllers, which know no SCRAM (KAFKA-15513). Nodes have no use for the fourth, verify: of {@link PLATFORM_USERS}.verify, whom
- * the reconcile Job makes as it makes the users of a stack.
+ * The passwords in each generation. The first three are files in the nodes' Secret.
+ * - `broker` is used by {@link PLATFORM_USERS}.broker between brokers.
+ * - `admin` is used by {@link PLATFORM_USERS}.admin for the initial formatting and for tools in the pod.
+ * - `controller` is used by the brokers' user towards controllers, which do not support SCRAM (KAFKA-15513).
+ * - `verify` belongs to {@link PLATFORM_USERS}.verify, which the reconcile Job creates like any user of the stack.
  */
-export type PlatformPassword = "broker" | "admin" | "controller" | "verify";
+export type PlatformPasswordKind = "broker" | "admin" | "controller" | "verify";
 
-const USERS: Readonly<Record<PlatformPassword, string>> = {
+const USER_BY_PASSWORD_KIND: Readonly<Record<PlatformPasswordKind, string>> = {
   broker: PLATFORM_USERS.broker,
   admin: PLATFORM_USERS.admin,
   controller: PLATFORM_USERS.broker,
   verify: PLATFORM_USERS.verify,
 };
 
-/** Name of a part's user: `exporter` is `kafka-exporter`. */
-export const partUser = (part: string): string => `kafka-${part}`;
+/** Returns the Kafka username of a component. For example, `exporter` becomes `kafka-exporter`. */
+export const componentUsername = (component: string): string => `kafka-${component}`;
 
-const userOf = (of: string): string => (Object.hasOwn(USERS, of) ? USERS[of as PlatformPassword] : partUser(of));
+const platformUsername = (owner: string): string =>
+  Object.hasOwn(USER_BY_PASSWORD_KIND, owner)
+    ? USER_BY_PASSWORD_KIND[owner as PlatformPasswordKind]
+    : componentUsername(owner);
 
 export interface PlatformLogin {
-  /** Name to log in with. */
+  /** The name to authenticate with. */
   readonly username: string;
-  /** Name of the password; where nodes have it, of the file in their Secret. */
+  /** The name of the password. If the nodes have the password, this is also the file name in their Secret. */
   readonly file: string;
 }
 
-export const passwordFile = (of: string, generation: number): string => `${of}-password${generationSuffix(generation)}`;
+export const passwordFileName = (owner: string, generation: number): string =>
+  `${owner}-password${generationSuffix(generation)}`;
 
-const login = (of: string, generation: number): PlatformLogin => ({
-  username: loginOf(userOf(of), generation),
-  file: passwordFile(of, generation),
+const loginForGeneration = (owner: string, generation: number): PlatformLogin => ({
+  username: usernameForGeneration(platformUsername(owner), generation),
+  file: passwordFileName(owner, generation),
 });
 
-/** By what a node, a Job, a tool or a part logs in. */
-export const loginInUse = (of: string, passwords: PlatformPasswords): PlatformLogin =>
-  login(of, activeGeneration(passwords));
+/** Returns the credentials that a node, Job, tool or component currently authenticates with. */
+export const activePlatformLogin = (owner: string, passwords: PlatformPasswordRotation): PlatformLogin =>
+  loginForGeneration(owner, activeGeneration(passwords));
 
-/** What opens, the newest first. */
-export const openLogins = (of: string, passwords: PlatformPasswords): PlatformLogin[] =>
-  acceptedGenerations(passwords).map((generation) => login(of, generation));
+/** Returns all credentials that are currently valid, newest first. */
+export const acceptedPlatformLogins = (owner: string, passwords: PlatformPasswordRotation): PlatformLogin[] =>
+  acceptedGenerations(passwords).map((generation) => loginForGeneration(owner, generation));
 
-/** What may follow, the way forward first. */
-export const nextPasswords = (passwords: PlatformPasswords): readonly PlatformPasswords[] =>
-  nextStates(passwords, "use");
+/** Returns the rotation steps that may come next, with the forward step first. */
+export const nextPasswordRotationSteps = (passwords: PlatformPasswordRotation): readonly PlatformPasswordRotation[] =>
+  nextRotationStates(passwords, "use");

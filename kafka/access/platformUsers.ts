@@ -1,17 +1,17 @@
-/** Users that the platform itself logs in as; no stack file declares them. */
+/** The users that the platform itself authenticates as. They are not declared in any stack file. */
 export const PLATFORM_USERS = {
-  /** Brokers among themselves. */
+  /** The user for traffic between brokers. */
   broker: "kafka-broker",
-  /** Those of the agent's Jobs that change the cluster, and people with the admin Secret. */
+  /** The user for agent Jobs that change the cluster, and for people who have the admin Secret. */
   admin: "kafka-admin",
-  /** The verification Job. */
+  /** The user of the verification Job. */
   verify: "kafka-verify",
 } as const;
 
-/** Who a connection is that did not log in. */
-export const ANONYMOUS = "ANONYMOUS";
+/** The user that Kafka assigns to unauthenticated connections. */
+export const ANONYMOUS_USER = "ANONYMOUS";
 
-/** Topic of the produce-and-consume check of `verify`; the leading underscore marks it as nobody's data. */
-export const ROUND_TRIP_TOPIC = "_kafka-platform-verify";
-/** Group of the check; ids of its transactions begin with it and a hyphen. */
-export const VERIFY_GROUP = "kafka-platform.verify";
+/** The topic for the produce-and-consume check of `verify`. The leading underscore marks it as internal. */
+export const VERIFY_TOPIC = "_kafka-platform-verify";
+/** The consumer group of that check. Its transactional ids start with this name and a hyphen. */
+export const VERIFY_CONSUMER_GROUP = "kafka-platform.verify";

@@ -1,35 +1,38 @@
 /**
- * What a role may do with the topics that it is given: the least that clients of that kind need, as a table. Entries for a
- * user follow from its roles alone, so deriving them twice gives the same.
+ * Maps each user role to the minimum ACLs that such a client needs on its topics. A user's ACLs depend only on its
+ * roles, so deriving them always gives the same result.
  */
-import { type Acl, distinct, type Operation, type Pattern, type Resource } from "./acl.ts";
+import { type Acl, type AclOperation, type AclPatternType, type AclResourceType, uniqueSortedAcls } from "./acl.ts";
 
-export const ROLES = ["producer", "consumer", "queueConsumer", "streamProcessor", "admin"] as const;
-export type Role = (typeof ROLES)[number];
+export const USER_ROLES = ["producer", "consumer", "queueConsumer", "streamProcessor", "admin"] as const;
+export type UserRole = (typeof USER_ROLES)[number];
 
-/** One grant of a role. */
-export interface Grant {
-  readonly role: Role;
-  /** Topics by name; what a stream processor reads. */
+/** A role that a user is granted, with the resources that it applies to. */
+export interface RoleGrant {
+  readonly role: UserRole;
+  /** Exact topic names. For a stream processor these are the input topics. */
   readonly topics: readonly string[];
-  /** Beginnings of topic names. */
+  /** Prefixes of topic names. */
   readonly prefixes: readonly string[];
-  /** A stream processor's: topics that it writes to. */
+  /** The topics that a stream processor writes to. */
   readonly outputs: readonly string[];
-  /** A consumer's: groups by name, a queue consumer's: share groups. */
+  /** The exact names of a consumer's groups, or of a queue consumer's share groups. */
   readonly groups: readonly string[];
-  /** A consumer's: beginnings of group names. */
+  /** Prefixes of a consumer's group names. */
   readonly groupPrefixes: readonly string[];
-  /** A producer's: transactional ids by name. */
+  /** A producer's exact transactional ids. */
   readonly transactionalIds: readonly string[];
-  /** A producer's: beginnings of transactional ids. */
+  /** Prefixes of a producer's transactional ids. */
   readonly transactionalIdPrefixes: readonly string[];
-  /** A stream processor's `application.id`: its group, and the beginning of its internal topics and transactional ids. */
+  /**
+   * A stream processor's `application.id`. It is the group name, and the prefix of the internal topics and
+   * transactional ids.
+   */
   readonly applicationId: string | null;
 }
 
-/** A grant that names nothing, but for its role. */
-export const NOTHING: Omit<Grant, "role"> = {
+/** The fields of a grant that covers no resources. */
+export const EMPTY_ROLE_GRANT: Omit<RoleGrant, "role"> = {
   topics: [],
   prefixes: [],
   outputs: [],
@@ -40,93 +43,102 @@ export const NOTHING: Omit<Grant, "role"> = {
   applicationId: null,
 };
 
-type Names = (grant: Grant) => readonly string[];
-interface Row {
-  readonly resource: Resource;
-  readonly pattern: Pattern;
-  readonly names: Names;
-  readonly operations: readonly Operation[];
+type NameSelector = (grant: RoleGrant) => readonly string[];
+interface AclTemplate {
+  readonly resource: AclResourceType;
+  readonly pattern: AclPatternType;
+  readonly names: NameSelector;
+  readonly operations: readonly AclOperation[];
 }
 
-const topics: Names = (grant) => grant.topics;
-const prefixes: Names = (grant) => grant.prefixes;
-const application: Names = ({ applicationId }) => (applicationId === null ? [] : [applicationId]);
-/** Internal topics and transactional ids of a stream processor begin with it. */
-export const internalPrefix = (applicationId: string): string => `${applicationId}-`;
-const applicationParts: Names = ({ applicationId }) => (applicationId === null ? [] : [internalPrefix(applicationId)]);
+const topics: NameSelector = (grant) => grant.topics;
+const prefixes: NameSelector = (grant) => grant.prefixes;
+const application: NameSelector = ({ applicationId }) => (applicationId === null ? [] : [applicationId]);
+/** Returns the prefix of a stream processor's internal topics and transactional ids. */
+export const streamsInternalPrefix = (applicationId: string): string => `${applicationId}-`;
+const applicationPrefixes: NameSelector = ({ applicationId }) =>
+  applicationId === null ? [] : [streamsInternalPrefix(applicationId)];
 
-const onTopics = (operations: readonly Operation[]): Row[] => [
+const onTopics = (operations: readonly AclOperation[]): AclTemplate[] => [
   { resource: "topic", pattern: "literal", names: topics, operations },
   { resource: "topic", pattern: "prefixed", names: prefixes, operations },
 ];
 
 /**
- * Read, Write and Delete include Describe, so it stands nowhere. An idempotent producer needs nothing more since Kafka 2.8
- * (KIP-679); one with a transactional id writes to that id (KIP-98). What Kafka Streams makes for itself begins with its
- * application id (its documentation, "Required ACL setting for secure Kafka clusters").
+ * The tables below never list Describe, because Read, Write and Delete imply it. Since Kafka 2.8 an idempotent producer
+ * needs no extra ACL (KIP-679), and a transactional producer needs Write on its id (KIP-98). The resources that Kafka
+ * Streams creates start with its application id (see "Required ACL setting for secure Kafka clusters" in its
+ * documentation).
  */
-const CONSUMER: readonly Row[] = [
+const CONSUMER_ACLS: readonly AclTemplate[] = [
   ...onTopics(["Read"]),
-  { resource: "group", pattern: "literal", names: (one) => one.groups, operations: ["Read"] },
-  { resource: "group", pattern: "prefixed", names: (one) => one.groupPrefixes, operations: ["Read"] },
+  { resource: "group", pattern: "literal", names: (grant) => grant.groups, operations: ["Read"] },
+  { resource: "group", pattern: "prefixed", names: (grant) => grant.groupPrefixes, operations: ["Read"] },
 ];
 
-const TABLE: Readonly<Record<Role, readonly Row[]>> = {
+const ACLS_BY_ROLE: Readonly<Record<UserRole, readonly AclTemplate[]>> = {
   producer: [
     ...onTopics(["Write"]),
-    { resource: "transactionalId", pattern: "literal", names: (one) => one.transactionalIds, operations: ["Write"] },
+    {
+      resource: "transactionalId",
+      pattern: "literal",
+      names: (grant) => grant.transactionalIds,
+      operations: ["Write"],
+    },
     {
       resource: "transactionalId",
       pattern: "prefixed",
-      names: (one) => one.transactionalIdPrefixes,
+      names: (grant) => grant.transactionalIdPrefixes,
       operations: ["Write"],
     },
   ],
-  consumer: CONSUMER,
-  // To fetch and to acknowledge takes no other right than to read (KIP-932).
-  queueConsumer: CONSUMER,
+  consumer: CONSUMER_ACLS,
+  // Fetching and acknowledging only need the Read permission (KIP-932).
+  queueConsumer: CONSUMER_ACLS,
   streamProcessor: [
     ...onTopics(["Read"]),
-    { resource: "topic", pattern: "literal", names: (one) => one.outputs, operations: ["Write"] },
+    { resource: "topic", pattern: "literal", names: (grant) => grant.outputs, operations: ["Write"] },
     {
       resource: "topic",
       pattern: "prefixed",
-      names: applicationParts,
+      names: applicationPrefixes,
       operations: ["Create", "Delete", "DescribeConfigs", "Read", "Write"],
     },
     { resource: "group", pattern: "literal", names: application, operations: ["Delete", "Read"] },
-    { resource: "transactionalId", pattern: "prefixed", names: applicationParts, operations: ["Write"] },
+    { resource: "transactionalId", pattern: "prefixed", names: applicationPrefixes, operations: ["Write"] },
   ],
   admin: [
     ...onTopics(["Alter", "AlterConfigs", "Create", "Delete", "Read"]),
-    { resource: "group", pattern: "literal", names: (one) => one.groups, operations: ["Delete", "Read"] },
-    { resource: "group", pattern: "prefixed", names: (one) => one.groupPrefixes, operations: ["Delete", "Read"] },
+    { resource: "group", pattern: "literal", names: (grant) => grant.groups, operations: ["Delete", "Read"] },
+    { resource: "group", pattern: "prefixed", names: (grant) => grant.groupPrefixes, operations: ["Delete", "Read"] },
   ],
 };
 
-const GROUP_READERS = ["consumer", "queueConsumer", "admin"] as const;
+const GROUP_ROLES = ["consumer", "queueConsumer", "admin"] as const;
 
-/** What is not for every role, and for which ones it is. */
-const ONLY_FOR: readonly (readonly [key: keyof Grant, roles: readonly Role[]])[] = [
+/** The grant fields that only apply to some roles, with those roles. */
+const ROLES_BY_GRANT_KEY: readonly (readonly [key: keyof RoleGrant, roles: readonly UserRole[]])[] = [
   ["outputs", ["streamProcessor"]],
-  ["groups", GROUP_READERS],
-  ["groupPrefixes", GROUP_READERS],
+  ["groups", GROUP_ROLES],
+  ["groupPrefixes", GROUP_ROLES],
   ["transactionalIds", ["producer"]],
   ["transactionalIdPrefixes", ["producer"]],
   ["applicationId", ["streamProcessor"]],
 ];
 
-/** What a grant states and its role has no use for, with the roles that have. */
-export const needless = (grant: Grant): { readonly key: keyof Grant; readonly roles: readonly Role[] }[] =>
-  ONLY_FOR.filter(([key, roles]) => !roles.includes(grant.role) && (grant[key] ?? "").length > 0).map(
+/** Returns the fields that a grant sets but its role does not use, each with the roles that do use it. */
+export const findInapplicableGrantKeys = (
+  grant: RoleGrant,
+): { readonly key: keyof RoleGrant; readonly roles: readonly UserRole[] }[] =>
+  ROLES_BY_GRANT_KEY.filter(([key, roles]) => !roles.includes(grant.role) && (grant[key] ?? "").length > 0).map(
     ([key, roles]) => ({ key, roles }),
   );
 
-/** Entries that grants need, each once, in a fixed order. */
-export function deriveAcls(grants: readonly Grant[]): Acl[] {
-  return distinct(
+/** Returns the ACLs that the grants need, sorted and without duplicates. */
+export function deriveAcls(grants: readonly RoleGrant[]): Acl[] {
+  return uniqueSortedAcls(
     grants.flatMap((grant) =>
-      TABLE[grant.role].flatMap(({ resource, pattern, names, operations }) =>
+      ACLS_BY_ROLE[grant.role].flatMap(({ resource, pattern, names, operations }) =>
         names(grant).flatMap((name) =>
           operations.map((operation): Acl => ({ permission: "allow", operation, resource, pattern, name, host: "*" })),
         ),

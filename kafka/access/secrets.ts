@@ -1,27 +1,30 @@
-/** Names of Secrets that hold logins. */
+/** Names the Secrets that hold credentials. */
 
 /**
- * Secrets of the platform's own users: what nodes mount, and a login each for the agent's Jobs.
- * @param prefix name of the brokers' StatefulSet
+ * Returns the Secret names for the platform's own users: one that the nodes mount, and one for each user of the agent's
+ * Jobs.
+ * @param prefix the name of the brokers' StatefulSet
  */
-export const platformSecrets = (prefix: string) => ({
+export const platformSecretNames = (prefix: string) => ({
   nodes: `${prefix}-nodes`,
   admin: `${prefix}-admin`,
   verify: `${prefix}-verify`,
 });
 
-/** Secret of the user that a part's pods log in as. */
-export const partSecret = (prefix: string, part: string): string => `${prefix}-${part}-login`;
+/** Returns the name of the Secret with the credentials for a component's pods. */
+export const componentSecretName = (prefix: string, component: string): string => `${prefix}-${component}-login`;
 
 /**
- * Secret of a user, e.g. `kafka-client-orders`: the name in lower case, with hyphens where Kubernetes takes no underscore.
- * @param prefix name of what every application gets
+ * Returns the name of a user's Secret, such as `kafka-client-orders`. The username is lower-cased and its underscores
+ * become hyphens, as Kubernetes requires.
+ * @param prefix the name of the ConfigMap and Secret that every application gets
  */
-export const secretName = (prefix: string, user: string): string =>
+export const userSecretName = (prefix: string, user: string): string =>
   `${prefix}-${user.toLowerCase().replaceAll("_", "-")}`;
 
 /**
- * Secret with the logins of a team, in each of its namespaces, e.g. `kafka-logins`.
- * @param prefix name of the brokers' StatefulSet
+ * Returns the name of the Secret with a team's credentials, such as `kafka-logins`. It exists in each of the team's
+ * namespaces.
+ * @param prefix the name of the brokers' StatefulSet
  */
-export const teamSecret = (prefix: string): string => `${prefix}-logins`;
+export const teamSecretName = (prefix: string): string => `${prefix}-logins`;

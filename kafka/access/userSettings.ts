@@ -1,40 +1,41 @@
-/** A user as it is stated, with everything that follows filled in. Of the stack file and of teams alike. */
-import { quantityBytes } from "../values/units.ts";
+/** Resolves a user's settings by filling in all derived values. It handles users from the stack file and from teams. */
+import { parseQuantityBytes } from "../values/units.ts";
 import {
+  ACL_CLUSTER_RESOURCE_NAME,
   type Acl,
-  CLUSTER_NAME,
-  distinct,
-  hostText,
-  type Operation,
-  type Pattern,
-  type Permission,
-  type Resource,
+  type AclOperation,
+  type AclPatternType,
+  type AclPermission,
+  type AclResourceType,
+  normalizeAclHost,
+  uniqueSortedAcls,
 } from "./acl.ts";
-import type { Credential } from "./logins.ts";
-import { deriveAcls, type Grant, type Role } from "./roles.ts";
-import { ANY_CLIENT, type Quotas, type UserQuotas, type UserState } from "./userFile.ts";
+import type { CredentialSettings } from "./logins.ts";
+import { deriveAcls, type RoleGrant, type UserRole } from "./roles.ts";
+import { ANY_CLIENT_ID, type QuotaLimits, type UserQuotas, type UserState } from "./userFile.ts";
 
-type Maybe<T> = { readonly [K in keyof T]?: T[K] | undefined };
+type AllOptional<T> = { readonly [K in keyof T]?: T[K] | undefined };
 
-interface Limits {
-  /** Bytes a second, or `unlimited`. */
+interface QuotaInput {
+  /** A rate in bytes per second, or `unlimited`. */
   readonly producerRate: string;
   readonly consumerRate: string;
   readonly requestPercentage: number;
   readonly mutationRate: number;
 }
 
-interface StatedAcl extends Maybe<{ permission: Permission; name: string; pattern: Pattern; host: string }> {
-  readonly operations: readonly Operation[];
-  readonly resource: Resource;
+interface AclInput
+  extends AllOptional<{ permission: AclPermission; name: string; pattern: AclPatternType; host: string }> {
+  readonly operations: readonly AclOperation[];
+  readonly resource: AclResourceType;
 }
 
 /** An entry of `users.items`. */
-export type StatedUser = Maybe<{
-  roles: readonly (Maybe<Omit<Grant, "role">> & Pick<Grant, "role">)[];
-  acls: readonly StatedAcl[];
-  quotas: Maybe<Limits & { clientIds: Readonly<Record<string, Maybe<Limits>>> }>;
-  credential: Pick<Credential, "generation"> & Maybe<Credential>;
+export type UserInput = AllOptional<{
+  roles: readonly (AllOptional<Omit<RoleGrant, "role">> & Pick<RoleGrant, "role">)[];
+  acls: readonly AclInput[];
+  quotas: AllOptional<QuotaInput & { clientIds: Readonly<Record<string, AllOptional<QuotaInput>>> }>;
+  credential: Pick<CredentialSettings, "generation"> & AllOptional<CredentialSettings>;
   namespaces: readonly string[];
   state: UserState;
   serviceAccounts: readonly string[];
@@ -43,62 +44,69 @@ export type StatedUser = Maybe<{
   passwordFrom: string;
 }>;
 
-/** A user as the program uses it. */
+/** A user's settings with all derived values filled in. */
 export interface UserSettings {
-  readonly grants: readonly Grant[];
-  /** Derived from its roles, and its own. */
+  readonly grants: readonly RoleGrant[];
+  /** The ACLs derived from the user's roles, plus those that are listed explicitly. */
   readonly acls: readonly Acl[];
   readonly quotas: UserQuotas;
-  readonly credential: Credential;
-  /** Client namespaces whose applications get its Secret. */
+  readonly credential: CredentialSettings;
+  /** The client namespaces that get the user's Secret. */
   readonly namespaces: readonly string[];
   readonly state: UserState;
-  /** ServiceAccounts whose pods log in by their tokens, as `namespace/name`; missing where there are none. */
+  /**
+   * The ServiceAccounts whose pods authenticate with their tokens, as `namespace/name`. The field is absent if there
+   * are none.
+   */
   readonly serviceAccounts?: readonly string[];
-  /** Clients of another issuer, as it names them; missing where there are none. */
+  /** The clients of an external token issuer, as that issuer names them. The field is absent if there are none. */
   readonly subjects?: readonly string[];
-  /** False for a user without a password; missing for all others. */
+  /** False if the user has no password, and otherwise absent. */
   readonly password?: false;
-  /** Secret that has its passwords, by the name to log in with; missing where the stack generates them. */
+  /** The Secret that holds the user's passwords, keyed by username. The field is absent if the stack generates them. */
   readonly passwordFrom?: string;
-  /** Entries for topics of teams that ask in their namespaces, and decide there; left out without any. */
+  /**
+   * The ACLs on topics of self-service teams, which grant access from their own namespaces. The field is absent if
+   * there are none.
+   */
   readonly lent?: readonly Acl[];
-  /** The team that declares it; left out for one of the stack file. */
+  /** The team that declares the user. The field is absent for users from the stack file. */
   readonly team?: string;
 }
 
-const WORKS_THROUGH: readonly Role[] = ["consumer", "queueConsumer", "streamProcessor"];
-/** Of these a group with the user's name is theirs where they name none. */
-const IN_OWN_GROUP: readonly Role[] = ["consumer", "queueConsumer"];
+const CONSUMING_ROLES: readonly UserRole[] = ["consumer", "queueConsumer", "streamProcessor"];
+/** If a grant of these roles lists no groups, it gets the group that is named after the user. */
+const ROLES_WITH_DEFAULT_GROUP: readonly UserRole[] = ["consumer", "queueConsumer"];
 
 /**
- * @param everywhere namespaces that get its Secret where it states none
- * @param platform whether brokers create topics on first use, and where records go that nobody can process
+ * Fills in a user's defaults and derives its ACLs and quotas.
+ * @param defaultNamespaces the namespaces that get the user's Secret if the user lists none
+ * @param platform whether brokers create topics automatically, and the name of the dead-letter topic
  */
-export function resolveUser(
+export function resolveUserSettings(
   name: string,
-  user: StatedUser,
-  everywhere: readonly string[],
+  user: UserInput,
+  defaultNamespaces: readonly string[],
   { autoCreateTopics, deadLetter }: { readonly autoCreateTopics: boolean; readonly deadLetter: string | null },
 ): UserSettings {
   const grants = (user.roles ?? []).map((role) => resolveGrant(name, role));
-  // Whoever works through a topic sends what it cannot process to the dead-letter topic.
-  const rejects = deadLetter !== null && grants.some(({ role }) => WORKS_THROUGH.includes(role));
+  // Consumers need to write the records that they cannot process to the dead-letter topic.
+  const usesDeadLetterTopic = deadLetter !== null && grants.some(({ role }) => CONSUMING_ROLES.includes(role));
   const derived = deriveAcls([
     ...grants,
-    ...(rejects ? [resolveGrant(name, { role: "producer", topics: [deadLetter] })] : []),
+    ...(usesDeadLetterTopic ? [resolveGrant(name, { role: "producer", topics: [deadLetter] })] : []),
   ]);
   const { generation, keepPrevious = false } = user.credential ?? { generation: 1 };
   return {
     grants,
-    acls: distinct([
+    acls: uniqueSortedAcls([
       ...derived,
-      ...(autoCreateTopics ? derived.flatMap(creation) : []),
-      ...(user.acls ?? []).flatMap(ownAcls),
+      ...(autoCreateTopics ? derived.flatMap(autoCreateAcls) : []),
+      ...(user.acls ?? []).flatMap(expandAclInput),
     ]),
     quotas: resolveQuotas(user),
     credential: { generation, keepPrevious },
-    namespaces: user.namespaces ?? everywhere,
+    namespaces: user.namespaces ?? defaultNamespaces,
     state: user.state ?? "present",
     ...(user.serviceAccounts?.length ? { serviceAccounts: user.serviceAccounts } : {}),
     ...(user.subjects?.length ? { subjects: user.subjects } : {}),
@@ -107,19 +115,23 @@ export function resolveUser(
   };
 }
 
-/** Brokers make a topic on its first use for whoever could make it. */
-const creation = (acl: Acl): Acl[] =>
+/**
+ * Returns the Create ACL for a topic that the user reads or writes, because brokers only auto-create a topic for a user
+ * who may create it.
+ */
+const autoCreateAcls = (acl: Acl): Acl[] =>
   acl.resource === "topic" && (acl.operation === "Read" || acl.operation === "Write")
     ? [{ ...acl, operation: "Create" }]
     : [];
 
-function resolveGrant(user: string, role: NonNullable<StatedUser["roles"]>[number]): Grant {
+function resolveGrant(user: string, role: NonNullable<UserInput["roles"]>[number]): RoleGrant {
   return {
     role: role.role,
     topics: role.topics ?? [],
     prefixes: role.prefixes ?? [],
     outputs: role.outputs ?? [],
-    groups: role.groups ?? (IN_OWN_GROUP.includes(role.role) && role.groupPrefixes === undefined ? [user] : []),
+    groups:
+      role.groups ?? (ROLES_WITH_DEFAULT_GROUP.includes(role.role) && role.groupPrefixes === undefined ? [user] : []),
     groupPrefixes: role.groupPrefixes ?? [],
     transactionalIds: role.transactionalIds ?? [],
     transactionalIdPrefixes: role.transactionalIdPrefixes ?? [],
@@ -127,40 +139,43 @@ function resolveGrant(user: string, role: NonNullable<StatedUser["roles"]>[numbe
   };
 }
 
-function ownAcls(acl: StatedAcl): Acl[] {
-  const { permission = "allow", resource, name = CLUSTER_NAME, pattern = "literal", host = "*" } = acl;
+function expandAclInput(acl: AclInput): Acl[] {
+  const { permission = "allow", resource, name = ACL_CLUSTER_RESOURCE_NAME, pattern = "literal", host = "*" } = acl;
   return acl.operations.map((operation) => ({
     permission,
     operation,
     resource,
     pattern,
     name,
-    host: hostText(host),
+    host: normalizeAclHost(host),
   }));
 }
 
-function resolveQuotas({ quotas: { clientIds = {}, ...own } = {} }: StatedUser): UserQuotas {
-  const stated = Object.entries({ [ANY_CLIENT]: own, ...clientIds }).map(
-    ([client, limits]) => [client, inKafkasWords(limits, client === ANY_CLIENT ? undefined : NO_LIMIT)] as const,
+function resolveQuotas({ quotas: { clientIds = {}, ...userLimits } = {} }: UserInput): UserQuotas {
+  const quotas = Object.entries({ [ANY_CLIENT_ID]: userLimits, ...clientIds }).map(
+    ([client, limits]) => [client, toKafkaQuotas(limits, client === ANY_CLIENT_ID ? undefined : NO_LIMIT)] as const,
   );
-  return Object.fromEntries(stated.filter(([, limits]) => Object.keys(limits).length > 0));
+  return Object.fromEntries(quotas.filter(([, limits]) => Object.keys(limits).length > 0));
 }
 
-/** For one client id: without a limit of its own it would have the user's. */
+/** Stands for `unlimited` in the quota of a client id, which would otherwise inherit the user's limit. */
 const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 
-/** @param unlimited what `unlimited` is written as; undefined leaves it out */
-function inKafkasWords(
-  { producerRate, consumerRate, requestPercentage, mutationRate }: Maybe<Limits>,
+/**
+ * Converts quota settings to Kafka's quota keys.
+ * @param unlimited the number to write for `unlimited`, or undefined to omit the key
+ */
+function toKafkaQuotas(
+  { producerRate, consumerRate, requestPercentage, mutationRate }: AllOptional<QuotaInput>,
   unlimited: number | undefined,
-): Quotas {
+): QuotaLimits {
   const bytes = (rate: string | undefined) =>
-    rate === "unlimited" ? unlimited : (quantityBytes(rate ?? "") ?? undefined);
-  const stated = {
+    rate === "unlimited" ? unlimited : (parseQuantityBytes(rate ?? "") ?? undefined);
+  const quotas = {
     producer_byte_rate: bytes(producerRate),
     consumer_byte_rate: bytes(consumerRate),
     request_percentage: requestPercentage,
     controller_mutation_rate: mutationRate,
   };
-  return Object.fromEntries(Object.entries(stated).filter(([, value]) => value !== undefined));
+  return Object.fromEntries(Object.entries(quotas).filter(([, value]) => value !== undefined));
 }

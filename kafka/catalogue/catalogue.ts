@@ -1,29 +1,39 @@
-/** Which configuration keys a Kafka release knows, and how a broker takes a change of one (KIP-226). */
-import { ALLOW_LIST } from "../metrics.ts";
-import { nearestDotted } from "../values/nearest.ts";
-import { type Distribution, requireVersion, VERSION_LINES, type VersionLine } from "../versions.ts";
+/**
+ * Looks up which configuration keys a Kafka release supports, and whether a broker can change them while it runs
+ * (KIP-226).
+ */
+import { METRICS_ALLOWLIST_KEY } from "../metrics.ts";
+import { suggestSimilarDottedKeys } from "../values/suggestions.ts";
+import {
+  KAFKA_VERSION_LINES,
+  type KafkaDistribution,
+  type KafkaVersionLine,
+  requireKafkaVersionInfo,
+} from "../versions.ts";
 import { BROKER_KEYS } from "./brokerKeys.ts";
 import { CONSUMER_KEYS } from "./consumerKeys.ts";
 import { PRODUCER_KEYS } from "./producerKeys.ts";
 import { TOPIC_KEYS } from "./topicKeys.ts";
 import { VALUE_TYPES } from "./valueTypes.ts";
 
-/** read-only needs a restart; the other two are taken while the broker runs, for one broker or for all of them. */
-export type UpdateMode = "read-only" | "per-broker" | "cluster-wide";
+/**
+ * A `read-only` key needs a restart. The other modes can change at runtime, for one broker or for the whole cluster.
+ */
+export type ConfigUpdateMode = "read-only" | "per-broker" | "cluster-wide";
 
-export interface BrokerKey {
-  readonly dynamic: UpdateMode;
+export interface BrokerKeyInfo {
+  readonly dynamic: ConfigUpdateMode;
 }
 
-interface Span {
+interface VersionRange {
   readonly first: number;
   readonly last: number;
   readonly mode: string;
 }
 
 /**
- * Keys that Kafka hands to its plugins and therefore does not define: authorizer, JMX reporter, tiered storage, config
- * providers. A plugin of your own with another prefix needs an override of the rule that refuses unknown keys.
+ * The keys that Kafka passes to plugins without defining them: the authorizer, the JMX reporter, tiered storage and
+ * config providers. For a custom plugin with another prefix, override the rule that refuses unknown keys.
  */
 const PLUGIN_KEYS: readonly (string | RegExp)[] = [
   "super.users",
@@ -37,14 +47,14 @@ const PLUGIN_KEYS: readonly (string | RegExp)[] = [
   /^prometheus\.metrics\.reporter\./,
 ];
 const CONFLUENT_KEYS = /^confluent\./;
-/** `listener.name.<listener>.[<sasl mechanism>.]<key>` */
+/** Matches `listener.name.<listener>.[<sasl mechanism>.]<key>`. */
 const LISTENER_KEY = /^listener\.name\.[^.]+\.(?:(?:plain|gssapi|scram-sha-256|scram-sha-512|oauthbearer)\.)?(.+)$/;
-/** What a listener can have of its own (KIP-103, KIP-226, KIP-612). */
-const PER_LISTENER = /^(?:ssl|sasl)\.|^(?:principal\.builder\.class|connections\.max\.reauth\.ms|max\.connection)/;
+/** Matches the keys that can be set per listener (KIP-103, KIP-226, KIP-612). */
+const PER_LISTENER_KEYS = /^(?:ssl|sasl)\.|^(?:principal\.builder\.class|connections\.max\.reauth\.ms|max\.connection)/;
 
-function parse(table: Readonly<Record<string, string>>): ReadonlyMap<string, readonly Span[]> {
-  const at = (line: string | undefined) => VERSION_LINES.indexOf(line as VersionLine);
-  const spans = (text: string): Span[] =>
+function parseCatalogue(table: Readonly<Record<string, string>>): ReadonlyMap<string, readonly VersionRange[]> {
+  const at = (line: string | undefined) => KAFKA_VERSION_LINES.indexOf(line as KafkaVersionLine);
+  const spans = (text: string): VersionRange[] =>
     text.split(", ").map((span) => {
       const [lines = "", ...mode] = span.split(" ");
       const [first, last] = lines.split("-");
@@ -53,75 +63,90 @@ function parse(table: Readonly<Record<string, string>>): ReadonlyMap<string, rea
   return new Map(Object.entries(table).map(([key, text]) => [key, spans(text)]));
 }
 
-const BROKER = parse(BROKER_KEYS);
-const TOPIC = parse(TOPIC_KEYS);
-const VALUES = parse(VALUE_TYPES);
-const CLIENTS = { producer: parse(PRODUCER_KEYS), consumer: parse(CONSUMER_KEYS) };
+const BROKER_CATALOGUE = parseCatalogue(BROKER_KEYS);
+const TOPIC_CATALOGUE = parseCatalogue(TOPIC_KEYS);
+const VALUE_CATALOGUE = parseCatalogue(VALUE_TYPES);
+const CLIENT_CATALOGUES = { producer: parseCatalogue(PRODUCER_KEYS), consumer: parseCatalogue(CONSUMER_KEYS) };
 
-/** Java's clients. */
-export type Client = keyof typeof CLIENTS;
+/** The kinds of Java client in the catalogue. */
+export type JavaClientKind = keyof typeof CLIENT_CATALOGUES;
 
-function mode(table: ReadonlyMap<string, readonly Span[]>, version: string, key: string): string | undefined {
-  const line = VERSION_LINES.indexOf(requireVersion(version).line);
+function lookUpEntry(
+  table: ReadonlyMap<string, readonly VersionRange[]>,
+  version: string,
+  key: string,
+): string | undefined {
+  const line = KAFKA_VERSION_LINES.indexOf(requireKafkaVersionInfo(version).line);
   return table.get(key)?.find(({ first, last }) => first <= line && line <= last)?.mode;
 }
 
 /**
- * What a release knows of a broker key; `undefined` when it would only log a warning about it and carry on.
- * @throws RangeError for an unknown version.
+ * Looks up a broker key in a release. Returns `undefined` for an unknown key, which Kafka would ignore with a warning.
+ * @throws RangeError for an unknown version
  */
-export function brokerKey(version: string, key: string, distribution: Distribution = "apache"): BrokerKey | undefined {
-  const defined = mode(BROKER, version, key);
-  if (defined !== undefined) return { dynamic: defined as UpdateMode };
+export function findBrokerConfigKey(
+  version: string,
+  key: string,
+  distribution: KafkaDistribution = "apache",
+): BrokerKeyInfo | undefined {
+  const defined = lookUpEntry(BROKER_CATALOGUE, version, key);
+  if (defined !== undefined) return { dynamic: defined as ConfigUpdateMode };
   const scoped = LISTENER_KEY.exec(key)?.[1];
-  if (scoped !== undefined && PER_LISTENER.test(scoped)) return brokerKey(version, scoped, distribution);
-  if (key === ALLOW_LIST) return { dynamic: "cluster-wide" };
+  if (scoped !== undefined && PER_LISTENER_KEYS.test(scoped)) return findBrokerConfigKey(version, scoped, distribution);
+  if (key === METRICS_ALLOWLIST_KEY) return { dynamic: "cluster-wide" };
   const plugin = PLUGIN_KEYS.some((known) => (typeof known === "string" ? known === key : known.test(key)));
   const confluent = distribution === "confluent" && CONFLUENT_KEYS.test(key);
   return plugin || confluent ? { dynamic: "read-only" } : undefined;
 }
 
-/** Whether a release knows a topic key. @throws RangeError for an unknown version. */
-export function topicKey(version: string, key: string): boolean {
-  return mode(TOPIC, version, key) !== undefined;
+/**
+ * Returns whether a release supports a topic key.
+ * @throws RangeError for an unknown version
+ */
+export function isKnownTopicConfigKey(version: string, key: string): boolean {
+  return lookUpEntry(TOPIC_CATALOGUE, version, key) !== undefined;
 }
 
-/** All keys of one kind that Kafka defines in a release, sorted. */
-export function knownKeys(version: string, kind: "broker" | "topic"): string[] {
-  const table = kind === "broker" ? BROKER : TOPIC;
-  return [...table.keys()].filter((key) => mode(table, version, key) !== undefined);
-}
-
-/** The lines that know a key, for a message such as "only Kafka 4.1 to 4.3 know it"; empty when none does. */
-export function linesOf(kind: "broker" | "topic", key: string): VersionLine[] {
-  const spans = (kind === "broker" ? BROKER : TOPIC).get(key) ?? [];
-  return VERSION_LINES.filter((_, at) => spans.some(({ first, last }) => first <= at && at <= last));
+/** Returns all broker or topic keys that a release defines, sorted. */
+export function knownConfigKeys(version: string, kind: "broker" | "topic"): string[] {
+  const table = kind === "broker" ? BROKER_CATALOGUE : TOPIC_CATALOGUE;
+  return [...table.keys()].filter((key) => lookUpEntry(table, version, key) !== undefined);
 }
 
 /**
- * Type and limits of a key's value, such as `int [1,...]`; `undefined` where any text may do.
- * @throws RangeError for an unknown version.
+ * Returns the version lines that support a key, for messages such as "only Kafka 4.1 to 4.3 know it". The list may be
+ * empty.
  */
-export function valueType(version: string, key: string): string | undefined {
-  return mode(VALUES, version, LISTENER_KEY.exec(key)?.[1] ?? key);
+export function versionsSupportingKey(kind: "broker" | "topic", key: string): KafkaVersionLine[] {
+  const spans = (kind === "broker" ? BROKER_CATALOGUE : TOPIC_CATALOGUE).get(key) ?? [];
+  return KAFKA_VERSION_LINES.filter((_, at) => spans.some(({ first, last }) => first <= at && at <= last));
 }
 
-/** The same once for each way that releases have it, where nobody knows which of them runs. */
-export const valueTypesOf = (key: string): string[] => (VALUES.get(key) ?? []).map((span) => span.mode);
-
-/** What a client takes for a key, once for each way that its releases have it; none for a key that no release knows. */
-export function clientValueTypes(client: Client, key: string): string[] {
-  return (CLIENTS[client].get(key) ?? []).map((span) => span.mode);
+/**
+ * Returns the type and limits of a key's value, such as `int [1,...]`, or `undefined` if any text is allowed.
+ * @throws RangeError for an unknown version
+ */
+export function configValueType(version: string, key: string): string | undefined {
+  return lookUpEntry(VALUE_CATALOGUE, version, LISTENER_KEY.exec(key)?.[1] ?? key);
 }
 
-/** Java's clients that know a key in any release. */
-export const clientsOf = (key: string): Client[] =>
-  (["producer", "consumer"] as const).filter((client) => CLIENTS[client].has(key));
+/** Returns each type that a key has in any release. Use it if the running release is unknown. */
+export const valueTypesAcrossVersions = (key: string): string[] =>
+  (VALUE_CATALOGUE.get(key) ?? []).map((span) => span.mode);
 
-/** All keys that a client has in any release, sorted. */
-export const clientKeys = (client: Client): string[] => [...CLIENTS[client].keys()];
+/** Returns each type that a client key has in any release. The list is empty for an unknown key. */
+export function clientConfigValueTypes(client: JavaClientKind, key: string): string[] {
+  return (CLIENT_CATALOGUES[client].get(key) ?? []).map((span) => span.mode);
+}
 
-/** Did-you-mean for an unknown key: at most three, best first, often none. */
-export function nearestKeys(version: string, key: string, kind: "broker" | "topic" = "broker"): string[] {
-  return nearestDotted(key, knownKeys(version, kind));
+/** Returns the Java clients that support a key in at least one release. */
+export const clientsSupportingKey = (key: string): JavaClientKind[] =>
+  (["producer", "consumer"] as const).filter((client) => CLIENT_CATALOGUES[client].has(key));
+
+/** Returns all keys that a client supports in at least one release, sorted. */
+export const knownClientConfigKeys = (client: JavaClientKind): string[] => [...CLIENT_CATALOGUES[client].keys()];
+
+/** Returns up to three suggestions for an unknown key, best first. Often there are none. */
+export function suggestConfigKeys(version: string, key: string, kind: "broker" | "topic" = "broker"): string[] {
+  return suggestSimilarDottedKeys(key, knownConfigKeys(version, kind));
 }

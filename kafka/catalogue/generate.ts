@@ -1,25 +1,33 @@
 /**
- * Writes the catalogue of configuration keys from Kafka's own jars: `npm run catalogue`. Needs Maven and a JDK 17, and
- * Maven Central the first time. Its output is committed, so nobody needs it to deploy.
+ * Generates the catalogue of configuration keys from Kafka's jars (`npm run catalogue`). It needs Maven and JDK 17, and
+ * access to Maven Central on the first run. The output is committed, so deployments do not need this script.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { finalisedFeatures, metadataLevel } from "../features.ts";
-import { requireVersion, VERSION_LINES, type VersionFacts, type VersionLine } from "../versions.ts";
+import { finalisedFeatureLevels, metadataVersionLevel } from "../features.ts";
+import {
+  KAFKA_VERSION_LINES,
+  type KafkaVersionInfo,
+  type KafkaVersionLine,
+  requireKafkaVersionInfo,
+} from "../versions.ts";
 
-/** Of 3.9-IV0. */
-const LOWEST = 21;
+/** The level of metadata version 3.9-IV0. */
+const LOWEST_METADATA_LEVEL = 21;
 const here = import.meta.dirname;
-const work = mkdtempSync(join(tmpdir(), "kafka-catalogue-"));
+const workDir = mkdtempSync(join(tmpdir(), "kafka-catalogue-"));
 
-/** Key → line → mode; topic keys have the mode "topic", values and keys of clients their type and limits. */
-type Seen = Map<string, Map<VersionLine, string>>;
+/**
+ * Maps a key and a version line to an entry. The entry is the update mode for broker keys, "topic" for topic keys, and
+ * the type and limits for values and client keys.
+ */
+type KeyTable = Map<string, Map<KafkaVersionLine, string>>;
 
-function jars(version: string): string {
-  const pom = join(work, `${version}.xml`);
-  const libs = join(work, version);
+function downloadJars(version: string): string {
+  const pom = join(workDir, `${version}.xml`);
+  const libs = join(workDir, version);
   writeFileSync(
     pom,
     `<project xmlns="http://maven.apache.org/POM/4.0.0"><modelVersion>4.0.0</modelVersion><groupId>catalogue</groupId>
@@ -31,8 +39,8 @@ function jars(version: string): string {
   return join(libs, "*");
 }
 
-function facts(version: string): string[][] {
-  const java = ["-cp", jars(version), join(here, "KafkaFacts.java")];
+function readJarFacts(version: string): string[][] {
+  const java = ["-cp", downloadJars(version), join(here, "KafkaFacts.java")];
   const text = execFileSync("java", java, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] });
   return text
     .trim()
@@ -40,15 +48,15 @@ function facts(version: string): string[][] {
     .map((line) => line.split(" "));
 }
 
-function note(seen: Seen, key: string, line: VersionLine, mode: string): void {
-  const lines = seen.get(key) ?? new Map<VersionLine, string>();
-  seen.set(key, lines.set(line, mode));
+function recordEntry(table: KeyTable, key: string, line: KafkaVersionLine, mode: string): void {
+  const lines = table.get(key) ?? new Map<KafkaVersionLine, string>();
+  table.set(key, lines.set(line, mode));
 }
 
-/** `3.9-4.1 read-only, 4.2-4.3 per-broker`: one entry for each run of lines with the same mode. */
-function spans(lines: ReadonlyMap<VersionLine, string>): string {
-  const runs: { first: VersionLine; last: VersionLine; at: number; mode: string }[] = [];
-  VERSION_LINES.forEach((line, at) => {
+/** Merges consecutive version lines with the same mode, as in `3.9-4.1 read-only, 4.2-4.3 per-broker`. */
+function formatVersionRanges(lines: ReadonlyMap<KafkaVersionLine, string>): string {
+  const runs: { first: KafkaVersionLine; last: KafkaVersionLine; at: number; mode: string }[] = [];
+  KAFKA_VERSION_LINES.forEach((line, at) => {
     const mode = lines.get(line);
     const run = runs.at(-1);
     if (mode === undefined) return;
@@ -58,84 +66,97 @@ function spans(lines: ReadonlyMap<VersionLine, string>): string {
   return runs.map((run) => `${run.first}-${run.last} ${run.mode}`).join(", ");
 }
 
-const texts = (seen: Seen): Map<string, string> => new Map([...seen].map(([key, lines]) => [key, spans(lines)]));
+const formatTable = (table: KeyTable): Map<string, string> =>
+  new Map([...table].map(([key, lines]) => [key, formatVersionRanges(lines)]));
 
-/** `int [1,...]`. A broker and a topic key of one name share their row, so they have to take the same. */
-function noteValue(seen: Seen, key: string, line: VersionLine, value: string): void {
-  const other = seen.get(key)?.get(line) ?? value;
+/**
+ * Records a value type such as `int [1,...]`. A broker key and a topic key with the same name share a row, so their
+ * types must match.
+ */
+function recordValueType(table: KeyTable, key: string, line: KafkaVersionLine, value: string): void {
+  const other = table.get(key)?.get(line) ?? value;
   if (other !== value) throw new Error(`${key} on ${line}: brokers take ${other}, topics ${value}`);
-  note(seen, key, line, value);
+  recordEntry(table, key, line, value);
 }
 
-/** Text, lists and classes without limits take anything that a person writes. */
+/** Drops strings, lists and classes that have no limits, because they accept any text. */
 const onlyLimited = (values: ReadonlyMap<string, string>): Map<string, string> =>
   new Map([...values].filter(([, text]) => /\b(?:boolean|short|int|long|double)\b|\[/.test(text)));
 
-/** `brokerKeys` → brokerKeys.ts with BROKER_KEYS. */
-function write(file: string, about: string, table: ReadonlyMap<string, string>): void {
+/** Writes one table. For example, `brokerKeys` becomes brokerKeys.ts, which exports BROKER_KEYS. */
+function writeCatalogueFile(file: string, description: string, table: ReadonlyMap<string, string>): void {
   const name = file.replace(/[A-Z]/, (letter) => `_${letter}`).toUpperCase();
   const rows = [...table].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, value]) => `  "${key}": "${value}",`);
-  const text = `// Made by generate.ts from the jars of ${VERSION_LINES.join(", ")}; do not edit.
-/** ${about} */
+  const text = `// Generated by generate.ts from the jars of ${KAFKA_VERSION_LINES.join(", ")}; do not edit.
+/** ${description} */
 export const ${name}: Readonly<Record<string, string>> = {\n${rows.join("\n")}\n};\n`;
   writeFileSync(join(here, `${file}.ts`), text);
 }
 
-function check(known: VersionFacts, metadata: string | undefined): void {
+function checkMetadataVersion(known: KafkaVersionInfo, metadata: string | undefined): void {
   if (metadata !== known.metadataVersion)
     throw new Error(
       `kafka/versions.ts ${known.line}: metadataVersion is ${known.metadataVersion}, the jars say ${String(metadata)}`,
     );
 }
 
-/** The table begins at 3.9; what is in it has the numbers of the jars. */
+/** Checks that our table of metadata levels, which starts at 3.9, has the same number as the jars. */
 function checkLevel(version: string, level: number): void {
-  const own = metadataLevel(version);
-  if (level >= LOWEST && own !== level)
-    throw new Error(`kafka/features.ts: ${version} is ${String(own)}, the jars say ${level}`);
+  const expected = metadataVersionLevel(version);
+  if (level >= LOWEST_METADATA_LEVEL && expected !== level)
+    throw new Error(`kafka/features.ts: ${version} is ${String(expected)}, the jars say ${level}`);
 }
 
-/** The default that the jars have at a metadata version is what the table derives for it. */
+/** Checks that the feature level that we derive for a metadata version equals the default in the jars. */
 function checkFeature(feature: string, level: number, version: string): void {
-  if (feature === "kraft.version" || metadataLevel(version) === undefined) return;
-  const own = finalisedFeatures(version)[feature] ?? 0;
-  if (own !== level) throw new Error(`kafka/features.ts: ${feature} at ${version} is ${own}, the jars say ${level}`);
+  if (feature === "kraft.version" || metadataVersionLevel(version) === undefined) return;
+  const expected = finalisedFeatureLevels(version)[feature] ?? 0;
+  if (expected !== level)
+    throw new Error(`kafka/features.ts: ${feature} at ${version} is ${expected}, the jars say ${level}`);
 }
 
 try {
-  const broker: Seen = new Map();
-  const topic: Seen = new Map();
-  const values: Seen = new Map();
-  const clients = { producer: new Map() as Seen, consumer: new Map() as Seen };
-  for (const line of VERSION_LINES) {
-    const known = requireVersion(`${line}.0`);
-    for (const [kind = "", key = "", mode = "topic", at] of facts(known.newest)) {
-      if (kind === "metadata") check(known, key);
+  const broker: KeyTable = new Map();
+  const topic: KeyTable = new Map();
+  const values: KeyTable = new Map();
+  const clients = { producer: new Map() as KeyTable, consumer: new Map() as KeyTable };
+  for (const line of KAFKA_VERSION_LINES) {
+    const known = requireKafkaVersionInfo(`${line}.0`);
+    for (const [kind = "", key = "", mode = "topic", at] of readJarFacts(known.newest)) {
+      if (kind === "metadata") checkMetadataVersion(known, key);
       else if (kind === "level") checkLevel(key, Number(mode));
       else if (kind === "feature") checkFeature(key, Number(mode), at ?? "");
-      else if (kind === "value") noteValue(values, key, line, at === undefined ? mode : `${mode} ${at}`);
+      else if (kind === "value") recordValueType(values, key, line, at === undefined ? mode : `${mode} ${at}`);
       else if (kind === "producer" || kind === "consumer")
-        note(clients[kind], key, line, at === undefined ? mode : `${mode} ${at}`);
-      else note(kind === "broker" ? broker : topic, key, line, mode);
+        recordEntry(clients[kind], key, line, at === undefined ? mode : `${mode} ${at}`);
+      else recordEntry(kind === "broker" ? broker : topic, key, line, mode);
     }
   }
-  write("brokerKeys", "Broker key → lines that know it and how it is updated there.", texts(broker));
-  write("topicKeys", "Topic key → lines that know it.", texts(topic));
-  write(
+  writeCatalogueFile(
+    "brokerKeys",
+    "For each broker property, the Kafka release lines that support it and its update mode in each.",
+    formatTable(broker),
+  );
+  writeCatalogueFile(
+    "topicKeys",
+    "For each topic property, the Kafka release lines that support it.",
+    formatTable(topic),
+  );
+  writeCatalogueFile(
     "producerKeys",
-    "Key of Java's producer → lines that know it and what it takes there.",
-    texts(clients.producer),
+    "For each Java producer property, the Kafka release lines that support it and its valid values.",
+    formatTable(clients.producer),
   );
-  write(
+  writeCatalogueFile(
     "consumerKeys",
-    "Key of Java's consumer → lines that know it and what it takes there.",
-    texts(clients.consumer),
+    "For each Java consumer property, the Kafka release lines that support it and its valid values.",
+    formatTable(clients.consumer),
   );
-  write(
+  writeCatalogueFile(
     "valueTypes",
-    "Broker or topic key → lines and what it takes there, unless any text.",
-    onlyLimited(texts(values)),
+    "The valid values of each broker or topic property by release line, unless it accepts any text.",
+    onlyLimited(formatTable(values)),
   );
 } finally {
-  rmSync(work, { recursive: true });
+  rmSync(workDir, { recursive: true });
 }

@@ -1,20 +1,26 @@
 /**
- * Broker keys of which Kafka takes the first only up to the second: a broker that finds them otherwise does not start. With
- * their defaults, as one may be left out. Source: `KafkaConfig.validateValues`, `LogConfig`, `GroupCoordinatorConfig` and
- * `ShareGroupConfig` of Kafka 3.9 to 4.3.
+ * A pair of broker keys in which the first must not exceed the second, or the broker does not start. Each key comes
+ * with its default, because either may be unset. The pairs come from `KafkaConfig.validateValues`, `LogConfig`,
+ * `GroupCoordinatorConfig` and `ShareGroupConfig` in Kafka 3.9 to 4.3.
  */
-type Order = readonly [lower: string, number, upper: string, number];
+type KeyOrdering = readonly [lower: string, number, upper: string, number];
 
-/** Keys of which the first has to be below the second; source: `GroupCoordinatorConfig`, from 4.0. */
-export const SPACED_KEYS: readonly Order[] = ["consumer", "share", "streams"].map((group) => [
+/**
+ * The pairs in which the first key must be strictly less than the second. They come from `GroupCoordinatorConfig` in
+ * Kafka 4.0 and later.
+ */
+export const STRICTLY_ORDERED_KEY_PAIRS: readonly KeyOrdering[] = ["consumer", "share", "streams"].map((group) => [
   `group.${group}.heartbeat.interval.ms`,
   5_000,
   `group.${group}.session.timeout.ms`,
   45_000,
 ]);
 
-/** `group.share.session.timeout.ms` lies between `group.share.min.session.timeout.ms` and the one with `max`. */
-const OF_GROUPS: readonly (readonly [group: string, key: string, min: number, own: number, max: number])[] = [
+/**
+ * Group keys that must lie between a `min` and a `max` key. For example, `group.share.session.timeout.ms` must be at
+ * least `group.share.min.session.timeout.ms`.
+ */
+const BOUNDED_GROUP_KEYS: readonly (readonly [group: string, key: string, min: number, own: number, max: number])[] = [
   ...["consumer", "share", "streams"].flatMap((group) => [
     [group, "session.timeout.ms", 45_000, 45_000, 60_000] as const,
     [group, "heartbeat.interval.ms", 5_000, 5_000, 15_000] as const,
@@ -25,10 +31,10 @@ const OF_GROUPS: readonly (readonly [group: string, key: string, min: number, ow
   ["share", "delivery.count.limit", 2, 5, 10],
 ];
 
-export const ORDERED_KEYS: readonly Order[] = [
-  ...OF_GROUPS.flatMap(([group, key, min, own, max]): Order[] => [
-    [`group.${group}.min.${key}`, min, `group.${group}.${key}`, own],
-    [`group.${group}.${key}`, own, `group.${group}.max.${key}`, max],
+export const ORDERED_BROKER_KEY_PAIRS: readonly KeyOrdering[] = [
+  ...BOUNDED_GROUP_KEYS.flatMap(([group, key, min, defaultValue, max]): KeyOrdering[] => [
+    [`group.${group}.min.${key}`, min, `group.${group}.${key}`, defaultValue],
+    [`group.${group}.${key}`, defaultValue, `group.${group}.max.${key}`, max],
   ]),
   ["group.share.max.size", 200, "group.share.max.share.sessions", 2_000],
   ["group.streams.num.standby.replicas", 0, "group.streams.max.standby.replicas", 2],

@@ -1,31 +1,31 @@
-/** What to write in place of a property's value that Kafka refuses: its numbers have no unit. */
-import { scalarReadings } from "../values/scalarReadings.ts";
-import { durationMs, quantityBytes } from "../values/units.ts";
+/** Suggests a replacement for a property value that Kafka rejects, usually because Kafka's numbers have no units. */
+import { guessIntendedValues } from "../values/guessValues.ts";
+import { parseDurationMs, parseQuantityBytes } from "../values/units.ts";
 
-/** Milliseconds of what such keys count. */
-const TIMES: readonly (readonly [ending: RegExp, unit: number])[] = [
+/** The endings of time keys, each with its unit in milliseconds. */
+const TIME_KEY_UNITS: readonly (readonly [ending: RegExp, unit: number])[] = [
   [/[._]ms$/, 1],
   [/[._]seconds$/, 1000],
 ];
-const BYTES = /[._](?:bytes|size|memory)$/;
+const SIZE_KEY = /[._](?:bytes|size|memory)$/;
 
-/** Kafka counts most sizes in Java's int. */
-const MOST_BYTES = 2 ** 31 - 1;
+/** Kafka stores most sizes in a Java int. */
+const JAVA_INT_MAX = 2 ** 31 - 1;
 
-export function propertyRemedy(key: string, value: string): string {
-  const meant = /^[+-]?\d+$/.test(value.trim()) ? undefined : meantNumber(key, value);
-  return meant === undefined
+export function suggestPropertyValueFix(key: string, value: string): string {
+  const intended = /^[+-]?\d+$/.test(value.trim()) ? undefined : guessIntendedNumber(key, value);
+  return intended === undefined
     ? "write it as Kafka's documentation of the key has it; numbers have no unit"
-    : `write ${meant}: numbers have no unit`;
+    : `write ${intended}: numbers have no unit`;
 }
 
-function meantNumber(key: string, value: string): number | undefined {
-  const readings = [value, ...scalarReadings(value)].filter((one) => typeof one === "string");
-  const unit = TIMES.find(([ending]) => ending.test(key))?.[1];
+function guessIntendedNumber(key: string, value: string): number | undefined {
+  const readings = [value, ...guessIntendedValues(value)].filter((reading) => typeof reading === "string");
+  const unit = TIME_KEY_UNITS.find(([ending]) => ending.test(key))?.[1];
   const numbers = readings.map((text) => {
-    if (unit !== undefined) return (durationMs(text) ?? Number.NaN) / unit;
-    const bytes = BYTES.test(key) ? quantityBytes(text) : undefined;
-    return bytes !== undefined && bytes <= MOST_BYTES ? bytes : Number.NaN;
+    if (unit !== undefined) return (parseDurationMs(text) ?? Number.NaN) / unit;
+    const bytes = SIZE_KEY.test(key) ? parseQuantityBytes(text) : undefined;
+    return bytes !== undefined && bytes <= JAVA_INT_MAX ? bytes : Number.NaN;
   });
   return numbers.find(Number.isSafeInteger);
 }

@@ -1,14 +1,17 @@
-/** Requests that the client library does not have, in its own form. */
+/** Implements the Kafka requests that the client library lacks, using the library's own API format. */
 import { createAPI, type Reader, ResponseError, Writer } from "@platformatic/kafka";
-import { NAMED_LOG_APIS } from "./fetchByName.ts";
-import { GROUP_APIS } from "./groupApis.ts";
-import { LOG_APIS } from "./logApis.ts";
+import { FETCH_BY_NAME_APIS } from "./fetchByName.ts";
+import { SHARE_AND_STREAMS_GROUP_APIS } from "./groupApis.ts";
+import { RAW_LOG_APIS } from "./logApis.ts";
 
 const ELECT_LEADERS = 43;
 const DESCRIBE_CLUSTER = 60;
-/** Leaders go back to the first replica of each partition; never to one that is out of sync. */
-const PREFERRED = 0;
-const BROKERS = 1;
+/**
+ * The election type that moves leadership back to each partition's first replica. It never elects an out-of-sync
+ * replica.
+ */
+const PREFERRED_ELECTION = 0;
+const BROKER_ENDPOINT_TYPE = 1;
 
 export interface ElectLeadersTopic {
   readonly name: string;
@@ -25,20 +28,20 @@ export interface ElectLeadersResponse {
     }[];
   }[];
 }
-/** Every registered broker, those included that are down (KIP-1073). */
+/** Lists every registered broker, including brokers that are down (KIP-1073). */
 export interface DescribeClusterResponse {
   readonly errorCode: number;
   readonly errorMessage: string | null;
   readonly brokers: readonly { readonly brokerId: number; readonly isFenced: boolean }[];
 }
 
-/** Election of preferred leaders (KIP-460), from Kafka 2.4. */
+/** Elects preferred leaders (KIP-460). It needs Kafka 2.4 or later. */
 const electLeaders = createAPI<[topics: readonly ElectLeadersTopic[], timeoutMs: number], ElectLeadersResponse>(
   ELECT_LEADERS,
   2,
   (topics: readonly ElectLeadersTopic[], timeoutMs: number) =>
     Writer.create()
-      .appendInt8(PREFERRED)
+      .appendInt8(PREFERRED_ELECTION)
       .appendArray([...topics], (writer, { name, partitions }) => {
         writer.appendString(name).appendArray([...partitions], (inner, index) => inner.appendInt32(index), true, false);
       })
@@ -56,15 +59,15 @@ const electLeaders = createAPI<[topics: readonly ElectLeadersTopic[], timeoutMs:
       })),
     }));
     reader.readTaggedFields();
-    return answered(apiKey, apiVersion, errorCode, null, { errorCode, topics });
+    return responseOrThrow(apiKey, apiVersion, errorCode, null, { errorCode, topics });
   },
 );
 
-/** Brokers with those that are fenced, from Kafka 4.0. */
+/** Lists the brokers, including fenced brokers. It needs Kafka 4.0 or later. */
 const describeCluster = createAPI<[], DescribeClusterResponse>(
   DESCRIBE_CLUSTER,
   2,
-  () => Writer.create().appendBoolean(false).appendInt8(BROKERS).appendBoolean(true).appendTaggedFields(),
+  () => Writer.create().appendBoolean(false).appendInt8(BROKER_ENDPOINT_TYPE).appendBoolean(true).appendTaggedFields(),
   (_correlation, apiKey, apiVersion, reader: Reader) => {
     reader.readInt32();
     const errorCode = reader.readInt16();
@@ -81,23 +84,23 @@ const describeCluster = createAPI<[], DescribeClusterResponse>(
     });
     reader.readInt32();
     reader.readTaggedFields();
-    return answered(apiKey, apiVersion, errorCode, errorMessage, { errorCode, errorMessage, brokers });
+    return responseOrThrow(apiKey, apiVersion, errorCode, errorMessage, { errorCode, errorMessage, brokers });
   },
 );
 
-/** A replica of the metadata log that votes or may be made to (KIP-853). */
-export interface Voter {
+/** Identifies a replica of the metadata log that is a voter or can become one (KIP-853). */
+export interface RaftVoterId {
   readonly id: number;
-  /** Id of the directory that has the log. */
+  /** The id of the directory that holds the log. */
   readonly directory: string;
 }
-/** Where a voter listens for others. */
+/** The address at which a voter accepts connections from other nodes. */
 export interface VoterEndpoint {
   readonly name: string;
   readonly host: string;
   readonly port: number;
 }
-export interface VoterResponse {
+export interface RaftVoterResponse {
   readonly errorCode: number;
   readonly errorMessage: string | null;
 }
@@ -105,19 +108,30 @@ export interface VoterResponse {
 const ADD_VOTER = 80;
 const REMOVE_VOTER = 81;
 
-function readVoterResponse(_correlation: number, apiKey: number, apiVersion: number, reader: Reader): VoterResponse {
+function readVoterResponse(
+  _correlation: number,
+  apiKey: number,
+  apiVersion: number,
+  reader: Reader,
+): RaftVoterResponse {
   reader.readInt32();
   const errorCode = reader.readInt16();
   const errorMessage = reader.readNullableString();
   reader.readTaggedFields();
-  return answered(apiKey, apiVersion, errorCode, errorMessage, { errorCode, errorMessage });
+  return responseOrThrow(apiKey, apiVersion, errorCode, errorMessage, { errorCode, errorMessage });
 }
 
-/** Kafka 4.1 knows this version alone; answered once most voters have it. */
-const addVoter = createAPI<[voter: Voter, endpoints: readonly VoterEndpoint[], timeoutMs: number], VoterResponse>(
+/**
+ * Adds a voter, using the only request version that Kafka 4.1 supports. The response arrives once a majority of voters
+ * has the change.
+ */
+const addVoter = createAPI<
+  [voter: RaftVoterId, endpoints: readonly VoterEndpoint[], timeoutMs: number],
+  RaftVoterResponse
+>(
   ADD_VOTER,
   0,
-  ({ id, directory }: Voter, endpoints: readonly VoterEndpoint[], timeoutMs: number) =>
+  ({ id, directory }: RaftVoterId, endpoints: readonly VoterEndpoint[], timeoutMs: number) =>
     Writer.create()
       .appendString(null)
       .appendInt32(timeoutMs)
@@ -130,25 +144,25 @@ const addVoter = createAPI<[voter: Voter, endpoints: readonly VoterEndpoint[], t
   readVoterResponse,
 );
 
-const removeVoter = createAPI<[voter: Voter], VoterResponse>(
+const removeVoter = createAPI<[voter: RaftVoterId], RaftVoterResponse>(
   REMOVE_VOTER,
   0,
-  ({ id, directory }: Voter) =>
+  ({ id, directory }: RaftVoterId) =>
     Writer.create().appendString(null).appendInt32(id).appendUUID(directory).appendTaggedFields(),
   readVoterResponse,
 );
 
-export const OWN_APIS = {
+export const CUSTOM_KAFKA_APIS = {
   ElectLeaders: electLeaders,
   DescribeCluster: describeCluster,
   AddRaftVoter: addVoter,
   RemoveRaftVoter: removeVoter,
-  ...LOG_APIS,
-  ...NAMED_LOG_APIS,
-  ...GROUP_APIS,
+  ...RAW_LOG_APIS,
+  ...FETCH_BY_NAME_APIS,
+  ...SHARE_AND_STREAMS_GROUP_APIS,
 } as const;
 
-function answered<T>(key: number, version: number, code: number, message: string | null, response: T): T {
+function responseOrThrow<T>(key: number, version: number, code: number, message: string | null, response: T): T {
   if (code !== 0) throw new ResponseError(key, version, { "/": [code, message] }, response);
   return response;
 }

@@ -1,25 +1,26 @@
-/** Cutting long lists into requests. */
+/** Splits long lists into chunks that fit in one request. */
 
-/** Lists of at most `size` items, in order. */
-export function chunks<T>(items: readonly T[], size: number): T[][] {
-  return weighed(items, () => 1, size);
+/** Splits items into lists of at most `size` items, keeping their order. */
+export function chunkBySize<T>(items: readonly T[], size: number): T[][] {
+  return chunkByWeight(items, () => 1, size);
 }
 
 /**
- * Lists whose weights add up to at most `limit`, in order; an item heavier than that comes alone.
- * A KRaft controller refuses a request that makes more than 10,000 metadata records (one a topic, partition and config).
+ * Splits items into lists whose total weight is at most `limit`, keeping their order. A heavier item gets a list of its
+ * own. This is needed because a KRaft controller rejects a request that creates more than 10,000 metadata records (one
+ * per topic, partition and config).
  */
-export function weighed<T>(items: readonly T[], weight: (item: T) => number, limit: number): T[][] {
+export function chunkByWeight<T>(items: readonly T[], weight: (item: T) => number, limit: number): T[][] {
   const lists: T[][] = [];
-  let room = 0;
+  let remaining = 0;
   for (const item of items) {
-    const own = weight(item);
-    if (lists.length === 0 || own > room) {
+    const itemWeight = weight(item);
+    if (lists.length === 0 || itemWeight > remaining) {
       lists.push([]);
-      room = limit;
+      remaining = limit;
     }
     lists.at(-1)?.push(item);
-    room -= own;
+    remaining -= itemWeight;
   }
   return lists;
 }

@@ -1,24 +1,24 @@
 /**
- * How the agent talks to brokers, from a Java-style client properties file, the same that Kafka's own tools take: the one
- * place where a security protocol is decided. Without a file the protocol is PLAINTEXT.
+ * Parses a Java-style client properties file, as Kafka's own tools use it. This is the only place that decides which
+ * security protocol the agent uses. Without a file the protocol is PLAINTEXT.
  */
-import { readJaasOptions, readJavaProperties } from "../access/readJava.ts";
+import { parseJaasOptions, parseJavaProperties } from "../access/parseJava.ts";
 import type { SecurityProtocol } from "../listeners.ts";
 
-/** What the client library needs beside addresses. */
+/** The security options for the client library. */
 export interface ClientSecurity {
   readonly protocol: SecurityProtocol;
-  /** Where the protocol is SASL_PLAINTEXT or SASL_SSL. */
+  /** The credentials, if the protocol is SASL_PLAINTEXT or SASL_SSL. */
   readonly sasl?: { readonly mechanism: Mechanism; readonly username: string; readonly password: string };
-  /** Where the protocol is SSL or SASL_SSL: texts in PEM. Without `ca` the machine's own authorities count. */
+  /** The PEM contents, if the protocol is SSL or SASL_SSL. Without `ca`, the system's CAs are trusted. */
   readonly tls?: { readonly ca?: string; readonly cert?: string; readonly key?: string };
 }
 
 const MECHANISMS = ["SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN"] as const;
 type Mechanism = (typeof MECHANISMS)[number];
 
-/** Keys that the file may have, and the values that they may have where those are few. */
-const KEYS = {
+/** The keys that the file may contain, with their allowed values if these are restricted. */
+const ALLOWED_KEYS = {
   "security.protocol": ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"],
   "sasl.mechanism": MECHANISMS,
   "sasl.jaas.config": undefined,
@@ -29,25 +29,28 @@ const KEYS = {
   "ssl.keystore.location": undefined,
   "ssl.endpoint.identification.algorithm": ["https"],
 } as const satisfies Readonly<Record<string, readonly string[] | undefined>>;
-type Key = keyof typeof KEYS;
+type Key = keyof typeof ALLOWED_KEYS;
 
 /**
- * @param file name used in messages
- * @param read gives the text of a file that the properties name
- * @throws Error that names file, key, what was found and what was expected
+ * Parses the security settings from a client properties file.
+ * @param file the file name to use in error messages
+ * @param read returns the content of a file that the properties refer to
+ * @throws Error with the file, the key, what was found and what was expected
  */
 export function parseClientConfig(file: string, text: string, read: (path: string) => string): ClientSecurity {
-  const found = readJavaProperties(text);
-  for (const [key, value] of found) {
-    if (!Object.hasOwn(KEYS, key)) {
-      throw new Error(`${file}: found key ${key}, expected one of ${Object.keys(KEYS).join(", ")}; take it out`);
+  const properties = parseJavaProperties(text);
+  for (const [key, value] of properties) {
+    if (!Object.hasOwn(ALLOWED_KEYS, key)) {
+      throw new Error(
+        `${file}: found key ${key}, expected one of ${Object.keys(ALLOWED_KEYS).join(", ")}; take it out`,
+      );
     }
-    const allowed: readonly string[] | undefined = KEYS[key as Key];
+    const allowed: readonly string[] | undefined = ALLOWED_KEYS[key as Key];
     if (allowed && !allowed.includes(value)) {
       throw new Error(`${file}: found ${key}=${value}, expected ${allowed.join(" or ")}`);
     }
   }
-  const value = (key: Key) => found.get(key);
+  const value = (key: Key) => properties.get(key);
   const protocol = (value("security.protocol") ?? "PLAINTEXT") as SecurityProtocol;
   const pem = (key: Key) => {
     const path = value(key);
@@ -57,20 +60,22 @@ export function parseClientConfig(file: string, text: string, read: (path: strin
   const pair = pem("ssl.keystore.location");
   return {
     protocol,
-    ...(protocol.startsWith("SASL") ? { sasl: login(file, value("sasl.mechanism"), value("sasl.jaas.config")) } : {}),
+    ...(protocol.startsWith("SASL")
+      ? { sasl: parseSaslSettings(file, value("sasl.mechanism"), value("sasl.jaas.config")) }
+      : {}),
     ...(protocol.endsWith("SSL")
       ? { tls: { ...(ca === undefined ? {} : { ca }), ...(pair === undefined ? {} : { cert: pair, key: pair }) } }
       : {}),
   };
 }
 
-function login(file: string, mechanism: string | undefined, line: string | undefined) {
-  const known = MECHANISMS.find((one) => one === mechanism);
-  const { username, password } = readJaasOptions(line ?? "") ?? {};
+function parseSaslSettings(file: string, mechanism: string | undefined, line: string | undefined) {
+  const known = MECHANISMS.find((candidate) => candidate === mechanism);
+  const { username, password } = parseJaasOptions(line ?? "") ?? {};
   if (known === undefined)
     throw new Error(`${file}: key sasl.mechanism is missing, expected ${MECHANISMS.join(" or ")}`);
   if (username === undefined || password === undefined) {
-    // Never with what was found: it may hold a password.
+    // The message omits the value, because it may contain a password.
     throw new Error(
       `${file}: sasl.jaas.config is missing or none, expected <module> required username="…" password="…";`,
     );
@@ -79,10 +84,10 @@ function login(file: string, mechanism: string | undefined, line: string | undef
 }
 
 /**
- * Reads `host:port,host:port`.
- * @throws Error that names the entry that is none
+ * Parses a list such as `host:port,host:port`.
+ * @throws Error that names the invalid entry
  */
-export function parseBrokers(text: string): string[] {
+export function parseBrokerList(text: string): string[] {
   const brokers = text
     .split(",")
     .map((entry) => entry.trim())

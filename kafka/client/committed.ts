@@ -1,19 +1,25 @@
-/** Which batches of an answer a consumer sees that reads what is committed, as Kafka's own clients decide it. */
+/** Determines which fetched batches a `read_committed` consumer sees, in the same way as Kafka's own clients. */
 
-import type { LogAnswer } from "./fetch.ts";
-import { type Batch, batchesOf, isControl, isTransactional } from "./recordBatch.ts";
+import type { FetchLogResponse } from "./fetch.ts";
+import { isControlBatch, isTransactionalBatch, parseRecordBatches, type RecordBatch } from "./recordBatch.ts";
 
-/** Every batch of the answer, and whether its records are committed. */
-export function* committed({ bytes, aborted }: LogAnswer): Generator<{ batch: Batch; counts: boolean }> {
-  const begun = aborted.toSorted((a, b) => a.first - b.first);
-  const givenUp = new Set<bigint>();
-  for (const batch of batchesOf(bytes)) {
-    for (let [one] = begun; one && one.first < batch.next; [one] = begun) {
-      givenUp.add(one.producer);
-      begun.shift();
+/** Yields each batch of a fetch response. `counts` is true if the batch holds committed records. */
+export function* batchesWithCommitStatus({
+  bytes,
+  aborted,
+}: FetchLogResponse): Generator<{ batch: RecordBatch; counts: boolean }> {
+  const pendingAborts = aborted.toSorted((a, b) => a.first - b.first);
+  const abortedProducers = new Set<bigint>();
+  for (const batch of parseRecordBatches(bytes)) {
+    for (let [abort] = pendingAborts; abort && abort.first < batch.next; [abort] = pendingAborts) {
+      abortedProducers.add(abort.producer);
+      pendingAborts.shift();
     }
-    // The marker ends the transaction; a later one of the same producer counts for itself.
-    if (isControl(batch)) givenUp.delete(batch.producer);
-    yield { batch, counts: !isControl(batch) && !(isTransactional(batch) && givenUp.has(batch.producer)) };
+    // A control marker ends the transaction, so the producer's next transaction is judged separately.
+    if (isControlBatch(batch)) abortedProducers.delete(batch.producer);
+    yield {
+      batch,
+      counts: !isControlBatch(batch) && !(isTransactionalBatch(batch) && abortedProducers.has(batch.producer)),
+    };
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Requests to a cluster, typed by API name. A level below the library's Admin class: per-item errors of an answer are kept
- * beside what succeeded, and one request carries hundreds of topics with configs of their own.
+ * Sends requests to a Kafka cluster, typed by API name. It works one level below the library's Admin class, so a
+ * response keeps its per-item errors next to the successes, and one request can carry hundreds of topics with different
+ * configs.
  */
 import {
   type API,
@@ -42,24 +43,27 @@ import {
   type updateFeaturesV1,
 } from "@platformatic/kafka";
 import {
+  CUSTOM_KAFKA_APIS,
   type DescribeClusterResponse,
   type ElectLeadersResponse,
   type ElectLeadersTopic,
-  OWN_APIS,
-  type Voter,
+  type RaftVoterId,
+  type RaftVoterResponse,
   type VoterEndpoint,
-  type VoterResponse,
 } from "./apis.ts";
 import type { ClientSecurity } from "./clientConfig.ts";
-import { knowNewerErrors } from "./errorCodes.ts";
-import type { LogAnswer } from "./fetch.ts";
-import type { NamedLogRequest } from "./fetchByName.ts";
-import type { GroupMembers, ShareOffsets } from "./groupApis.ts";
-import type { AppendAnswer, AppendRequest, LogRequest } from "./logApis.ts";
+import { registerNewerErrorCodes } from "./errorCodes.ts";
+import type { FetchLogResponse } from "./fetch.ts";
+import type { FetchByTopicNameRequest } from "./fetchByName.ts";
+import type { GroupMemberCount, ShareGroupOffsets } from "./groupApis.ts";
+import type { AppendBatchRequest, AppendBatchResponse, FetchByTopicIdRequest } from "./logApis.ts";
 
-knowNewerErrors();
+registerNewerErrorCodes();
 
-/** Request and answer of each API in the library's newest version; an older broker gets the newest that both know. */
+/**
+ * The request and response types of each API, in the library's newest version. An older broker gets the newest version
+ * that both sides support.
+ */
 interface Apis {
   ApiVersions: [apiVersionsV4.ApiVersionsRequest, apiVersionsV4.ApiVersionsResponse];
   UpdateFeatures: [updateFeaturesV1.UpdateFeaturesRequest, updateFeaturesV1.UpdateFeaturesResponse];
@@ -112,127 +116,146 @@ interface Apis {
   ListOffsets: [listOffsetsV9.ListOffsetsRequest, listOffsetsV9.ListOffsetsResponse];
   ElectLeaders: [[topics: readonly ElectLeadersTopic[], timeoutMs: number], ElectLeadersResponse];
   DescribeCluster: [[], DescribeClusterResponse];
-  AddRaftVoter: [[voter: Voter, endpoints: readonly VoterEndpoint[], timeoutMs: number], VoterResponse];
-  RemoveRaftVoter: [[voter: Voter], VoterResponse];
-  ShareGroupDescribe: [[ids: readonly string[]], { groups: GroupMembers[] }];
-  StreamsGroupDescribe: [[id: string], GroupMembers];
-  ShareGroupOffsets: [[ids: readonly string[]], { groups: ShareOffsets[] }];
-  FormerShareGroupOffsets: [[ids: readonly string[]], { groups: ShareOffsets[] }];
-  FetchLog: [[request: LogRequest], LogAnswer];
-  FetchNamedLog: [[request: NamedLogRequest], LogAnswer];
-  AppendBatch: [[request: AppendRequest], AppendAnswer];
+  AddRaftVoter: [[voter: RaftVoterId, endpoints: readonly VoterEndpoint[], timeoutMs: number], RaftVoterResponse];
+  RemoveRaftVoter: [[voter: RaftVoterId], RaftVoterResponse];
+  ShareGroupDescribe: [[ids: readonly string[]], { groups: GroupMemberCount[] }];
+  StreamsGroupDescribe: [[id: string], GroupMemberCount];
+  ShareGroupOffsets: [[ids: readonly string[]], { groups: ShareGroupOffsets[] }];
+  FormerShareGroupOffsets: [[ids: readonly string[]], { groups: ShareGroupOffsets[] }];
+  FetchLog: [[request: FetchByTopicIdRequest], FetchLogResponse];
+  FetchNamedLog: [[request: FetchByTopicNameRequest], FetchLogResponse];
+  AppendBatch: [[request: AppendBatchRequest], AppendBatchResponse];
 }
 type Arguments<N extends keyof Apis> = Apis[N][0];
-export type Answer<N extends keyof Apis> = Apis[N][1];
+export type KafkaResponse<N extends keyof Apis> = Apis[N][1];
 
-/** Which broker answers: any of the bootstrap list, the one that takes changes, or one by its address. */
-export type Target = "any" | "controller" | { readonly host: string; readonly port: number };
+/**
+ * The broker that gets a request: any bootstrap broker, the one that accepts changes, or one with a specific address.
+ */
+export type BrokerTarget = "any" | "controller" | { readonly host: string; readonly port: number };
 
-export interface ClusterOptions {
-  /** `host:port` each. */
+export interface KafkaClusterClientOptions {
+  /** The `host:port` of each bootstrap broker. */
   readonly brokers: readonly string[];
   readonly security: ClientSecurity;
-  /** Milliseconds after which a request fails and its broker gives way to the next one. Defaults to a minute. */
+  /** The time in milliseconds after which a request fails and the next broker is used. Defaults to one minute. */
   readonly requestTimeout?: number;
 }
 
-export interface Cluster {
+export interface KafkaClusterClient {
   /**
-   * Sends one request and gives its answer; error codes of single topics are in the answer, as the protocol has them.
-   * @throws the library's errors where there is no answer (network, time-out, version)
+   * Sends one request and returns its response. Error codes for individual topics stay in the response, as in the
+   * protocol.
+   * @throws the library's error if there is no response, for example after a network error, a timeout or a version
+   * mismatch
    */
-  call<N extends keyof Apis>(target: Target, name: N, ...args: Arguments<N>): Promise<Answer<N>>;
+  call<N extends keyof Apis>(target: BrokerTarget, name: N, ...args: Arguments<N>): Promise<KafkaResponse<N>>;
   close(): Promise<void>;
 }
 
-/** What a broker speaks and has switched on; the first request of any client, so that it also tells whether a login opens. */
-export const askVersions = (cluster: Cluster, target: Target = "any") =>
+/**
+ * Fetches a broker's supported APIs and enabled features. Any client may send this request, so it also tests whether
+ * the credentials work.
+ */
+export const fetchApiVersions = (cluster: KafkaClusterClient, target: BrokerTarget = "any") =>
   cluster.call(target, "ApiVersions", "kafka-platform-agent", "1");
 
-/** Milliseconds that a broker gets to carry out a change before it answers. */
-export const CHANGE_TIMEOUT = 30_000;
+/** The time that a broker gets to apply a change before it responds. */
+export const ADMIN_OPERATION_TIMEOUT_MS = 30_000;
 
-/** Options of the library's clients, addresses and security among them. */
-export function clientOptions({
+/** Returns the options for the library's clients, including addresses and security. */
+export function kafkaClientOptions({
   brokers,
   security: { sasl, tls },
-  requestTimeout = 2 * CHANGE_TIMEOUT,
-}: ClusterOptions) {
+  requestTimeout = 2 * ADMIN_OPERATION_TIMEOUT_MS,
+}: KafkaClusterClientOptions) {
   return {
     clientId: "kafka-platform-agent",
     bootstrapBrokers: [...brokers],
     connectTimeout: 5_000,
     requestTimeout,
     ...(sasl ? { sasl } : {}),
-    // The name that is dialled is the one that the certificate has to have.
+    // The certificate must match the host name that the client connects to.
     ...(tls ? { tls: { ...tls, minVersion: "TLSv1.2" as const }, tlsServerName: true } : {}),
   };
 }
 
-/** The library tells twice of a login that a broker cuts off. The second time nobody listens, which would end the process. */
-export function outliveLogins(client: Base): void {
+/**
+ * The library emits two errors when a broker drops a connection during authentication. Without this listener, the
+ * second error would crash the process.
+ */
+export function ignoreRepeatedAuthErrors(client: Base): void {
   client.on("client:broker:failed", ({ connection }) => {
     connection.on("error", () => undefined);
   });
 }
 
-/** The library begins at the head of its list with every request; here a broker that fails gives way to the next one. */
-class Client extends Base {
-  #first = 0;
+/**
+ * A client that moves on to the next bootstrap broker when one fails. The library alone would start at the first broker
+ * for every request.
+ */
+class FailoverClient extends Base {
+  #bootstrapIndex = 0;
 
-  constructor(options: ClusterOptions) {
-    super({ ...clientOptions(options), retries: 0 });
-    outliveLogins(this);
+  constructor(options: KafkaClusterClientOptions) {
+    super({ ...kafkaClientOptions(options), retries: 0 });
+    ignoreRepeatedAuthErrors(this);
     const { brokers } = options;
-    // A connection on which a request has timed out is closed, so that a silent broker counts as well.
+    // A connection is closed when a request on it times out, so an unresponsive broker also counts as failed.
     for (const event of ["client:broker:failed", "client:broker:disconnect"] as const) {
       this.on(event, ({ broker: { host, port } }) => {
-        if (brokers[this.#first] === `${host}:${port}`) this.#first = (this.#first + 1) % brokers.length;
+        if (brokers[this.#bootstrapIndex] === `${host}:${port}`)
+          this.#bootstrapIndex = (this.#bootstrapIndex + 1) % brokers.length;
       });
     }
   }
 
   override [kGetBootstrapConnection](done: Callback<Connection>): void {
-    super[kGetBootstrapConnection](done, this.#first);
+    super[kGetBootstrapConnection](done, this.#bootstrapIndex);
   }
 }
 
-export function openCluster(options: ClusterOptions): Cluster {
-  const client = new Client(options);
+export function createKafkaClusterClient(options: KafkaClusterClientOptions): KafkaClusterClient {
+  const client = new FailoverClient(options);
 
-  const connect = async (target: Target): Promise<Connection> => {
+  const connect = async (target: BrokerTarget): Promise<Connection> => {
     if (target !== "controller") {
-      return promised((done) => {
+      return fromCallback((done) => {
         if (target === "any") client[kGetBootstrapConnection](done);
         else client[kGetConnection]({ ...target }, done);
       });
     }
-    // On KRaft any broker forwards a change and controllerId names one of them; with ZooKeeper only that one takes it.
+    // With KRaft, any broker forwards changes and controllerId is just one of them. With ZooKeeper, only that broker
+    // accepts changes.
     const { brokers: known, controllerId } = await call("any", "Metadata", [], false, false);
     const controller = known.find((broker) => broker.nodeId === controllerId);
     return connect(controller ? { host: controller.host, port: controller.port } : "any");
   };
 
-  const apiOf = async <N extends keyof Apis>(name: N): Promise<API<Arguments<N>, Answer<N>>> => {
-    if (!(name in OWN_APIS))
-      return promised((done) => {
+  const findApi = async <N extends keyof Apis>(name: N): Promise<API<Arguments<N>, KafkaResponse<N>>> => {
+    if (!(name in CUSTOM_KAFKA_APIS))
+      return fromCallback((done) => {
         client[kGetApi](name, done);
       });
-    const own = OWN_APIS[name as keyof typeof OWN_APIS];
-    const known = (await client.listApis()).find(({ apiKey }) => apiKey === own.key);
-    if (known && known.minVersion <= own.version && own.version <= known.maxVersion)
-      return own as unknown as API<Arguments<N>, Answer<N>>;
+    const customApi = CUSTOM_KAFKA_APIS[name as keyof typeof CUSTOM_KAFKA_APIS];
+    const known = (await client.listApis()).find(({ apiKey }) => apiKey === customApi.key);
+    if (known && known.minVersion <= customApi.version && customApi.version <= known.maxVersion)
+      return customApi as unknown as API<Arguments<N>, KafkaResponse<N>>;
     const range = known ? `${known.minVersion} to ${known.maxVersion}` : "none";
-    throw new UnsupportedApiError(`${name} version ${own.version}: the brokers know ${range}`);
+    throw new UnsupportedApiError(`${name} version ${customApi.version}: the brokers know ${range}`);
   };
 
-  const call = async <N extends keyof Apis>(target: Target, name: N, ...args: Arguments<N>): Promise<Answer<N>> => {
+  const call = async <N extends keyof Apis>(
+    target: BrokerTarget,
+    name: N,
+    ...args: Arguments<N>
+  ): Promise<KafkaResponse<N>> => {
     const connection = await connect(target);
-    const api = await apiOf(name);
+    const api = await findApi(name);
     try {
       return await api.async(connection, ...args);
     } catch (error) {
-      if (error instanceof ResponseError && "response" in error) return error.response as Answer<N>;
+      if (error instanceof ResponseError && "response" in error) return error.response as KafkaResponse<N>;
       throw error;
     }
   };
@@ -240,7 +263,7 @@ export function openCluster(options: ClusterOptions): Cluster {
   return { call, close: () => client.close() };
 }
 
-function promised<T>(start: (done: (error: Error | null, value?: T) => void) => void): Promise<T> {
+function fromCallback<T>(start: (done: (error: Error | null, value?: T) => void) => void): Promise<T> {
   return new Promise((resolve, reject) => {
     start((error, value) => {
       if (error) reject(error);

@@ -1,7 +1,10 @@
-/** Error codes of brokers that are newer than the client library, which would fail on them and lose what the broker says. */
+/**
+ * Adds the broker error codes that are newer than the client library, which would otherwise fail on them and lose the
+ * broker's message.
+ */
 import { protocolErrors, protocolErrorsCodesById } from "@platformatic/kafka";
 
-const NEWER: readonly (readonly [code: number, id: string, message: string, canRetry?: true])[] = [
+const NEWER_ERROR_CODES: readonly (readonly [code: number, id: string, message: string, canRetry?: true])[] = [
   [128, "INVALID_REGULAR_EXPRESSION", "not a valid regular expression"],
   [129, "REBOOTSTRAP_REQUIRED", "what the client knows of the cluster is too old"],
   [130, "STREAMS_INVALID_TOPOLOGY", "not a valid topology"],
@@ -13,9 +16,9 @@ const NEWER: readonly (readonly [code: number, id: string, message: string, canR
   [136, "CONTROLLER_ID_NOT_REGISTERED", "no controller is registered by this id"],
 ];
 
-/** Has the library know them; one that it has learned meanwhile stays as it is. */
-export function knowNewerErrors(): void {
-  for (const [code, id, message, canRetry = false] of NEWER) {
+/** Registers the error codes with the library. Codes that it already knows are left unchanged. */
+export function registerNewerErrorCodes(): void {
+  for (const [code, id, message, canRetry = false] of NEWER_ERROR_CODES) {
     protocolErrorsCodesById[code] ??= id;
     protocolErrors[id] ??= { id, code, canRetry, message };
   }

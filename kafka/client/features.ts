@@ -1,17 +1,26 @@
-/** Finalises features of a KRaft cluster. */
+/** Finalises the feature levels of a KRaft cluster. */
 import { FeatureUpgradeTypes, protocolErrorsCodesById } from "@platformatic/kafka";
-import { CHANGE_TIMEOUT, type Cluster } from "./connection.ts";
-import { explainCode, isRetriable, type RetryOptions, retryUntil, TransientError } from "./retry.ts";
+import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "./connection.ts";
+import {
+  describeErrorCode,
+  isRetriableErrorCode,
+  type RetryOptions,
+  retryUntilDeadline,
+  TransientError,
+} from "./retry.ts";
 
 /**
- * Milliseconds for which the controller may refuse a level that some node does not read: voters tell a new leader late what they read, and
- * sidecars see to controllers that are gone.
+ * How long to retry while the controller rejects a level that some node does not support. This can be temporary,
+ * because voters report their supported levels to a new leader late, and sidecars deal with controllers that are gone.
  */
-const TIMEOUT = 60_000;
+const UNSUPPORTED_LEVEL_RETRY_MS = 60_000;
 
-/** Sets features in one request, and again for as long as a refusal may pass. @returns refusals that stay; none where all are set */
-export async function updateFeatures(
-  cluster: Cluster,
+/**
+ * Sets feature levels in one request, and retries while a rejection may be temporary.
+ * @returns the remaining rejections, or an empty list if all levels were set
+ */
+export async function updateFeatureLevels(
+  cluster: KafkaClusterClient,
   levels: Readonly<Record<string, number>>,
   retry: RetryOptions,
 ): Promise<readonly string[]> {
@@ -20,23 +29,25 @@ export async function updateFeatures(
     maxVersionLevel,
     upgradeType: FeatureUpgradeTypes.UPGRADE,
   }));
-  const end = Date.now() + TIMEOUT;
-  let refusals: readonly string[] = [];
+  const retryDeadline = Date.now() + UNSUPPORTED_LEVEL_RETRY_MS;
+  let rejections: readonly string[] = [];
   const attempt = async () => {
-    refusals = [];
-    const answer = await cluster.call("controller", "UpdateFeatures", CHANGE_TIMEOUT, updates, false);
-    const errors = [answer, ...answer.results].filter(({ errorCode }) => errorCode !== 0);
-    refusals = [...new Set(errors.map(({ errorCode, errorMessage }) => explainCode(errorCode, errorMessage)))];
-    const passes = errors.some(({ errorCode }) =>
-      protocolErrorsCodesById[errorCode] === "INVALID_UPDATE_VERSION" ? Date.now() < end : isRetriable(errorCode),
+    rejections = [];
+    const response = await cluster.call("controller", "UpdateFeatures", ADMIN_OPERATION_TIMEOUT_MS, updates, false);
+    const errors = [response, ...response.results].filter(({ errorCode }) => errorCode !== 0);
+    rejections = [...new Set(errors.map(({ errorCode, errorMessage }) => describeErrorCode(errorCode, errorMessage)))];
+    const isTemporary = errors.some(({ errorCode }) =>
+      protocolErrorsCodesById[errorCode] === "INVALID_UPDATE_VERSION"
+        ? Date.now() < retryDeadline
+        : isRetriableErrorCode(errorCode),
     );
-    if (passes) throw new TransientError(refusals.join("; "));
+    if (isTemporary) throw new TransientError(rejections.join("; "));
   };
   try {
-    await retryUntil("the controller to raise features", retry, attempt);
+    await retryUntilDeadline("the controller to raise features", retry, attempt);
   } catch (error) {
-    // Without an answer nobody knows what it has done.
-    if (refusals.length === 0) throw error;
+    // If there was no response, it is unknown what the controller did.
+    if (rejections.length === 0) throw error;
   }
-  return refusals;
+  return rejections;
 }

@@ -1,37 +1,50 @@
-/** Reading the log of a partition as it is: one request, whichever way its version names the topic. */
+/**
+ * Implements a Fetch request that returns a partition's raw log. It supports versions that identify the topic by name
+ * and by id.
+ */
 import { createAPI, type Reader, Writer } from "@platformatic/kafka";
 
 const FETCH = 1;
-const COMMITTED = 1;
+const READ_COMMITTED = 1;
 const [CONSUMER, SESSIONLESS, ANY_EPOCH, ANY_OFFSET] = [-1, -1, -1, -1n];
-/** THROTTLING_QUOTA_EXCEEDED, which passes. */
+/** The error code THROTTLING_QUOTA_EXCEEDED, which is retriable. */
 const THROTTLED = 89;
 
-export interface PartitionRequest {
+export interface FetchPartitionRequest {
   readonly partition: number;
   readonly offset: number;
-  /** Bytes; a batch that is larger comes all the same. */
+  /** The maximum response size in bytes. A single larger batch is still returned. */
   readonly size: number;
 }
-export interface LogAnswer {
+export interface FetchLogResponse {
   readonly errorCode: number;
-  /** Transactions that were given up and have records in the answer, or may have. */
+  /** The aborted transactions that may have records in the response. */
   readonly aborted: readonly { readonly producer: bigint; readonly first: number }[];
-  /** The offset after the last that the broker knows as committed: one that has just come to lead says a lower one at first. */
+  /**
+   * The offset after the last record that the broker knows to be committed. A new leader reports a lower offset at
+   * first.
+   */
   readonly stable?: number;
-  /** Batches up to the first transaction that is open, the last one perhaps cut off. */
+  /** The batches up to the first open transaction. The last batch may be truncated. */
   readonly bytes: Buffer;
 }
 
-/** How a version names a topic. */
-interface Naming<R> {
+/** Writes and skips the topic field, which is a name or an id depending on the request version. */
+interface TopicCodec<R> {
   readonly append: (writer: Writer, request: R) => Writer;
   readonly skip: (reader: Reader) => unknown;
 }
 
-/** @param waitMs how long a broker waits for something new */
-export const fetchApi = <R extends PartitionRequest>(version: number, waitMs: number, topic: Naming<R>) =>
-  createAPI<[request: R], LogAnswer>(
+/**
+ * Creates the Fetch API for one request version.
+ * @param waitMs how long the broker waits for new records
+ */
+export const createFetchApi = <R extends FetchPartitionRequest>(
+  version: number,
+  waitMs: number,
+  topic: TopicCodec<R>,
+) =>
+  createAPI<[request: R], FetchLogResponse>(
     FETCH,
     version,
     (request: R) =>
@@ -40,7 +53,7 @@ export const fetchApi = <R extends PartitionRequest>(version: number, waitMs: nu
         .appendInt32(waitMs)
         .appendInt32(1)
         .appendInt32(request.size)
-        .appendInt8(COMMITTED)
+        .appendInt8(READ_COMMITTED)
         .appendInt32(0)
         .appendInt32(SESSIONLESS)
         .appendArray([request], (topics, { partition, offset, size }) => {
@@ -61,23 +74,24 @@ export const fetchApi = <R extends PartitionRequest>(version: number, waitMs: nu
       reader.readInt32();
       const errorCode = reader.readInt16();
       reader.readInt32();
-      const topics = reader.readArray((one) => {
-        topic.skip(one);
-        return one.readArray((partition): LogAnswer => {
+      const topics = reader.readArray((topicReader) => {
+        topic.skip(topicReader);
+        return topicReader.readArray((partition): FetchLogResponse => {
           partition.readInt32();
-          const own = partition.readInt16();
+          const partitionErrorCode = partition.readInt16();
           partition.readInt64();
           const stable = Number(partition.readInt64());
           partition.readInt64();
-          const aborted = partition.readNullableArray((given) => ({
-            producer: given.readInt64(),
-            first: Number(given.readInt64()),
+          const aborted = partition.readNullableArray((transaction) => ({
+            producer: transaction.readInt64(),
+            first: Number(transaction.readInt64()),
           }));
           partition.readInt32();
-          return { errorCode: own, stable, aborted: aborted ?? [], bytes: partition.readBytes() };
+          return { errorCode: partitionErrorCode, stable, aborted: aborted ?? [], bytes: partition.readBytes() };
         });
       });
-      // A broker leaves the partition out where a quota is used up, and calls that no error: it is not the end of the log.
+      // If a quota is exhausted, the broker omits the partition without an error. That must not be mistaken for the end
+      // of the log.
       return topics[0]?.[0] ?? { errorCode: errorCode || THROTTLED, aborted: [], bytes: Buffer.alloc(0) };
     },
   );

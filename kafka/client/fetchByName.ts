@@ -1,15 +1,18 @@
-/** Reading a partition by its topic's name, as brokers from 2.7 on take it: the cluster that is moved from may be older than topic ids. */
-import { fetchApi, type PartitionRequest } from "./fetch.ts";
+/**
+ * Fetches a partition by topic name, which works from Kafka 2.7. The source cluster of a migration may be too old for
+ * topic ids.
+ */
+import { createFetchApi, type FetchPartitionRequest } from "./fetch.ts";
 
 const WAIT_MS = 100;
 
-export interface NamedLogRequest extends PartitionRequest {
+export interface FetchByTopicNameRequest extends FetchPartitionRequest {
   readonly topic: string;
 }
 
-const fetchNamedLog = fetchApi<NamedLogRequest>(12, WAIT_MS, {
+const fetchNamedLog = createFetchApi<FetchByTopicNameRequest>(12, WAIT_MS, {
   append: (writer, { topic }) => writer.appendString(topic),
   skip: (reader) => reader.readString(),
 });
 
-export const NAMED_LOG_APIS = { FetchNamedLog: fetchNamedLog } as const;
+export const FETCH_BY_NAME_APIS = { FetchNamedLog: fetchNamedLog } as const;

@@ -1,33 +1,36 @@
-/** Requests about groups that the client library does not have: share groups (KIP-932) and those of Kafka Streams (KIP-1071). */
+/**
+ * Implements the group requests that the client library lacks, for share groups (KIP-932) and Kafka Streams groups
+ * (KIP-1071).
+ */
 import { createAPI, type Reader, Writer } from "@platformatic/kafka";
 
 const STREAMS_GROUP = 89;
 const SHARE_GROUP = 77;
 const SHARE_OFFSETS = 90;
 
-export interface GroupMembers {
+export interface GroupMemberCount {
   readonly errorCode: number;
   readonly groupId: string;
   readonly members: number;
 }
 
-export interface ShareOffsets {
+export interface ShareGroupOffsets {
   readonly groupId: string;
   readonly errorCode: number;
   readonly topics: readonly {
     readonly name: string;
     readonly partitions: readonly {
       readonly partitionIndex: number;
-      /** Of the first record that the group is not done with. */
+      /** The offset of the first record that the group has not finished processing. */
       readonly startOffset: bigint;
-      /** -1 where nobody has counted yet. */
+      /** The lag, or -1 if it has not been computed yet. */
       readonly lag: bigint;
       readonly errorCode: number;
     }[];
   }[];
 }
 
-const strings = (reader: Reader): void => {
+const skipStrings = (reader: Reader): void => {
   reader.readArray((item) => item.readString(), true, false);
 };
 
@@ -37,8 +40,8 @@ const groupsRequest = (ids: readonly string[]) =>
     .appendBoolean(false)
     .appendTaggedFields();
 
-/** What groups of either kind begin with. */
-function readGroup(reader: Reader): { errorCode: number; groupId: string } {
+/** Reads the leading fields that share groups and streams groups have in common. */
+function readGroupHeader(reader: Reader): { errorCode: number; groupId: string } {
   const errorCode = reader.readInt16();
   reader.readNullableString();
   const groupId = reader.readString();
@@ -48,15 +51,15 @@ function readGroup(reader: Reader): { errorCode: number; groupId: string } {
   return { errorCode, groupId };
 }
 
-/** Members of share groups. */
-const shareGroupDescribe = createAPI<[ids: readonly string[]], { groups: GroupMembers[] }>(
+/** Counts the members of share groups. */
+const shareGroupDescribe = createAPI<[ids: readonly string[]], { groups: GroupMemberCount[] }>(
   SHARE_GROUP,
   1,
   groupsRequest,
   (_correlation, _key, _version, reader) => {
     reader.readInt32();
     const groups = reader.readArray((item) => {
-      const group = readGroup(item);
+      const group = readGroupHeader(item);
       item.readString();
       const members = item.readArray((member) => {
         member.readString();
@@ -64,13 +67,13 @@ const shareGroupDescribe = createAPI<[ids: readonly string[]], { groups: GroupMe
         member.readInt32();
         member.readString();
         member.readString();
-        strings(member);
+        skipStrings(member);
         member.readArray((assigned) => {
           assigned.readUUID();
           assigned.readString();
           assigned.readArray((index) => index.readInt32(), true, false);
         });
-        // Those of the assignment.
+        // Skip the tagged fields of the assignment.
         member.readTaggedFields();
       });
       item.readInt32();
@@ -81,14 +84,14 @@ const shareGroupDescribe = createAPI<[ids: readonly string[]], { groups: GroupMe
   },
 );
 
-/** Members of one group of Kafka Streams: how many there are stands before all that is told of them. */
-const streamsGroupDescribe = createAPI<[id: string], GroupMembers>(
+/** Counts the members of one Kafka Streams group. The count precedes the member details, so these are not parsed. */
+const streamsGroupDescribe = createAPI<[id: string], GroupMemberCount>(
   STREAMS_GROUP,
   0,
   (id: string) => groupsRequest([id]),
   (_correlation, _key, _version, reader) => {
-    const ONE_AND_ITS_COUNT = 1;
-    const topic = (info: Reader): void => {
+    const COMPACT_ARRAY_LENGTH_OFFSET = 1;
+    const skipTopicInfo = (info: Reader): void => {
       info.readString();
       info.readInt32();
       info.readInt16();
@@ -99,30 +102,33 @@ const streamsGroupDescribe = createAPI<[id: string], GroupMembers>(
     };
     reader.readInt32();
     reader.readUnsignedVarInt();
-    const group = readGroup(reader);
+    const group = readGroupHeader(reader);
     if (reader.readInt8() >= 0) {
       reader.readInt32();
       reader.readNullableArray((part) => {
         part.readString();
-        strings(part);
-        strings(part);
-        part.readArray(topic);
-        part.readArray(topic);
+        skipStrings(part);
+        skipStrings(part);
+        part.readArray(skipTopicInfo);
+        part.readArray(skipTopicInfo);
       });
       reader.readTaggedFields();
     }
-    return { ...group, members: reader.readUnsignedVarInt() - ONE_AND_ITS_COUNT };
+    return { ...group, members: reader.readUnsignedVarInt() - COMPACT_ARRAY_LENGTH_OFFSET };
   },
 );
 
-/** @param version 1 tells the lag, too (KIP-1226) */
-const shareOffsets = (version: 0 | 1) =>
-  createAPI<[ids: readonly string[]], { groups: ShareOffsets[] }>(
+/**
+ * Creates the API that reads the offsets of share groups.
+ * @param version version 1 also returns the lag (KIP-1226)
+ */
+const createShareOffsetsApi = (version: 0 | 1) =>
+  createAPI<[ids: readonly string[]], { groups: ShareGroupOffsets[] }>(
     SHARE_OFFSETS,
     version,
     (ids: readonly string[]) =>
       Writer.create()
-        // Of each group all that it has.
+        // A null topic list requests all topics of the group.
         .appendArray([...ids], (writer, id) => writer.appendString(id).appendArray(null, () => undefined))
         .appendTaggedFields(),
     (_correlation, _key, _version, reader) => {
@@ -151,9 +157,9 @@ const shareOffsets = (version: 0 | 1) =>
     },
   );
 
-export const GROUP_APIS = {
+export const SHARE_AND_STREAMS_GROUP_APIS = {
   ShareGroupDescribe: shareGroupDescribe,
   StreamsGroupDescribe: streamsGroupDescribe,
-  ShareGroupOffsets: shareOffsets(1),
-  FormerShareGroupOffsets: shareOffsets(0),
+  ShareGroupOffsets: createShareOffsetsApi(1),
+  FormerShareGroupOffsets: createShareOffsetsApi(0),
 } as const;

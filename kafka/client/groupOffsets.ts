@@ -1,33 +1,39 @@
-/** Where consumer groups are: their offsets in a few requests a broker, however many groups there are, and setting them. */
+/**
+ * Reads and sets the committed offsets of consumer groups. Reading takes only a few requests per broker, however many
+ * groups there are.
+ */
 
 import { FindCoordinatorKeyTypes } from "@platformatic/kafka";
-import { chunks } from "./chunks.ts";
-import type { Cluster } from "./connection.ts";
-import { checkCode, explainCode, isRetriable } from "./retry.ts";
+import { chunkBySize } from "./chunks.ts";
+import type { KafkaClusterClient } from "./connection.ts";
+import { assertNoKafkaError, describeErrorCode, isRetriableErrorCode } from "./retry.ts";
 
 const GROUPS_PER_REQUEST = 200;
-/** Groups that share the records of a partition; they commit no offsets. */
-const SHARE = "share";
+/** The type of share groups, whose members share the records of a partition and commit no offsets. */
+const SHARE_GROUP_TYPE = "share";
 const [ANY_EPOCH, NO_GENERATION] = [-1, -1];
 
 export interface CommittedOffset {
-  /** The next record to read. */
+  /** The offset of the next record to read. */
   readonly offset: number;
-  /** What the client has noted beside it, as Kafka Streams does. */
+  /** The metadata that the client committed with the offset, as Kafka Streams does. */
   readonly note?: string;
 }
 
-/** Backups store these as they are: see docs/backup-format.md before you change a field. */
-export interface GroupEntry {
+/**
+ * The offsets of one group. Backups store this object unchanged, so read docs/backup-format.md before you change a
+ * field.
+ */
+export interface ConsumerGroupOffsets {
   readonly name: string;
-  /** Topic → partition → position. */
+  /** The committed offsets by topic and partition. */
   readonly offsets: Readonly<Record<string, Readonly<Record<string, CommittedOffset>>>>;
 }
 
-export interface Groups {
-  /** Those that have committed offsets, by name. */
-  readonly entries: readonly GroupEntry[];
-  /** Those in which somebody consumes. */
+export interface ConsumerGroupsSnapshot {
+  /** The groups that have committed offsets, sorted by name. */
+  readonly entries: readonly ConsumerGroupOffsets[];
+  /** The names of the groups that have active members. */
   readonly busy: ReadonlySet<string>;
 }
 
@@ -36,28 +42,34 @@ interface Broker {
   readonly port: number;
 }
 
-/** @throws TransientError where a coordinator is still reading what was committed */
-export async function readGroups(cluster: Cluster): Promise<Groups> {
+/**
+ * Reads all consumer groups and their offsets.
+ * @throws TransientError if a coordinator is still loading offsets
+ */
+export async function readConsumerGroups(cluster: KafkaClusterClient): Promise<ConsumerGroupsSnapshot> {
   const { brokers } = await cluster.call("any", "Metadata", [], false, false);
-  const all = await Promise.all(brokers.map((broker) => groupsOf(cluster, broker)));
+  const all = await Promise.all(brokers.map((broker) => readCoordinatedGroups(cluster, broker)));
   return {
     entries: all.flatMap(({ entries }) => entries).sort(byName),
     busy: new Set(all.flatMap(({ busy }) => busy)),
   };
 }
 
-/** The groups that a broker coordinates; each broker lists its own. */
-async function groupsOf(cluster: Cluster, broker: Broker): Promise<{ entries: GroupEntry[]; busy: string[] }> {
+/** Reads the groups that one broker coordinates. Each broker only lists its own groups. */
+async function readCoordinatedGroups(
+  cluster: KafkaClusterClient,
+  broker: Broker,
+): Promise<{ entries: ConsumerGroupOffsets[]; busy: string[] }> {
   const { errorCode, groups } = await cluster.call(broker, "ListGroups", [], []);
-  checkCode(errorCode, "consumer groups");
-  const found = groups.filter(({ groupType }) => groupType !== SHARE);
-  const entries: GroupEntry[] = [];
-  for (const batch of chunks(found, GROUPS_PER_REQUEST)) {
-    const asked = batch.map(({ groupId }) => ({ groupId, memberId: null, memberEpoch: NO_GENERATION, topics: null }));
-    const answer = await cluster.call(broker, "OffsetFetch", asked, false);
-    for (const { groupId: name, errorCode: code, topics } of answer.groups) {
-      checkCode(code, `committed offsets of group ${name}`);
-      const offsets = topics.toSorted(byName).map((topic) => [topic.name, positionsOf(name, topic)] as const);
+  assertNoKafkaError(errorCode, "consumer groups");
+  const found = groups.filter(({ groupType }) => groupType !== SHARE_GROUP_TYPE);
+  const entries: ConsumerGroupOffsets[] = [];
+  for (const batch of chunkBySize(found, GROUPS_PER_REQUEST)) {
+    const request = batch.map(({ groupId }) => ({ groupId, memberId: null, memberEpoch: NO_GENERATION, topics: null }));
+    const response = await cluster.call(broker, "OffsetFetch", request, false);
+    for (const { groupId: name, errorCode: code, topics } of response.groups) {
+      assertNoKafkaError(code, `committed offsets of group ${name}`);
+      const offsets = topics.toSorted(byName).map((topic) => [topic.name, offsetsByPartition(name, topic)] as const);
       if (offsets.length > 0) entries.push({ name, offsets: Object.fromEntries(offsets) });
     }
   }
@@ -65,21 +77,21 @@ async function groupsOf(cluster: Cluster, broker: Broker): Promise<{ entries: Gr
   return { entries, busy: busy.map(({ groupId }) => groupId) };
 }
 
-interface Committed {
+interface PartitionOffsetResponse {
   readonly partitionIndex: number;
   readonly committedOffset: bigint;
   readonly metadata?: string | null | undefined;
   readonly errorCode: number;
 }
 
-function positionsOf(
+function offsetsByPartition(
   group: string,
-  { name, partitions }: { readonly name: string; readonly partitions: readonly Committed[] },
+  { name, partitions }: { readonly name: string; readonly partitions: readonly PartitionOffsetResponse[] },
 ): Record<string, CommittedOffset> {
   const inOrder = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
   return Object.fromEntries(
     inOrder.flatMap(({ partitionIndex, committedOffset, metadata, errorCode }) => {
-      checkCode(errorCode, `committed offsets of group ${group} in ${name}`);
+      assertNoKafkaError(errorCode, `committed offsets of group ${group} in ${name}`);
       if (committedOffset < 0n) return [];
       return [[String(partitionIndex), { offset: Number(committedOffset), ...(metadata ? { note: metadata } : {}) }]];
     }),
@@ -87,10 +99,13 @@ function positionsOf(
 }
 
 /**
- * Sets offsets of a group in which nobody consumes.
- * @returns what the coordinator did not take, a line each
+ * Sets the offsets of a group that has no active members.
+ * @returns one line for each offset that the coordinator rejected
  */
-export async function commitOffsets(cluster: Cluster, { name, offsets }: GroupEntry): Promise<string[]> {
+export async function commitConsumerGroupOffsets(
+  cluster: KafkaClusterClient,
+  { name, offsets }: ConsumerGroupOffsets,
+): Promise<string[]> {
   const topics = Object.entries(offsets).map(([topic, partitions]) => ({
     name: topic,
     partitions: Object.entries(partitions).map(([index, { offset, note }]) => ({
@@ -101,14 +116,14 @@ export async function commitOffsets(cluster: Cluster, { name, offsets }: GroupEn
     })),
   }));
   const { coordinators } = await cluster.call("any", "FindCoordinator", FindCoordinatorKeyTypes.GROUP, [name]);
-  const [place] = coordinators;
-  checkCode(place?.errorCode ?? -1, `coordinator of group ${name}`, place?.errorMessage);
-  if (!place) return [];
-  const answer = await cluster.call(place, "OffsetCommit", name, NO_GENERATION, "", null, topics);
-  return answer.topics.flatMap((topic) =>
+  const [coordinator] = coordinators;
+  assertNoKafkaError(coordinator?.errorCode ?? -1, `coordinator of group ${name}`, coordinator?.errorMessage);
+  if (!coordinator) return [];
+  const response = await cluster.call(coordinator, "OffsetCommit", name, NO_GENERATION, "", null, topics);
+  return response.topics.flatMap((topic) =>
     topic.partitions.flatMap(({ partitionIndex, errorCode }) => {
-      if (isRetriable(errorCode)) checkCode(errorCode, `committed offsets of group ${name}`);
-      return errorCode === 0 ? [] : [`${topic.name}/${partitionIndex}: ${explainCode(errorCode, null)}`];
+      if (isRetriableErrorCode(errorCode)) assertNoKafkaError(errorCode, `committed offsets of group ${name}`);
+      return errorCode === 0 ? [] : [`${topic.name}/${partitionIndex}: ${describeErrorCode(errorCode, null)}`];
     }),
   );
 }

@@ -1,40 +1,45 @@
-/** Reading and writing a log as it is: the library's own requests take records apart, and lose some of what they hold. */
+/**
+ * Reads and writes raw record batches. The library's own requests decode the records and lose some of their content.
+ */
 import { createAPI, type Reader, Writer } from "@platformatic/kafka";
-import { fetchApi, type PartitionRequest } from "./fetch.ts";
+import { createFetchApi, type FetchPartitionRequest } from "./fetch.ts";
 
 const PRODUCE = 0;
-const ALL_IN_SYNC = -1;
+const ACKS_ALL = -1;
 const WAIT_MS = 500;
 const TIMEOUT_MS = 30_000;
 
-export interface LogRequest extends PartitionRequest {
+export interface FetchByTopicIdRequest extends FetchPartitionRequest {
   readonly topicId: string;
 }
 
-/** One partition's batches up to what is committed, from Kafka 3.1. A topic that was made anew has another id, and gives none. */
-const fetchLog = fetchApi<LogRequest>(13, WAIT_MS, {
+/**
+ * Fetches the committed batches of one partition. It needs Kafka 3.1 or later. A recreated topic has a new id, so it
+ * returns nothing.
+ */
+const fetchLog = createFetchApi<FetchByTopicIdRequest>(13, WAIT_MS, {
   append: (writer, { topicId }) => writer.appendUUID(topicId),
   skip: (reader) => reader.readUUID(),
 });
 
-export interface AppendRequest {
+export interface AppendBatchRequest {
   readonly topic: string;
   readonly partition: number;
   readonly batch: Buffer;
 }
-export interface AppendAnswer {
+export interface AppendBatchResponse {
   readonly errorCode: number;
   readonly errorMessage: string | null;
 }
 
-/** Appends one batch as it is; answered when all replicas that are in sync have it. */
-const appendBatch = createAPI<[request: AppendRequest], AppendAnswer>(
+/** Appends one batch unchanged. The response arrives once all in-sync replicas have the batch. */
+const appendBatch = createAPI<[request: AppendBatchRequest], AppendBatchResponse>(
   PRODUCE,
   9,
-  ({ topic, partition, batch }: AppendRequest) =>
+  ({ topic, partition, batch }: AppendBatchRequest) =>
     Writer.create()
       .appendString(null)
-      .appendInt16(ALL_IN_SYNC)
+      .appendInt16(ACKS_ALL)
       .appendInt32(TIMEOUT_MS)
       .appendArray([topic], (topics, name) => {
         topics.appendString(name).appendArray([partition], (partitions, index) => {
@@ -45,7 +50,7 @@ const appendBatch = createAPI<[request: AppendRequest], AppendAnswer>(
   (_correlation, _key, _version, reader: Reader) => {
     const topics = reader.readArray((topic) => {
       topic.readString();
-      return topic.readArray((partition): AppendAnswer => {
+      return topic.readArray((partition): AppendBatchResponse => {
         partition.readInt32();
         const errorCode = partition.readInt16();
         partition.readInt64();
@@ -62,4 +67,4 @@ const appendBatch = createAPI<[request: AppendRequest], AppendAnswer>(
   },
 );
 
-export const LOG_APIS = { FetchLog: fetchLog, AppendBatch: appendBatch } as const;
+export const RAW_LOG_APIS = { FetchLog: fetchLog, AppendBatch: appendBatch } as const;

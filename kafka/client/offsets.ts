@@ -1,111 +1,122 @@
-/** Offsets of partitions by time, from their leaders: a few requests a broker, however many partitions there are. */
+/**
+ * Looks up partition offsets by timestamp. It takes only a few requests per leader, however many partitions there are.
+ */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
 import { groupBy } from "../values/lists.ts";
-import { chunks } from "./chunks.ts";
-import type { Answer, Cluster } from "./connection.ts";
-import { checkCode, TransientError } from "./retry.ts";
+import { chunkBySize } from "./chunks.ts";
+import type { KafkaClusterClient, KafkaResponse } from "./connection.ts";
+import { assertNoKafkaError, TransientError } from "./retry.ts";
 
-/** In place of a time: the offset after the last record, and that of the first one. */
-export const [LATEST, EARLIEST] = [-1, -2];
+/** The special timestamps that request the offset after the last record, and the offset of the first record. */
+export const [LATEST_TIMESTAMP, EARLIEST_TIMESTAMP] = [-1, -2];
 const [ANY_REPLICA, ANY_EPOCH] = [-1, -1];
 const ISOLATION = { uncommitted: 0, committed: 1 } as const;
-/** A search by time reads the index of each partition, and has to end within the request's timeout. */
+/** A lookup by time reads each partition's index, so this limit keeps a request within its timeout. */
 const PARTITIONS_PER_REQUEST = 2_000;
 
-type Leader = Readonly<Pick<Answer<"Metadata">["brokers"][number], "host" | "port">>;
+type Leader = Readonly<Pick<KafkaResponse<"Metadata">["brokers"][number], "host" | "port">>;
 
-export interface LedPartition {
+export interface PartitionWithLeader {
   readonly topic: string;
   readonly partition: number;
-  /** Undefined while it has none. */
+  /** The leader's address, or undefined while the partition has no leader. */
   readonly leader: Leader | undefined;
 }
 
-const nameOf = ({ topic, partition }: LedPartition): string => `${topic}/${partition}`;
+const formatPartition = ({ topic, partition }: PartitionWithLeader): string => `${topic}/${partition}`;
 
-/** The partitions of each topic in their order. */
-export function partitionsIn({ brokers, topics }: Answer<"Metadata">): LedPartition[] {
+/** Returns all partitions in a metadata response, sorted by index within each topic. */
+export function partitionsFromMetadata({ brokers, topics }: KafkaResponse<"Metadata">): PartitionWithLeader[] {
   const byId = new Map(brokers.map((broker) => [broker.nodeId, broker]));
   return topics.flatMap(({ name, partitions }) =>
     partitions
-      .map((one) => ({ topic: name ?? "", partition: one.partitionIndex, leader: byId.get(one.leaderId) }))
+      .map((entry) => ({ topic: name ?? "", partition: entry.partitionIndex, leader: byId.get(entry.leaderId) }))
       .sort((a, b) => a.partition - b.partition),
   );
 }
 
-/** Metadata of those of the topics that exist. */
-export async function existingTopics(cluster: Cluster, names: readonly string[]): Promise<Answer<"Metadata">> {
+/** Fetches metadata for the given topics, and leaves out the topics that do not exist. */
+export async function fetchExistingTopicMetadata(
+  cluster: KafkaClusterClient,
+  names: readonly string[],
+): Promise<KafkaResponse<"Metadata">> {
   const metadata = await cluster.call("any", "Metadata", [...names], false, false);
   const topics = metadata.topics.filter(
     ({ errorCode }) => protocolErrorsCodesById[errorCode] !== "UNKNOWN_TOPIC_OR_PARTITION",
   );
-  for (const { name, errorCode } of topics) checkCode(errorCode, `topic ${name ?? ""}`);
+  for (const { name, errorCode } of topics) assertNoKafkaError(errorCode, `topic ${name ?? ""}`);
   return { ...metadata, topics };
 }
 
-/** @throws TransientError while it has none */
-export function leaderOf(partition: LedPartition): Leader {
-  if (!partition.leader) throw new TransientError(`${nameOf(partition)} has no leader`);
+/**
+ * Returns the partition's leader.
+ * @throws TransientError while the partition has no leader
+ */
+export function requirePartitionLeader(partition: PartitionWithLeader): Leader {
+  if (!partition.leader) throw new TransientError(`${formatPartition(partition)} has no leader`);
   return partition.leader;
 }
 
 /**
- * @param time milliseconds since the epoch, {@link LATEST} or {@link EARLIEST}
- * @returns of each partition the first offset at or after it; -1 where no record is that new
- * @throws TransientError where a partition has no leader, or another one by now
+ * Fetches the first offset at or after a time for each partition.
+ * @param time milliseconds since the epoch, {@link LATEST_TIMESTAMP} or {@link EARLIEST_TIMESTAMP}
+ * @returns the offset of each partition, or -1 if it has no record that new
+ * @throws TransientError if a partition has no leader or its leader has changed
  */
-export async function offsetsAt<P extends LedPartition>(
-  cluster: Cluster,
+export async function fetchOffsetsAtTime<P extends PartitionWithLeader>(
+  cluster: KafkaClusterClient,
   partitions: readonly P[],
   time: number,
   isolation: keyof typeof ISOLATION = "uncommitted",
 ): Promise<Map<P, number>> {
-  for (const partition of partitions) leaderOf(partition);
-  const answers = await listOffsets(cluster, partitions, time, isolation);
-  for (const { asked, errorCode } of answers) checkCode(errorCode, `offsets of ${nameOf(asked)}`);
-  const offsets = new Map(answers.map(({ asked, offset }) => [asked, offset]));
+  for (const partition of partitions) requirePartitionLeader(partition);
+  const results = await listOffsets(cluster, partitions, time, isolation);
+  for (const { asked, errorCode } of results) assertNoKafkaError(errorCode, `offsets of ${formatPartition(asked)}`);
+  const offsets = new Map(results.map(({ asked, offset }) => [asked, offset]));
   const missing = partitions.find((partition) => !offsets.has(partition));
-  if (missing) throw new TransientError(`offsets of ${nameOf(missing)}: its leader gave none`);
+  if (missing) throw new TransientError(`offsets of ${formatPartition(missing)}: its leader gave none`);
   return offsets;
 }
 
-/** The same for who goes on without some: a partition is left out where its leader doesn't tell, or no record is that new. */
-export async function knownOffsetsAt<P extends LedPartition>(
-  cluster: Cluster,
+/**
+ * Like {@link fetchOffsetsAtTime}, but omits a partition if its leader returns no offset or it has no record that new.
+ */
+export async function fetchAvailableOffsetsAtTime<P extends PartitionWithLeader>(
+  cluster: KafkaClusterClient,
   partitions: readonly P[],
   time: number,
 ): Promise<Map<P, number>> {
-  const answers = await listOffsets(cluster, partitions, time, "uncommitted");
-  const known = answers.filter(({ errorCode, offset }) => errorCode === 0 && offset >= 0);
+  const results = await listOffsets(cluster, partitions, time, "uncommitted");
+  const known = results.filter(({ errorCode, offset }) => errorCode === 0 && offset >= 0);
   return new Map(known.map(({ asked, offset }) => [asked, offset]));
 }
 
-async function listOffsets<P extends LedPartition>(
-  cluster: Cluster,
+async function listOffsets<P extends PartitionWithLeader>(
+  cluster: KafkaClusterClient,
   partitions: readonly P[],
   time: number,
   isolation: keyof typeof ISOLATION,
 ) {
-  const answers: { asked: P; errorCode: number; offset: number }[] = [];
+  const results: { asked: P; errorCode: number; offset: number }[] = [];
   const wanted = { currentLeaderEpoch: ANY_EPOCH, timestamp: BigInt(time) };
-  const ask = async (led: readonly P[]) => {
-    const leader = led[0]?.leader;
+  const queryLeader = async (leaderPartitions: readonly P[]) => {
+    const leader = leaderPartitions[0]?.leader;
     if (!leader) return;
-    for (const batch of chunks(led, PARTITIONS_PER_REQUEST)) {
-      const request = [...groupBy(batch, ({ topic }) => topic)].map(([name, own]) => ({
+    for (const batch of chunkBySize(leaderPartitions, PARTITIONS_PER_REQUEST)) {
+      const request = [...groupBy(batch, ({ topic }) => topic)].map(([name, topicPartitions]) => ({
         name,
-        partitions: own.map(({ partition }) => ({ partitionIndex: partition, ...wanted })),
+        partitions: topicPartitions.map(({ partition }) => ({ partitionIndex: partition, ...wanted })),
       }));
       const { topics } = await cluster.call(leader, "ListOffsets", ANY_REPLICA, ISOLATION[isolation], request);
-      const byName = new Map(batch.map((one) => [nameOf(one), one]));
-      for (const { name, partitions: answered } of topics)
-        for (const { partitionIndex, errorCode, offset } of answered) {
-          const asked = byName.get(nameOf({ topic: name, partition: partitionIndex, leader }));
-          if (asked) answers.push({ asked, errorCode, offset: Number(offset) });
+      const byName = new Map(batch.map((entry) => [formatPartition(entry), entry]));
+      for (const { name, partitions: responses } of topics)
+        for (const { partitionIndex, errorCode, offset } of responses) {
+          const asked = byName.get(formatPartition({ topic: name, partition: partitionIndex, leader }));
+          if (asked) results.push({ asked, errorCode, offset: Number(offset) });
         }
     }
   };
   const byLeader = groupBy(partitions, ({ leader }) => leader && `${leader.host}:${leader.port}`);
-  await Promise.all([...byLeader.values()].map(ask));
-  return answers;
+  await Promise.all([...byLeader.values()].map(queryLeader));
+  return results;
 }

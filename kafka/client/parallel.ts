@@ -1,14 +1,17 @@
-/** Does something with each item, so many at a time, in their order. The first failure ends it, once what has begun is done. */
-export async function inParallel<T>(
+/**
+ * Runs `body` for each item in order, with limited concurrency. After the first failure it waits for the running calls
+ * and then throws.
+ */
+export async function forEachConcurrently<T>(
   items: Iterable<T>,
-  atATime: number,
+  concurrency: number,
   body: (item: T) => Promise<void>,
 ): Promise<void> {
-  // One iterator for all: each takes what is next.
-  const rest = items[Symbol.iterator]();
+  // All workers share one iterator, so each takes the next unprocessed item.
+  const iterator = items[Symbol.iterator]();
   let failed = false;
-  const work = async (): Promise<void> => {
-    for (let next = rest.next(); !next.done && !failed; next = rest.next()) {
+  const runWorker = async (): Promise<void> => {
+    for (let next = iterator.next(); !next.done && !failed; next = iterator.next()) {
       try {
         await body(next.value);
       } catch (error) {
@@ -17,7 +20,7 @@ export async function inParallel<T>(
       }
     }
   };
-  const workers = Array.from({ length: atATime }, work);
+  const workers = Array.from({ length: concurrency }, runWorker);
   await Promise.allSettled(workers);
   await Promise.all(workers);
 }

@@ -1,29 +1,35 @@
-/** What the KRaft quorum says of itself. */
-import type { Answer, Cluster } from "./connection.ts";
+/** Reads the status of the KRaft quorum. */
+import type { KafkaClusterClient, KafkaResponse } from "./connection.ts";
 
 const REQUEST = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
 
 interface Voter {
   readonly replicaId: number;
-  /** Milliseconds since 1970. */
+  /** The time in milliseconds since the epoch. */
   readonly lastCaughtUpTimestamp: bigint;
 }
 
-/** Ids of voters that last had all that the leader has so long before the newest of them. @param lag milliseconds */
-export function lateVoters(voters: readonly Voter[], lag: number): number[] {
+/**
+ * Returns the ids of the voters that last caught up with the leader more than `maxLagMs` before the most recent voter
+ * did.
+ */
+export function findLaggingVoterIds(voters: readonly Voter[], maxLagMs: number): number[] {
   const newest = voters.reduce((max, { lastCaughtUpTimestamp: at }) => (at > max ? at : max), 0n);
   return voters
-    .filter(({ lastCaughtUpTimestamp }) => newest - lastCaughtUpTimestamp > BigInt(lag))
+    .filter(({ lastCaughtUpTimestamp }) => newest - lastCaughtUpTimestamp > BigInt(maxLagMs))
     .map(({ replicaId }) => replicaId);
 }
 
-type Described = Answer<"DescribeQuorum">;
-interface Quorum extends Pick<Described, "errorCode" | "errorMessage"> {
-  readonly quorum: Described["topics"][number]["partitions"][number] | undefined;
+type QuorumResponse = KafkaResponse<"DescribeQuorum">;
+interface QuorumDescription extends Pick<QuorumResponse, "errorCode" | "errorMessage"> {
+  readonly quorum: QuorumResponse["topics"][number]["partitions"][number] | undefined;
 }
 
-/** @throws UnsupportedApiError where brokers have their metadata from ZooKeeper */
-export async function describeQuorum(cluster: Cluster): Promise<Quorum> {
+/**
+ * Fetches the status of the metadata quorum.
+ * @throws UnsupportedApiError if the brokers use ZooKeeper
+ */
+export async function describeQuorum(cluster: KafkaClusterClient): Promise<QuorumDescription> {
   const { errorCode, errorMessage, topics } = await cluster.call("any", "DescribeQuorum", REQUEST);
   return { errorCode, errorMessage, quorum: topics[0]?.partitions[0] };
 }

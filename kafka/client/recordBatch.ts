@@ -1,11 +1,11 @@
 /**
- * Kafka's record batches in their second format (KIP-98), as brokers store and send them. Records are not taken apart beyond their
- * offset and time: key, value and headers stay the bytes that they were, whatever these hold.
+ * Parses version 2 record batches (KIP-98), as brokers store and send them. Only the offset and timestamp of a record
+ * are decoded. Its key, value and headers stay raw bytes.
  */
 import { compressionsAlgorithmsByBitmask, crc32c } from "@platformatic/kafka";
 
-/** Where the fields of a batch begin. */
-export const AT = {
+/** The byte offset of each field in a batch. */
+export const BATCH_FIELD_OFFSETS = {
   first: 0,
   length: 8,
   magic: 16,
@@ -20,16 +20,19 @@ export const AT = {
   count: 57,
   records: 61,
 } as const;
-/** What `length` does not count. */
-export const HEAD = 12;
-export const FORMAT = 2;
-export const CODEC = 0b111;
+/** The size of the offset and length fields at the start of a batch, which `length` does not include. */
+export const BATCH_PREFIX_BYTES = 12;
+export const RECORD_BATCH_MAGIC = 2;
+export const COMPRESSION_CODEC_MASK = 0b111;
 const APPEND_TIME = 1 << 3;
 const TRANSACTIONAL = 1 << 4;
 const CONTROL = 1 << 5;
 
-export interface Batch {
-  /** Offset of its first record, and the one after its last; records in between may be gone by compaction. */
+export interface RecordBatch {
+  /**
+   * `first` is the offset of the first record, and `next` follows the last record. Compaction may have removed records
+   * in between.
+   */
   readonly first: number;
   readonly next: number;
   readonly attributes: number;
@@ -39,65 +42,74 @@ export interface Batch {
 
 export interface LogRecord {
   readonly offset: number;
-  /** Milliseconds since the epoch. */
+  /** The timestamp in milliseconds since the epoch. */
   readonly time: number;
-  /** Key, value and headers with their lengths. */
+  /** The raw key, value and headers, including their length prefixes. */
   readonly content: Buffer;
 }
 
-export const isTransactional = ({ attributes }: Batch): boolean => (attributes & TRANSACTIONAL) !== 0;
-/** Whether the time of its records is that at which a broker got them. */
-export const isAppended = ({ attributes }: Batch): boolean => (attributes & APPEND_TIME) !== 0;
-/** Whether it marks the end of a transaction, and holds no records of anybody. */
-export const isControl = ({ attributes }: Batch): boolean => (attributes & CONTROL) !== 0;
+export const isTransactionalBatch = ({ attributes }: RecordBatch): boolean => (attributes & TRANSACTIONAL) !== 0;
+/** Returns whether the timestamps of a batch are the time at which the broker received it. */
+export const usesLogAppendTime = ({ attributes }: RecordBatch): boolean => (attributes & APPEND_TIME) !== 0;
+/** Returns whether a batch marks the end of a transaction instead of holding user records. */
+export const isControlBatch = ({ attributes }: RecordBatch): boolean => (attributes & CONTROL) !== 0;
 
 /**
- * The whole batches of some bytes of a log, in order; what an answer cuts off at its end is left out.
- * @throws Error where one is damaged or of another format
+ * Yields the complete batches in a piece of a log, in order. A truncated batch at the end is skipped.
+ * @throws Error if a batch is corrupt or has another format version
  */
-export function* batchesOf(bytes: Buffer): Generator<Batch> {
-  let at = 0;
-  while (bytes.length - at >= AT.records) {
-    const end = at + HEAD + bytes.readInt32BE(at + AT.length);
+export function* parseRecordBatches(bytes: Buffer): Generator<RecordBatch> {
+  let position = 0;
+  while (bytes.length - position >= BATCH_FIELD_OFFSETS.records) {
+    const end = position + BATCH_PREFIX_BYTES + bytes.readInt32BE(position + BATCH_FIELD_OFFSETS.length);
     if (end > bytes.length) return;
-    const batch = bytes.subarray(at, end);
-    const first = Number(batch.readBigInt64BE(AT.first));
-    const magic = batch.readInt8(AT.magic);
-    if (magic !== FORMAT) throw new Error(`offset ${first}: found record format ${magic}, expected ${FORMAT}`);
-    if (crc32c(batch.subarray(AT.attributes)) !== batch.readUInt32BE(AT.crc))
+    const batch = bytes.subarray(position, end);
+    const first = Number(batch.readBigInt64BE(BATCH_FIELD_OFFSETS.first));
+    const magic = batch.readInt8(BATCH_FIELD_OFFSETS.magic);
+    if (magic !== RECORD_BATCH_MAGIC)
+      throw new Error(`offset ${first}: found record format ${magic}, expected ${RECORD_BATCH_MAGIC}`);
+    if (crc32c(batch.subarray(BATCH_FIELD_OFFSETS.attributes)) !== batch.readUInt32BE(BATCH_FIELD_OFFSETS.crc))
       throw new Error(`offset ${first}: the batch is damaged, as its checksum does not fit`);
     yield {
       first,
-      next: first + batch.readInt32BE(AT.lastDelta) + 1,
-      attributes: batch.readInt16BE(AT.attributes),
-      producer: batch.readBigInt64BE(AT.producer),
+      next: first + batch.readInt32BE(BATCH_FIELD_OFFSETS.lastDelta) + 1,
+      attributes: batch.readInt16BE(BATCH_FIELD_OFFSETS.attributes),
+      producer: batch.readBigInt64BE(BATCH_FIELD_OFFSETS.producer),
       bytes: batch,
     };
-    at = end;
+    position = end;
   }
 }
 
-export function* recordsOf(batch: Batch): Generator<LogRecord> {
+export function* parseBatchRecords(batch: RecordBatch): Generator<LogRecord> {
   const { first, attributes, bytes } = batch;
-  const codec = compressionsAlgorithmsByBitmask[attributes & CODEC];
-  if (!codec) throw new Error(`offset ${first}: found compression ${attributes & CODEC}, expected one of Kafka's`);
-  const records = codec.decompressSync(bytes.subarray(AT.records));
-  const firstTime = Number(bytes.readBigInt64BE(AT.firstTime));
-  const appended = isAppended(batch) ? Number(bytes.readBigInt64BE(AT.latestTime)) : undefined;
+  const codec = compressionsAlgorithmsByBitmask[attributes & COMPRESSION_CODEC_MASK];
+  if (!codec)
+    throw new Error(
+      `offset ${first}: found compression ${attributes & COMPRESSION_CODEC_MASK}, expected one of Kafka's`,
+    );
+  const records = codec.decompressSync(bytes.subarray(BATCH_FIELD_OFFSETS.records));
+  const firstTime = Number(bytes.readBigInt64BE(BATCH_FIELD_OFFSETS.firstTime));
+  const appendTime = usesLogAppendTime(batch)
+    ? Number(bytes.readBigInt64BE(BATCH_FIELD_OFFSETS.latestTime))
+    : undefined;
   const cursor = { bytes: records, at: 0 };
-  for (let left = bytes.readInt32BE(AT.count); left > 0; left -= 1) {
+  for (let left = bytes.readInt32BE(BATCH_FIELD_OFFSETS.count); left > 0; left -= 1) {
     const length = readVarint(cursor);
     const end = cursor.at + length;
-    // Attributes of single records are unused.
+    // Skip the record's attributes, which Kafka does not use.
     cursor.at += 1;
     const time = firstTime + readVarint(cursor);
     const offset = first + readVarint(cursor);
-    yield { offset, time: appended ?? time, content: records.subarray(cursor.at, end) };
+    yield { offset, time: appendTime ?? time, content: records.subarray(cursor.at, end) };
     cursor.at = end;
   }
 }
 
-/** Numbers of up to 53 bits in Kafka's zigzag form: 0, -1, 1, -2 … in groups of seven bits, the lowest first. */
+/**
+ * Reads a zigzag varint of up to 53 bits. It encodes 0, -1, 1, -2 and so on in groups of seven bits, lowest group
+ * first.
+ */
 export function readVarint(cursor: { readonly bytes: Buffer; at: number }): number {
   let [value, scale] = [0, 1];
   for (;;) {

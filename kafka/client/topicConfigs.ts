@@ -1,24 +1,27 @@
-/** The configs of many topics, in few requests. */
+/** Reads the configs of many topics in a few requests. */
 import { ConfigResourceTypes } from "@platformatic/kafka";
-import { chunks } from "./chunks.ts";
-import type { Answer, Cluster } from "./connection.ts";
-import { explainCode } from "./retry.ts";
+import { chunkBySize } from "./chunks.ts";
+import type { KafkaClusterClient, KafkaResponse } from "./connection.ts";
+import { describeErrorCode } from "./retry.ts";
 
-/** Topics of one DescribeConfigs request: large enough to save round trips, small enough to overlap broker and agent. */
-const DESCRIBE_BATCH = 500;
+/**
+ * The batch size for DescribeConfigs. It is large enough to save round trips, and small enough for the broker and the
+ * agent to work in parallel.
+ */
+const TOPICS_PER_REQUEST = 500;
 const UNKNOWN_TOPIC = 3;
 
 /**
- * Configs of topics with where each comes from; a topic that is gone meanwhile is left out.
- * @param keys the configs to ask for; `null` for all
+ * Returns the configs of topics, with the source of each value. Topics that no longer exist are left out.
+ * @param keys the configs to request, or `null` for all
  */
-export async function describeTopics(
-  cluster: Cluster,
+export async function describeTopicConfigs(
+  cluster: KafkaClusterClient,
   names: readonly string[],
   keys: string[] | null,
-): Promise<Answer<"DescribeConfigs">["results"]> {
-  const answers = await Promise.all(
-    chunks(names, DESCRIBE_BATCH).map((batch) => {
+): Promise<KafkaResponse<"DescribeConfigs">["results"]> {
+  const responses = await Promise.all(
+    chunkBySize(names, TOPICS_PER_REQUEST).map((batch) => {
       const resources = batch.map((resourceName) => ({
         resourceType: ConfigResourceTypes.TOPIC,
         resourceName,
@@ -27,11 +30,11 @@ export async function describeTopics(
       return cluster.call("any", "DescribeConfigs", resources, false, false);
     }),
   );
-  const results = answers.flatMap((answer) => answer.results);
-  const refused = results.find(({ errorCode }) => errorCode !== 0 && errorCode !== UNKNOWN_TOPIC);
-  if (refused) {
-    const { resourceName, errorCode, errorMessage } = refused;
-    throw new Error(`configs of topic ${resourceName}: ${explainCode(errorCode, errorMessage)}`);
+  const results = responses.flatMap((response) => response.results);
+  const failed = results.find(({ errorCode }) => errorCode !== 0 && errorCode !== UNKNOWN_TOPIC);
+  if (failed) {
+    const { resourceName, errorCode, errorMessage } = failed;
+    throw new Error(`configs of topic ${resourceName}: ${describeErrorCode(errorCode, errorMessage)}`);
   }
   return results.filter(({ errorCode }) => errorCode === 0);
 }

@@ -1,127 +1,164 @@
-/** Changes who votes on metadata, where that can change (KIP-853): one after the other, as the quorum takes no second change meanwhile. */
+/**
+ * Changes the voters of a dynamic quorum (KIP-853). It changes one voter at a time, because the quorum rejects
+ * concurrent changes.
+ */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { protocolErrorsCodesById } from "@platformatic/kafka";
-import { CONTROLLER_ID_BASE, majority } from "../quorum.ts";
-import type { VoterEndpoint, VoterResponse } from "./apis.ts";
-import { CHANGE_TIMEOUT, type Cluster } from "./connection.ts";
-import { describeQuorum, lateVoters } from "./quorum.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "./retry.ts";
+import { CONTROLLER_ID_BASE, majoritySize } from "../quorum.ts";
+import type { RaftVoterResponse, VoterEndpoint } from "./apis.ts";
+import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "./connection.ts";
+import { describeQuorum, findLaggingVoterIds } from "./quorum.ts";
+import { describeErrorCode, type RetryOptions, retryUntilDeadline, TransientError } from "./retry.ts";
 
-/** Voters that there are to be: where each listens for others, by node id. */
-export type WantedVoters = ReadonlyMap<number, readonly VoterEndpoint[]>;
+/** The endpoints of each desired voter, by node id. */
+export type DesiredVoters = ReadonlyMap<number, readonly VoterEndpoint[]>;
 
-/** Milliseconds that a node may be behind the leader and still votes. */
-const CAUGHT_UP = 5_000;
+/** The most that a node may lag behind the leader and still count as caught up. */
+const MAX_VOTER_LAG_MS = 5_000;
 const DUPLICATE_VOTER = 126;
 const VOTER_NOT_FOUND = 127;
 
-async function leaderView(cluster: Cluster) {
+async function describeQuorumWithLeader(cluster: KafkaClusterClient) {
   const { errorCode, errorMessage, quorum } = await describeQuorum(cluster);
-  if (errorCode !== 0) throw new TransientError(explainCode(errorCode, errorMessage));
+  if (errorCode !== 0) throw new TransientError(describeErrorCode(errorCode, errorMessage));
   if (!quorum || quorum.leaderId < 0) throw new TransientError("the metadata quorum has no leader");
   return quorum;
 }
 
-/** What no wait mends: the right is missing, the release of a node is too old, or the request is none. */
-const FINAL = ["CLUSTER_AUTHORIZATION_FAILED", "UNSUPPORTED_VERSION", "INVALID_REQUEST", "INCONSISTENT_CLUSTER_ID"];
+/**
+ * The errors that waiting does not fix, such as a missing permission, a node that is too old, or an invalid request.
+ */
+const PERMANENT_ERRORS = [
+  "CLUSTER_AUTHORIZATION_FAILED",
+  "UNSUPPORTED_VERSION",
+  "INVALID_REQUEST",
+  "INCONSISTENT_CLUSTER_ID",
+];
 
-/** @param done code that says that it was so before: the answer of an earlier try may have been lost */
-function accept(what: string, { errorCode, errorMessage }: VoterResponse, done: number): void {
-  if (errorCode === 0 || errorCode === done) return;
-  const refusal = `${what}: ${explainCode(errorCode, errorMessage)}`;
-  throw FINAL.includes(protocolErrorsCodesById[errorCode] ?? "") ? new Error(refusal) : new TransientError(refusal);
+/**
+ * Throws if a voter change failed.
+ * @param alreadyDoneCode the error code for a change that was already made, which is accepted because an earlier
+ * response may have been lost
+ */
+function assertVoterChanged(
+  subject: string,
+  { errorCode, errorMessage }: RaftVoterResponse,
+  alreadyDoneCode: number,
+): void {
+  if (errorCode === 0 || errorCode === alreadyDoneCode) return;
+  const message = `${subject}: ${describeErrorCode(errorCode, errorMessage)}`;
+  throw PERMANENT_ERRORS.includes(protocolErrorsCodesById[errorCode] ?? "")
+    ? new Error(message)
+    : new TransientError(message);
 }
 
-/** Longer than a sidecar needs between taking out its own lost voter and putting another in its place. */
-const REPLACEMENT = 12_000;
+/** This is longer than a sidecar needs between removing its own lost voter and adding the replacement. */
+const VOTER_REPLACEMENT_WAIT_MS = 12_000;
 
-export interface Leaving {
-  /** Node ids of those that stay. */
+export interface RemoveVotersOptions {
+  /** The node ids of the voters to keep. */
   readonly stay: readonly number[];
-  /** Take out those alone that have stopped; default all. */
+  /** Whether to remove only voters that have stopped. Defaults to false. */
   readonly stopped?: boolean;
-  /** Take out those alone of the same set of pods as those that stay: others vote until these do. Default false. */
+  /**
+   * Whether to remove only voters from the same StatefulSet as those in `stay`. The other voters are needed until these
+   * take over. Defaults to false.
+   */
   readonly sameSet?: boolean;
 }
 
-const isDedicated = (id: number): boolean => id >= CONTROLLER_ID_BASE;
+const isDedicatedController = (id: number): boolean => id >= CONTROLLER_ID_BASE;
 
 /**
- * Takes out voters: those that have stopped first, as they count until then, and the leader last. To be done while the others run.
- * @returns node ids of those that were taken out
+ * Removes voters from the quorum. Stopped voters go first, because they still count towards the majority, and the
+ * leader goes last. Call this while the other voters are running.
+ * @returns the node ids of the removed voters
  */
-export async function removeVoters(
-  cluster: Cluster,
-  { stay, stopped = false, sameSet = false }: Leaving,
+export async function removeQuorumVoters(
+  cluster: KafkaClusterClient,
+  { stay, stopped = false, sameSet = false }: RemoveVotersOptions,
   retry: RetryOptions,
 ): Promise<number[]> {
   const removed: number[] = [];
   const removeNext = async (): Promise<boolean> => {
-    const { currentVoters: voters, leaderId } = await leaderView(cluster);
-    const late = lateVoters(voters, CAUGHT_UP);
-    const urgency = (id: number): number => (late.includes(id) ? 0 : id === leaderId ? 2 : 1);
+    const { currentVoters: voters, leaderId } = await describeQuorumWithLeader(cluster);
+    const lagging = findLaggingVoterIds(voters, MAX_VOTER_LAG_MS);
+    const urgency = (id: number): number => (lagging.includes(id) ? 0 : id === leaderId ? 2 : 1);
     const [next] = voters
       .filter(
         ({ replicaId: id }) =>
           !stay.includes(id) &&
-          (!stopped || late.includes(id)) &&
-          (!sameSet || isDedicated(id) === isDedicated(stay[0] ?? 0)),
+          (!stopped || lagging.includes(id)) &&
+          (!sameSet || isDedicatedController(id) === isDedicatedController(stay[0] ?? 0)),
       )
       .toSorted((a, b) => urgency(a.replicaId) - urgency(b.replicaId));
     if (!next) return false;
     const id = next.replicaId;
-    // The new set counts at once, and has to agree on itself.
-    const rest = voters.filter((one) => one !== next);
-    const up = rest.filter(({ replicaId }) => !late.includes(replicaId)).length;
-    if (rest.length === 0 || up < majority(rest.length))
-      throw new TransientError(`without controller ${id} ${up} of ${rest.length} voters would be left that keep up`);
-    const answer = await cluster.call("any", "RemoveRaftVoter", { id, directory: next.replicaDirectoryId });
-    accept(`controller ${id} leaves`, answer, VOTER_NOT_FOUND);
+    // The new voter set takes effect immediately, so it needs a healthy majority to commit the change.
+    const remaining = voters.filter((voter) => voter !== next);
+    const healthy = remaining.filter(({ replicaId }) => !lagging.includes(replicaId)).length;
+    if (remaining.length === 0 || healthy < majoritySize(remaining.length))
+      throw new TransientError(
+        `without controller ${id} ${healthy} of ${remaining.length} voters would be left that keep up`,
+      );
+    const response = await cluster.call("any", "RemoveRaftVoter", { id, directory: next.replicaDirectoryId });
+    assertVoterChanged(`controller ${id} leaves`, response, VOTER_NOT_FOUND);
     removed.push(id);
     return true;
   };
   const removeAll = () =>
-    retryUntil("voters that leave", retry, async () => {
+    retryUntilDeadline("voters that leave", retry, async () => {
       while (await removeNext());
     });
   await removeAll();
-  if (stopped || !(await mayComeBack(cluster, stay))) return removed;
-  await sleep(REPLACEMENT);
+  if (stopped || !(await mayRejoin(cluster, stay))) return removed;
+  await sleep(VOTER_REPLACEMENT_WAIT_MS);
   await removeAll();
   return removed;
 }
 
-/** Whether a controller that is to go runs, and may just be about to replace what it has lost. */
-async function mayComeBack(cluster: Cluster, stay: readonly number[]): Promise<boolean> {
+/** Returns whether a controller that should leave is still running, and so may be about to replace its lost voter. */
+async function mayRejoin(cluster: KafkaClusterClient, stay: readonly number[]): Promise<boolean> {
   const { quorum } = await describeQuorum(cluster);
   return (quorum?.observers ?? []).some(
-    ({ replicaId: id }) => isDedicated(id) === isDedicated(stay[0] ?? 0) && !stay.includes(id),
+    ({ replicaId: id }) => isDedicatedController(id) === isDedicatedController(stay[0] ?? 0) && !stay.includes(id),
   );
 }
 
 /**
- * Makes voters of all that are to vote and don't, once each of them has the whole log: of two voters both must run.
- * @returns their node ids
+ * Adds the missing voters once each has caught up with the metadata log, because a quorum of two needs both voters to
+ * work.
+ * @returns the node ids of the added voters
  */
-export async function addVoters(cluster: Cluster, wanted: WantedVoters, retry: RetryOptions): Promise<number[]> {
+export async function addQuorumVoters(
+  cluster: KafkaClusterClient,
+  desired: DesiredVoters,
+  retry: RetryOptions,
+): Promise<number[]> {
   const added: number[] = [];
-  await retryUntil("new voters", retry, async () => {
-    const { currentVoters, observers } = await leaderView(cluster);
-    const missing = [...wanted].filter(([id]) => !currentVoters.some(({ replicaId }) => replicaId === id));
+  await retryUntilDeadline("new voters", retry, async () => {
+    const { currentVoters, observers } = await describeQuorumWithLeader(cluster);
+    const missing = [...desired].filter(([id]) => !currentVoters.some(({ replicaId }) => replicaId === id));
     const replicas = missing.map(([id, endpoints]) => {
-      // One that has lost its volume is there twice for a while.
+      // A controller that has lost its volume is listed twice for a while.
       const [newest] = observers
         .filter(({ replicaId }) => replicaId === id)
         .toSorted((a, b) => Number(b.lastFetchTimestamp - a.lastFetchTimestamp));
       if (!newest) throw new TransientError(`controller ${id} has not asked for the metadata log yet`);
-      if (lateVoters([...currentVoters, newest], CAUGHT_UP).includes(id))
+      if (findLaggingVoterIds([...currentVoters, newest], MAX_VOTER_LAG_MS).includes(id))
         throw new TransientError(`controller ${id} has not copied the metadata log yet`);
       return { id, directory: newest.replicaDirectoryId, endpoints };
     });
     for (const { id, directory, endpoints } of replicas) {
-      const answer = await cluster.call("any", "AddRaftVoter", { id, directory }, endpoints, CHANGE_TIMEOUT);
-      accept(`controller ${id} joins`, answer, DUPLICATE_VOTER);
+      const response = await cluster.call(
+        "any",
+        "AddRaftVoter",
+        { id, directory },
+        endpoints,
+        ADMIN_OPERATION_TIMEOUT_MS,
+      );
+      assertVoterChanged(`controller ${id} joins`, response, DUPLICATE_VOTER);
       added.push(id);
     }
   });

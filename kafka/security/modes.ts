@@ -1,29 +1,38 @@
-/** Security modes: the listeners that each opens, and the protocol of each listener. */
-import { FIRST_PASSWORDS, openLogins, type PlatformPasswords } from "../access/platformLogins.ts";
+/** Defines the security modes, the listeners that each mode opens, and the protocol of each listener. */
+import {
+  acceptedPlatformLogins,
+  INITIAL_PASSWORD_ROTATION,
+  type PlatformPasswordRotation,
+} from "../access/platformLogins.ts";
 import type { ListenerPorts, ListenerProtocols, ListenerSet, ListenerSets, SecurityProtocol } from "../listeners.ts";
-import type { Tokens } from "./tokens.ts";
+import type { TokenAuthSettings } from "./tokens.ts";
 
 export type SecurityMode = "plaintext" | "scram" | "scram-tls";
-/** How nodes know each other under `scram-tls`: by certificates alone, or by passwords over TLS as clients do. */
-export type BetweenNodes = "tls" | "scram";
+/**
+ * How nodes authenticate to each other in `scram-tls` mode: with certificates only, or with passwords over TLS like
+ * clients.
+ */
+export type InterNodeAuthentication = "tls" | "scram";
 
-/** Listeners of a mode, with their ports. */
-export interface ModeListeners {
+/** A security mode with the ports of its listeners. */
+export interface SecurityModeListeners {
   readonly mode: SecurityMode;
   readonly listeners: ListenerPorts;
 }
 
-export interface SecurityInput {
+export interface SecuritySettingsView {
   readonly security: {
-    /** The mode that nodes and the platform use. */
+    /** The mode that the nodes and the platform use. */
     readonly mode: SecurityMode;
-    readonly betweenNodes: BetweenNodes;
-    /** Those of another mode, open beside the others while a running cluster goes from one mode to the other; default none. */
-    readonly alongside?: ModeListeners | null | undefined;
-    /** Default the first ones. */
-    readonly platformPasswords?: PlatformPasswords | undefined;
-    /** Clients that log in by tokens beside those with passwords; default none. */
-    readonly tokens?: Tokens | undefined;
+    readonly betweenNodes: InterNodeAuthentication;
+    /**
+     * The listeners of a second mode, which are open while a running cluster changes modes. By default there are none.
+     */
+    readonly alongside?: SecurityModeListeners | null | undefined;
+    /** The state of the password rotation. Defaults to the first generation. */
+    readonly platformPasswords?: PlatformPasswordRotation | undefined;
+    /** The settings for clients that authenticate with tokens instead of passwords. By default there are none. */
+    readonly tokens?: TokenAuthSettings | undefined;
   };
   readonly listeners: ListenerPorts;
   readonly externalAccess: {
@@ -33,80 +42,89 @@ export interface SecurityInput {
     readonly certificate?: object | null;
   };
 }
-export type Security = Pick<SecurityInput, "security">;
+export type SecuritySectionView = Pick<SecuritySettingsView, "security">;
 
-const PLAINTEXT = all("PLAINTEXT");
-const PROTOCOLS: Readonly<Record<SecurityMode, Readonly<Record<BetweenNodes, ListenerProtocols>>>> = {
+const PLAINTEXT = sameProtocol("PLAINTEXT");
+const PROTOCOLS: Readonly<Record<SecurityMode, Readonly<Record<InterNodeAuthentication, ListenerProtocols>>>> = {
   plaintext: { tls: PLAINTEXT, scram: PLAINTEXT },
-  scram: { tls: all("SASL_PLAINTEXT"), scram: all("SASL_PLAINTEXT") },
-  "scram-tls": { tls: { CLIENT: "SASL_SSL", REPLICATION: "SSL", CONTROLLER: "SSL" }, scram: all("SASL_SSL") },
+  scram: { tls: sameProtocol("SASL_PLAINTEXT"), scram: sameProtocol("SASL_PLAINTEXT") },
+  "scram-tls": { tls: { CLIENT: "SASL_SSL", REPLICATION: "SSL", CONTROLLER: "SSL" }, scram: sameProtocol("SASL_SSL") },
 };
 const SUFFIXES: Readonly<Record<SecurityMode, string>> = { plaintext: "", scram: "_SCRAM", "scram-tls": "_TLS" };
 
-function all(protocol: SecurityProtocol): ListenerProtocols {
+function sameProtocol(protocol: SecurityProtocol): ListenerProtocols {
   return { CLIENT: protocol, REPLICATION: protocol, CONTROLLER: protocol };
 }
 
-export const protocolsOf = (mode: SecurityMode, betweenNodes: BetweenNodes): ListenerProtocols =>
-  PROTOCOLS[mode][betweenNodes];
+export const protocolsForSecurityMode = (
+  mode: SecurityMode,
+  betweenNodes: InterNodeAuthentication,
+): ListenerProtocols => PROTOCOLS[mode][betweenNodes];
 
-/** The protocol of each listener that nodes and the platform use. */
-export const listenerProtocols = ({ security }: Security): ListenerProtocols =>
+/** Returns the protocol of each listener that the nodes and the platform use. */
+export const activeListenerProtocols = ({ security }: SecuritySectionView): ListenerProtocols =>
   PROTOCOLS[security.mode][security.betweenNodes];
 
-/** The modes of all listeners that are open, the one in use first. */
-export const openModes = ({ security }: Security): readonly SecurityMode[] => [
+/** Returns the modes of all open listeners, with the active mode first. */
+export const enabledSecurityModes = ({ security }: SecuritySectionView): readonly SecurityMode[] => [
   security.mode,
   ...(security.alongside ? [security.alongside.mode] : []),
 ];
 
-/** What is open, the listeners in use first. */
-export const openListeners = ({
+/** Returns the mode and ports of all open listeners, with the active mode first. */
+export const enabledModeListeners = ({
   security: { mode, alongside },
   listeners,
-}: Pick<SecurityInput, "security" | "listeners">): readonly [ModeListeners, ...ModeListeners[]] => [
-  { mode, listeners },
-  ...(alongside ? [alongside] : []),
-];
+}: Pick<SecuritySettingsView, "security" | "listeners">): readonly [
+  SecurityModeListeners,
+  ...SecurityModeListeners[],
+] => [{ mode, listeners }, ...(alongside ? [alongside] : [])];
 
-/** All listeners that are open, those in use first. Clients outside the cluster have one of the mode that is in use. */
-export function listenerSets(input: SecurityInput): ListenerSets {
+/** Returns all open listener sets, with the active set first. Only the active set has the external listeners. */
+export function buildListenerSets(input: SecuritySettingsView): ListenerSets {
   const { enabled, port, mirrorPort } = input.externalAccess;
-  const set = ({ mode, listeners }: ModeListeners): ListenerSet => ({
+  const toListenerSet = ({ mode, listeners }: SecurityModeListeners): ListenerSet => ({
     suffix: SUFFIXES[mode],
     ports: listeners,
     protocols: PROTOCOLS[mode][input.security.betweenNodes],
   });
-  const [used, ...beside] = openListeners(input);
-  const outside = enabled ? { external: port, mirror: mirrorPort ?? undefined } : {};
-  return [{ ...set(used), ...outside }, ...beside.map(set)];
+  const [used, ...additional] = enabledModeListeners(input);
+  const externalPorts = enabled ? { external: port, mirror: mirrorPort ?? undefined } : {};
+  return [{ ...toListenerSet(used), ...externalPorts }, ...additional.map(toListenerSet)];
 }
 
-/** Listener → port, for each certificate that a broker serves to clients; undefined without TLS. */
-export function certificatePorts({
+/**
+ * Returns one port for each certificate that a broker presents to clients, by listener. Returns undefined if TLS is
+ * off.
+ */
+export function clientTlsPorts({
   security,
   listeners,
   externalAccess,
-}: SecurityInput): Record<string, number> | undefined {
+}: SecuritySettingsView): Record<string, number> | undefined {
   if (security.mode !== "scram-tls") return undefined;
   const { enabled, certificate, port } = externalAccess;
   return { client: listeners.client.port, ...(enabled && certificate ? { external: port } : {}) };
 }
 
-/** Whether clients log in, at some listener at least. */
-export const logsIn = (input: Security): boolean => openModes(input).some(asksForLogin);
+/** Returns whether at least one listener requires clients to authenticate. */
+export const usesSasl = (input: SecuritySectionView): boolean => enabledSecurityModes(input).some(modeRequiresSasl);
 
-export const passwordsOf = ({ security }: Security): PlatformPasswords => security.platformPasswords ?? FIRST_PASSWORDS;
+export const currentPasswordRotation = ({ security }: SecuritySectionView): PlatformPasswordRotation =>
+  security.platformPasswords ?? INITIAL_PASSWORD_ROTATION;
 
-/** Users of the platform whose passwords open, with their files: what new storage knows from the start. */
-export const initialScramUsers = (input: Security): Readonly<Record<string, string>> =>
+/** Returns the platform users that new storage is formatted with, each mapped to its password file. */
+export const initialScramUsers = (input: SecuritySectionView): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    (["broker", "admin"] as const).flatMap((of) =>
-      openLogins(of, passwordsOf(input)).map(({ username, file }) => [username, file]),
+    (["broker", "admin"] as const).flatMap((passwordKind) =>
+      acceptedPlatformLogins(passwordKind, currentPasswordRotation(input)).map(({ username, file }) => [
+        username,
+        file,
+      ]),
     ),
   );
 
-/** Whether connections are encrypted, at some listener at least. */
-export const encrypts = (input: Security): boolean => openModes(input).includes("scram-tls");
+/** Returns whether at least one listener uses TLS. */
+export const usesTls = (input: SecuritySectionView): boolean => enabledSecurityModes(input).includes("scram-tls");
 
-export const asksForLogin = (mode: SecurityMode): boolean => mode !== "plaintext";
+export const modeRequiresSasl = (mode: SecurityMode): boolean => mode !== "plaintext";

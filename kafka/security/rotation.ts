@@ -1,45 +1,49 @@
 /**
- * How one generation of something by which nodes know each other takes over from the one before, while some of them have rolled
- * and some have not: first everybody takes both, then everybody shows the new one, then the old one is taken no more.
+ * Models the rotation of a credential that nodes use to authenticate to each other, so that it works in the middle of a
+ * rolling restart. First all nodes accept both generations, then they all present the new one, and finally they stop
+ * accepting the old one.
  */
 
 /**
- * done: there is one; trust: both are taken, the one before is still shown; the third, whose word says what showing is: both are
- * taken, this one is shown.
+ * The state of a rotation. In `done` there is only one generation. In `trust` both are accepted and the old one is
+ * presented. In the third step, which the type parameter names, both are accepted and the new one is presented.
  */
-export interface Rollover<Shown extends string> {
-  /** Counts from 1. */
+export interface RotationState<SwitchStep extends string> {
+  /** The generation number, starting at 1. */
   readonly generation: number;
-  readonly rotation: "done" | "trust" | Shown;
+  readonly rotation: "done" | "trust" | SwitchStep;
 }
 
-/** Generations that are taken, the newest first. */
-export const acceptedGenerations = ({ generation, rotation }: Rollover<string>): number[] =>
+/** Returns the generations that are accepted, newest first. */
+export const acceptedGenerations = ({ generation, rotation }: RotationState<string>): number[] =>
   rotation === "done" || generation === 1 ? [generation] : [generation, generation - 1];
 
-/** The generation that is shown. */
-export const activeGeneration = ({ generation, rotation }: Rollover<string>): number =>
+/** Returns the generation that nodes present. */
+export const activeGeneration = ({ generation, rotation }: RotationState<string>): number =>
   rotation === "trust" ? Math.max(1, generation - 1) : generation;
 
 /**
- * What may follow, the way forward first.
- * @param word that of the third step
+ * Returns the states that may come next, with the forward step first.
+ * @param switchStep the name of the step in which the new generation is presented
  */
-export function nextStates<Shown extends string>(
-  { generation, rotation }: Rollover<Shown>,
-  word: Shown,
-): readonly Rollover<Shown>[] {
-  const at = (step: Rollover<Shown>["rotation"], of = generation): Rollover<Shown> => ({
-    generation: of,
+export function nextRotationStates<SwitchStep extends string>(
+  { generation, rotation }: RotationState<SwitchStep>,
+  switchStep: SwitchStep,
+): readonly RotationState<SwitchStep>[] {
+  const toState = (
+    step: RotationState<SwitchStep>["rotation"],
+    stepGeneration = generation,
+  ): RotationState<SwitchStep> => ({
+    generation: stepGeneration,
     rotation: step,
   });
-  if (rotation === "done") return [at("trust", generation + 1)];
-  if (rotation === word) return [at("done"), at("trust")];
-  return [at(word), ...(generation > 1 ? [at("done", generation - 1)] : [])];
+  if (rotation === "done") return [toState("trust", generation + 1)];
+  if (rotation === switchStep) return [toState("done"), toState("trust")];
+  return [toState(switchStep), ...(generation > 1 ? [toState("done", generation - 1)] : [])];
 }
 
-/** End of the names of what belongs to a generation: the first has none. */
+/** Returns the name suffix for a generation's resources. The first generation has no suffix. */
 export const generationSuffix = (generation: number): string => (generation === 1 ? "" : `-${generation}`);
 
-export const rotationText = ({ generation, rotation }: Rollover<string>): string =>
+export const formatRotationState = ({ generation, rotation }: RotationState<string>): string =>
   `generation ${generation}, ${rotation}`;

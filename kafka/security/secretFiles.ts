@@ -1,28 +1,28 @@
 /**
- * Secrets as files that Kafka's configuration refers to (KIP-421, KIP-632): what is in a ConfigMap, a log or an argument is
- * the reference, never the secret.
+ * Lets Kafka's configuration refer to secrets in mounted files (KIP-421, KIP-632). ConfigMaps, logs and arguments then
+ * only ever contain the reference, not the secret.
  */
-import { NODE_PATHS, type NodePaths } from "../paths.ts";
-import type { Property } from "../properties.ts";
+import { KAFKA_NODE_PATHS, type KafkaNodePaths } from "../paths.ts";
+import type { KafkaProperty } from "../properties.ts";
 
-/** Name under which `config.providers` has the provider. */
-const PROVIDER = "secret";
+/** The provider's name in `config.providers`. */
+const PROVIDER_NAME = "secret";
 
-/** A reference to one file of the mounted Secret, as Kafka resolves it. */
-export const secretReference = (file: string, paths: NodePaths = NODE_PATHS): string =>
-  `\${${PROVIDER}:${paths.secrets}:${file}}`;
+/** Returns a reference that Kafka resolves to the content of one file of the mounted Secret. */
+export const secretFileReference = (file: string, paths: KafkaNodePaths = KAFKA_NODE_PATHS): string =>
+  `\${${PROVIDER_NAME}:${paths.secrets}:${file}}`;
 
-/** Properties that let references be resolved, from that folder only (KIP-993). */
-export function secretProvider(paths: NodePaths = NODE_PATHS): Property[] {
+/** Returns the properties that enable such references, restricted to the Secret's folder (KIP-993). */
+export function secretConfigProviderProperties(paths: KafkaNodePaths = KAFKA_NODE_PATHS): KafkaProperty[] {
   return [
-    ["config.providers", PROVIDER],
-    [`config.providers.${PROVIDER}.class`, "org.apache.kafka.common.config.provider.DirectoryConfigProvider"],
-    [`config.providers.${PROVIDER}.param.allowed.paths`, paths.secrets],
+    ["config.providers", PROVIDER_NAME],
+    [`config.providers.${PROVIDER_NAME}.class`, "org.apache.kafka.common.config.provider.DirectoryConfigProvider"],
+    [`config.providers.${PROVIDER_NAME}.param.allowed.paths`, paths.secrets],
   ];
 }
 
-/** Path of the file that a text refers to; undefined where it is no reference. */
-export function referencedFile(text: string): string | undefined {
-  const [, folder, file] = new RegExp(`^\\$\\{${PROVIDER}:([^:}]+):([^:}]+)\\}$`).exec(text) ?? [];
+/** Returns the path of the file that a reference points to, or undefined if the text is not a reference. */
+export function parseSecretFileReference(text: string): string | undefined {
+  const [, folder, file] = new RegExp(`^\\$\\{${PROVIDER_NAME}:([^:}]+):([^:}]+)\\}$`).exec(text) ?? [];
   return folder === undefined || file === undefined ? undefined : `${folder}/${file}`;
 }

@@ -1,62 +1,75 @@
 /**
- * How a running cluster goes from one security mode to another, an `up` each: the listeners of the new mode open beside those
- * in use, then the two change places, then the old ones close. At every moment of each roll all nodes listen on both.
+ * Defines how a running cluster changes its security mode, in three deployments. First the new mode's listeners open
+ * next to the active ones, then the two swap places, and finally the old listeners close. Throughout each rolling
+ * restart, all nodes listen on the listeners that are in use.
  */
-import { LISTENER_KEYS, type ListenerPorts } from "../listeners.ts";
-import type { ModeListeners, SecurityInput, SecurityMode } from "./modes.ts";
+import { LISTENER_SETTING_KEYS, type ListenerPorts } from "../listeners.ts";
+import type { SecurityMode, SecurityModeListeners, SecuritySettingsView } from "./modes.ts";
 
-/** What is open: the listeners in use, and those beside them. */
-export interface Open {
-  readonly used: ModeListeners;
-  readonly alongside: ModeListeners | null;
+/** The active listeners, and any additional listeners that are open next to them. */
+export interface ListenerModeState {
+  readonly used: SecurityModeListeners;
+  readonly alongside: SecurityModeListeners | null;
 }
 
-/** What settings open. */
-export function openOf({ security, listeners }: Pick<SecurityInput, "security" | "listeners">): Open {
+/** Returns the listeners that the settings open. */
+export function listenerModeState({
+  security,
+  listeners,
+}: Pick<SecuritySettingsView, "security" | "listeners">): ListenerModeState {
   return { used: { mode: security.mode, listeners }, alongside: security.alongside ?? null };
 }
 
 const samePorts = (a: ListenerPorts, b: ListenerPorts): boolean =>
-  LISTENER_KEYS.every((one) => a[one].port === b[one].port);
-const same = (a: ModeListeners | null, b: ModeListeners | null): boolean =>
+  LISTENER_SETTING_KEYS.every((key) => a[key].port === b[key].port);
+const sameListeners = (a: SecurityModeListeners | null, b: SecurityModeListeners | null): boolean =>
   a === null || b === null ? a === b : a.mode === b.mode && samePorts(a.listeners, b.listeners);
 
-/** Whether the change is one step: something opens beside what is in use, or closes again, or the two change places. */
-export function isStep(before: Open, after: Open): boolean {
+/**
+ * Returns whether a change is a single step, which opens additional listeners, closes them, or swaps them with the
+ * active ones.
+ */
+export function isSingleSecurityStep(before: ListenerModeState, after: ListenerModeState): boolean {
   if (before.used.mode === after.used.mode) {
-    return before.alongside === null || after.alongside === null || same(before.alongside, after.alongside);
+    return before.alongside === null || after.alongside === null || sameListeners(before.alongside, after.alongside);
   }
-  return before.alongside !== null && same(after.used, before.alongside) && same(after.alongside, before.used);
+  return (
+    before.alongside !== null &&
+    sameListeners(after.used, before.alongside) &&
+    sameListeners(after.alongside, before.used)
+  );
 }
 
-/** The next step from `before` towards a mode. */
-export function nextStep(before: Open, towards: SecurityMode): Open {
+/** Returns the next step from `before` towards a mode. */
+export function nextSecurityStep(before: ListenerModeState, towards: SecurityMode): ListenerModeState {
   const { used, alongside } = before;
   if (used.mode === towards) return { used, alongside: null };
-  if (alongside === null) return { used, alongside: { mode: towards, listeners: others(used.listeners) } };
+  if (alongside === null) return { used, alongside: { mode: towards, listeners: offsetPorts(used.listeners) } };
   return alongside.mode === towards ? { used: alongside, alongside: used } : { used, alongside: null };
 }
 
-/** Free ports, as long as nothing else has them. */
-function others({ client, replication, controller }: ListenerPorts): ListenerPorts {
-  const other = ({ port }: { readonly port: number }) => ({ port: port + 100 });
-  return { client: other(client), replication: other(replication), controller: other(controller) };
+/** Suggests ports for the additional listeners by adding 100. It does not check whether they are free. */
+function offsetPorts({ client, replication, controller }: ListenerPorts): ListenerPorts {
+  const offsetPort = ({ port }: { readonly port: number }) => ({ port: port + 100 });
+  return { client: offsetPort(client), replication: offsetPort(replication), controller: offsetPort(controller) };
 }
 
-/** One line for the preview, while two modes are open: where the stack is, and what may come next. */
-export function stepAdvice(open: Open & { readonly alongside: ModeListeners }): string {
-  const over = nextStep(open, open.alongside.mode);
-  const closed = nextStep(open, open.used.mode);
-  return `${open.used.mode} in use, ${open.alongside.mode} alongside; to go over to it: ${openText(over)}; to close it: ${openText(closed)}`;
+/** Returns one line for the preview while two modes are open, with the current state and the possible next steps. */
+export function describeSecurityTransition(
+  state: ListenerModeState & { readonly alongside: SecurityModeListeners },
+): string {
+  const switched = nextSecurityStep(state, state.alongside.mode);
+  const closed = nextSecurityStep(state, state.used.mode);
+  return `${state.used.mode} in use, ${state.alongside.mode} alongside; to go over to it: ${formatListenerModeState(switched)}; to close it: ${formatListenerModeState(closed)}`;
 }
 
-/** As a stack file says it. */
-export function openText({ used, alongside }: Open): string {
+/** Formats the state as the settings that produce it. */
+export function formatListenerModeState({ used, alongside }: ListenerModeState): string {
   const { mode, listeners } = used;
-  return `security.mode=${mode}, listeners=${portsText(listeners)}, security.alongside=${alongside === null ? "null" : listenersText(alongside)}`;
+  return `security.mode=${mode}, listeners=${formatPorts(listeners)}, security.alongside=${alongside === null ? "null" : formatListeners(alongside)}`;
 }
 
-const portsText = (ports: ListenerPorts): string =>
-  `{ ${LISTENER_KEYS.map((one) => `${one}: { port: ${ports[one].port} }`).join(", ")} }`;
-const listenersText = ({ mode, listeners }: ModeListeners): string =>
-  `{ mode: ${mode}, listeners: ${portsText(listeners)} }`;
+const formatPorts = (ports: ListenerPorts): string =>
+  `{ ${LISTENER_SETTING_KEYS.map((key) => `${key}: { port: ${ports[key].port} }`).join(", ")} }`;
+const formatListeners = ({ mode, listeners }: SecurityModeListeners): string =>
+  `{ mode: ${mode}, listeners: ${formatPorts(listeners)} }`;

@@ -1,100 +1,124 @@
 /**
- * TLS of nodes: a certificate for each set of them, in PEM, in files that a renewal replaces (KIP-651). Nothing here holds a
- * key: brokers read files, as what is written into the properties themselves is not taken over while they run.
+ * Configures TLS for Kafka nodes. Each node set has one certificate, in PEM files that a renewal replaces (KIP-651).
+ * The properties only refer to these files, because a running broker does not reload keys that are inlined in its
+ * properties.
  */
 
 import { PLATFORM_USERS } from "../access/platformUsers.ts";
-import { type NamespaceAddress, serviceHost } from "../listeners.ts";
-import type { NodePaths } from "../paths.ts";
-import type { Property } from "../properties.ts";
+import { type NamespaceDnsSettings, serviceHostname } from "../listeners.ts";
+import type { KafkaNodePaths } from "../paths.ts";
+import type { KafkaProperty } from "../properties.ts";
 
-/** Files of the Secret that cert-manager writes for a set of nodes. */
+/** The files in the Secret that cert-manager writes for a node set. */
 export const TLS_FILES = {
-  /** Key and certificates, leaf first: `additionalOutputFormats: CombinedPEM`. */
+  /** The private key and the certificate chain, leaf first, as `additionalOutputFormats: CombinedPEM` writes them. */
   keystore: "tls-combined.pem",
-  /** The authority that signed them. */
+  /** The certificate of the CA that signed them. */
   ca: "ca.crt",
-  /** Name in the pod of the external listener's `keystore`, where that has a Secret of its own. */
+  /** The file name in the pod for the external listener's `keystore`, if that listener has its own Secret. */
   outside: "outside.pem",
 } as const;
 
-/** Key of a Secret with what to trust as a Java key store. */
-export const TRUST_STORE = "truststore.jks";
-/** Key of the same Secret with its password. */
-export const TRUST_STORE_PASSWORD = "truststore.password";
+/** The Secret key that holds the trusted certificates as a Java key store. */
+export const TRUST_STORE_KEY = "truststore.jks";
+/** The key in the same Secret that holds the trust store's password. */
+export const TRUST_STORE_PASSWORD_KEY = "truststore.password";
 
-/** Common name of every node's certificate: by it nodes are known to each other, as {@link PLATFORM_USERS}.broker. */
-export const NODE_COMMON_NAME = PLATFORM_USERS.broker;
+/**
+ * The common name in every node's certificate. It makes nodes authenticate to each other as
+ * {@link PLATFORM_USERS}.broker.
+ */
+export const NODE_CERTIFICATE_COMMON_NAME = PLATFORM_USERS.broker;
 
-/** Newest first; TLS 1.2 is for clients that know no other. */
-export const PROTOCOLS = ["TLSv1.3", "TLSv1.2"] as const;
+/** The enabled TLS versions, newest first. TLS 1.2 is for clients that support nothing newer. */
+export const TLS_PROTOCOL_VERSIONS = ["TLSv1.3", "TLSv1.2"] as const;
 
-/** Each with forward secrecy and authenticated encryption, for keys on curves as the nodes have; all that every Java knows. */
-export const CIPHER_SUITES = [
+/**
+ * All of these suites have forward secrecy and authenticated encryption, work with the nodes' elliptic-curve keys, and
+ * are supported by every Java version.
+ */
+export const TLS_CIPHER_SUITES = [
   "TLS_AES_256_GCM_SHA384",
   "TLS_AES_128_GCM_SHA256",
   "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
   "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
 ];
 
-/** What all listeners with TLS share. Host names are checked by whoever connects. */
-export function tlsProperties({ certificates }: Pick<NodePaths, "certificates">): Property[] {
+/** Returns the properties that all TLS listeners share. The connecting side verifies host names. */
+export function tlsProperties({ certificates }: Pick<KafkaNodePaths, "certificates">): KafkaProperty[] {
   return [
     ["ssl.keystore.type", "PEM"],
     ["ssl.keystore.location", `${certificates}/${TLS_FILES.keystore}`],
     ["ssl.truststore.type", "PEM"],
     ["ssl.truststore.location", `${certificates}/${TLS_FILES.ca}`],
-    ["ssl.enabled.protocols", PROTOCOLS.join(",")],
-    ["ssl.cipher.suites", CIPHER_SUITES.join(",")],
+    ["ssl.enabled.protocols", TLS_PROTOCOL_VERSIONS.join(",")],
+    ["ssl.cipher.suites", TLS_CIPHER_SUITES.join(",")],
     ["ssl.endpoint.identification.algorithm", "https"],
-    // Hosts outside follow the number of brokers, and a certificate with others is taken over live (KIP-978).
+    // The external host names depend on the number of brokers, so a certificate with different names must be reloadable
+    // at runtime (KIP-978).
     ["ssl.allow.san.changes", "true"],
   ];
 }
 
-/** A listener for clients outside the cluster, with the certificate that is for them alone. */
-export function outsideKeystore(listener: string, { certificates }: Pick<NodePaths, "certificates">): Property[] {
+/** Returns the properties that give an external listener its own certificate. */
+export function externalKeystoreProperties(
+  listener: string,
+  { certificates }: Pick<KafkaNodePaths, "certificates">,
+): KafkaProperty[] {
   const prefix = `listener.name.${listener}`;
   return [
     [`${prefix}.ssl.keystore.type`, "PEM"],
     [`${prefix}.ssl.keystore.location`, `${certificates}/${TLS_FILES.outside}`],
-    // A public issuer chooses the subject, and may change it with a renewal. Kafka reads this key only at its start.
+    // A public issuer chooses the subject and may change it on renewal. Kafka only reads this key at startup.
     [`${prefix}.ssl.allow.dn.changes`, "true"],
   ];
 }
 
-/** A listener for nodes alone: whoever connects shows a certificate too, and is who its common name says. */
-export function mutualTls(listener: string): Property[] {
+/**
+ * Returns the properties for a listener that only nodes use. Peers must present a certificate, and its common name
+ * becomes their principal.
+ */
+export function mutualTlsProperties(listener: string): KafkaProperty[] {
   const prefix = `listener.name.${listener}`;
   return [
     [`${prefix}.ssl.client.auth`, "required"],
-    [`${prefix}.ssl.principal.mapping.rules`, `RULE:^CN=(${NODE_COMMON_NAME})(,.*)?$/$1/,DEFAULT`],
+    [`${prefix}.ssl.principal.mapping.rules`, `RULE:^CN=(${NODE_CERTIFICATE_COMMON_NAME})(,.*)?$/$1/,DEFAULT`],
   ];
 }
 
-export interface NamesInput {
-  readonly namespace: NamespaceAddress;
-  /** Name of the set, whose pods are `<name>-<ordinal>`. */
+export interface CertificateNamesInput {
+  readonly namespace: NamespaceDnsSettings;
+  /** The name of the StatefulSet, whose pods are named `<name>-<ordinal>`. */
   readonly name: string;
   readonly replicas: number;
-  /** Name of its headless Service. */
+  /** The name of its headless Service. */
   readonly headless: string;
-  /** Names of the other Services that lead to the set. */
+  /** The names of the other Services that route to its pods. */
   readonly services: readonly string[];
-  /** Hosts by which clients outside the cluster reach the set. */
+  /** The host names that external clients use to reach its pods. */
   readonly external: readonly string[];
 }
 
-/** Names that a set's certificate is for: each pod's, however short it is called, the Services', this machine's, those outside. */
-export function certificateNames({ namespace, name, replicas, headless, services, external }: NamesInput): string[] {
-  const forms = (service: string) => [
+/**
+ * Returns the DNS names for a node set's certificate: every short and long form of the pod and Service names,
+ * localhost, and the external hosts.
+ */
+export function certificateDnsNames({
+  namespace,
+  name,
+  replicas,
+  headless,
+  services,
+  external,
+}: CertificateNamesInput): string[] {
+  const dnsNames = (service: string) => [
     service,
     `${service}.${namespace.name}`,
     `${service}.${namespace.name}.svc`,
-    serviceHost(service, namespace),
+    serviceHostname(service, namespace),
   ];
-  // Clients take no wildcard before a single label, so the shortest names are written out.
+  // Clients reject a wildcard that is followed by a single label, so the shortest pod names are listed explicitly.
   const shortest = Array.from({ length: replicas }, (_, ordinal) => `${name}-${ordinal}.${headless}`);
-  const [, ...longer] = forms(headless).map((one) => `*.${one}`);
-  return [...new Set([...shortest, ...longer, ...[headless, ...services].flatMap(forms), "localhost", ...external])];
+  const [, ...longer] = dnsNames(headless).map((dnsName) => `*.${dnsName}`);
+  return [...new Set([...shortest, ...longer, ...[headless, ...services].flatMap(dnsNames), "localhost", ...external])];
 }

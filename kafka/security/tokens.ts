@@ -1,44 +1,45 @@
 /**
- * Logins by tokens (OAUTHBEARER): who issues them, what brokers verify them with, and whom Kafka sees. Brokers read the issuer's keys
- * from a file that the sidecar keeps, so that none of them waits for the issuer, and a new key counts at the next login.
+ * Configures token authentication (OAUTHBEARER): the issuers, the verification keys and the resulting principals.
+ * Brokers read the issuer's keys from a file that the sidecar maintains, so they never wait for the issuer, and a new
+ * key applies from the next authentication.
  */
-import { jaasLine } from "../access/jaas.ts";
-import { PLACEHOLDERS } from "../listeners.ts";
-import { NODE_PATHS, type NodePaths } from "../paths.ts";
-import type { Property } from "../properties.ts";
+import { formatJaasConfig } from "../access/jaas.ts";
+import { POD_CONFIG_PLACEHOLDERS } from "../listeners.ts";
+import { KAFKA_NODE_PATHS, type KafkaNodePaths } from "../paths.ts";
+import type { KafkaProperty } from "../properties.ts";
 
-/** Listeners whose clients may log in by tokens: each has one issuer, as Kafka has it. */
-export interface Tokens {
-  /** Pods inside the cluster, by the tokens of their ServiceAccounts. */
+/** The listeners on which clients may authenticate with tokens. Kafka allows one issuer per listener. */
+export interface TokenAuthSettings {
+  /** The settings for pods in the cluster, which authenticate with their ServiceAccount tokens. */
   readonly client?:
     | {
         readonly issuer: "kubernetes";
-        /** Whom tokens must be made out to. */
+        /** The audience that tokens must have. */
         readonly audience: string;
       }
     | undefined;
-  /** Clients outside, by the tokens of an OIDC issuer. */
+  /** The settings for external clients, which authenticate with tokens from an OIDC issuer. */
   readonly external?:
     | {
         readonly issuer: string;
         readonly audience: string;
-        /** Where the issuer publishes its keys. */
+        /** The URL at which the issuer publishes its keys. */
         readonly keys: string;
-        /** Authorities of that server, in PEM; default the public ones. */
+        /** The CA certificates for that URL, in PEM format. Defaults to the public CAs. */
         readonly ca?: string | undefined;
-        /** What names a client; default `sub`. */
+        /** The claim that identifies a client. Defaults to `sub`. */
         readonly claim?: string | undefined;
       }
     | undefined;
 }
 
-/** Where the sidecar gets the keys of a listener from. */
-export type KeySource = "kubernetes" | { readonly url: string; readonly ca?: string | undefined };
-export type KeySources = Readonly<Partial<Record<TokenListener, KeySource>>>;
-export type TokenListener = keyof Tokens;
+/** The source from which the sidecar fetches a listener's keys. */
+export type TokenKeySource = "kubernetes" | { readonly url: string; readonly ca?: string | undefined };
+export type TokenKeySources = Readonly<Partial<Record<TokenListener, TokenKeySource>>>;
+export type TokenListener = keyof TokenAuthSettings;
 
-/** By the listener that they are for; undefined where nobody logs in by a token. */
-export function keySources({ client, external }: Tokens = {}): KeySources | undefined {
+/** Returns the key source of each listener, or undefined if no listener accepts tokens. */
+export function tokenKeySources({ client, external }: TokenAuthSettings = {}): TokenKeySources | undefined {
   if (!client && !external) return undefined;
   return {
     ...(client ? { client: client.issuer } : {}),
@@ -46,87 +47,111 @@ export function keySources({ client, external }: Tokens = {}): KeySources | unde
   };
 }
 
-/** The files that the sidecar keeps in {@link NodePaths.tokenKeys}. */
-export const TOKEN_FILES = {
+/** The files that the sidecar maintains in {@link KafkaNodePaths.tokenKeys}. */
+export const TOKEN_KEY_FILES = {
   keys: (listener: string): string => `${listener}.json`,
-  /** The `iss` of Kubernetes' own tokens, which differs from cluster to cluster. */
+  /** Holds the `iss` claim of Kubernetes' own tokens, which differs between clusters. */
   issuer: "issuer",
-  /** The same with those that it was before while the pod ran, one a line: `Issuers.java` reads it. */
+  /**
+   * Lists the current issuer and all earlier ones since the pod started, one per line. `Issuers.java` reads this file.
+   */
   issuers: "issuers",
 } as const;
 
-export const keysFile = (listener: string, { tokenKeys }: Pick<NodePaths, "tokenKeys"> = NODE_PATHS): string =>
-  `${tokenKeys}/${TOKEN_FILES.keys(listener)}`;
+export const tokenKeysFilePath = (
+  listener: string,
+  { tokenKeys }: Pick<KafkaNodePaths, "tokenKeys"> = KAFKA_NODE_PATHS,
+): string => `${tokenKeys}/${TOKEN_KEY_FILES.keys(listener)}`;
 
-/** Kafka reads no URL that this JVM option does not name; brokers with another one end when they start. */
-export const allowedUrls = (files: readonly string[]): string =>
+/**
+ * Returns the JVM flag that lets Kafka read the given key files. A broker exits at startup if it is configured with any
+ * other URL.
+ */
+export const allowedOAuthUrlsFlag = (files: readonly string[]): string =>
   `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=${files.map((file) => `file://${file}`).join(",")}`;
 
 const PACKAGE = "org.apache.kafka.common.security.oauthbearer";
-export const OAUTHBEARER = "OAUTHBEARER";
+export const OAUTHBEARER_MECHANISM = "OAUTHBEARER";
 
-/** Logs the tokens that it refuses, whole. */
-export const TOKEN_LOGGER = `${PACKAGE}.OAuthBearerValidatorCallbackHandler`;
+/** The handler that validates tokens. Its logger prints rejected tokens in full. */
+export const TOKEN_VALIDATOR_HANDLER_CLASS = `${PACKAGE}.OAuthBearerValidatorCallbackHandler`;
 
-/** What verifies tokens, from components/nodes/subjects: pods' by any issuer that Kubernetes has been, others with {@link SUBJECTS} before names. */
-const VALIDATORS: Readonly<Record<TokenListener, string>> = { client: "Issuers", external: "Subjects" };
-/** Files of the nodes' ConfigMap with these classes; another one gets another name, as a JVM keeps what it has loaded. */
-export const VALIDATOR_JARS: Readonly<Record<TokenListener, string>> = {
+/**
+ * Our token validator classes. `Issuers` accepts pod tokens from any issuer that Kubernetes has used, and `Subjects`
+ * puts {@link OIDC_PRINCIPAL_PREFIX} before external names.
+ */
+const VALIDATOR_CLASSES: Readonly<Record<TokenListener, string>> = { client: "Issuers", external: "Subjects" };
+/**
+ * The files in the nodes' ConfigMap that contain these classes. A changed jar needs a new name, because a JVM does not
+ * reload classes.
+ */
+export const TOKEN_VALIDATOR_JARS: Readonly<Record<TokenListener, string>> = {
   client: "issuers-1.jar",
   external: "subjects-1.jar",
 };
 
-/** What a listener verifies tokens by, beside its mechanisms. @param listener its name, in lower case */
-export function tokenProperties(listener: string, of: TokenListener, tokens: Tokens): Property[] {
+/**
+ * Returns the properties that make a listener verify tokens, except for its list of mechanisms.
+ * @param listener the listener's name in lower case
+ */
+export function tokenListenerProperties(
+  listener: string,
+  kind: TokenListener,
+  tokens: TokenAuthSettings,
+): KafkaProperty[] {
   const prefix = `listener.name.${listener}`;
   const { client, external } = tokens;
-  const { audience = "", issuer = "" } = (of === "client" ? client : external) ?? {};
-  const claim = of === "external" ? external?.claim : undefined;
+  const { audience = "", issuer = "" } = (kind === "client" ? client : external) ?? {};
+  const claim = kind === "external" ? external?.claim : undefined;
   return [
-    [`${prefix}.oauthbearer.sasl.jaas.config`, jaasLine(OAUTHBEARER)],
-    // Without it a listener takes tokens that nobody has signed.
-    [`${prefix}.oauthbearer.sasl.server.callback.handler.class`, TOKEN_LOGGER],
-    // Stated, as the default of 4.1.0 and 4.1.1 checks no signature (CVE-2026-33557). With the mechanism in its name it is ignored.
-    [`${prefix}.sasl.oauthbearer.jwt.validator.class`, VALIDATORS[of]],
-    [`${prefix}.sasl.oauthbearer.jwks.endpoint.url`, `file://${keysFile(of)}`],
+    [`${prefix}.oauthbearer.sasl.jaas.config`, formatJaasConfig(OAUTHBEARER_MECHANISM)],
+    // Without this handler, the listener would accept unsigned tokens.
+    [`${prefix}.oauthbearer.sasl.server.callback.handler.class`, TOKEN_VALIDATOR_HANDLER_CLASS],
+    // This is set explicitly, because the default in 4.1.0 and 4.1.1 checks no signature (CVE-2026-33557). Kafka
+    // ignores the key if it includes the mechanism.
+    [`${prefix}.sasl.oauthbearer.jwt.validator.class`, VALIDATOR_CLASSES[kind]],
+    [`${prefix}.sasl.oauthbearer.jwks.endpoint.url`, `file://${tokenKeysFilePath(kind)}`],
     [`${prefix}.sasl.oauthbearer.expected.audience`, audience],
-    [`${prefix}.sasl.oauthbearer.expected.issuer`, issuer === "kubernetes" ? PLACEHOLDERS.issuer : issuer],
+    [`${prefix}.sasl.oauthbearer.expected.issuer`, issuer === "kubernetes" ? POD_CONFIG_PLACEHOLDERS.issuer : issuer],
     ...(claim === undefined ? [] : [[`${prefix}.sasl.oauthbearer.sub.claim.name`, claim] as const]),
   ];
 }
 
-/** Where a pod mounts its token, beside the keys of the user's Secret. */
-export const CLIENT_FOLDER = "/run/secrets/kafka";
+/** The directory in which a client pod mounts its token, next to the keys of the user's Secret. */
+export const CLIENT_SECRETS_DIR = "/run/secrets/kafka";
 
-/** Properties of a Java client that shows the token of its pod. */
-export const tokenLogin = (): Property[] => [
-  ["sasl.mechanism", OAUTHBEARER],
-  ["sasl.jaas.config", jaasLine(OAUTHBEARER)],
+/** Returns the properties for a Java client that authenticates with its pod's token. */
+export const oauthBearerClientProperties = (): KafkaProperty[] => [
+  ["sasl.mechanism", OAUTHBEARER_MECHANISM],
+  ["sasl.jaas.config", formatJaasConfig(OAUTHBEARER_MECHANISM)],
   ["sasl.login.callback.handler.class", `${PACKAGE}.OAuthBearerLoginCallbackHandler`],
-  ["sasl.oauthbearer.token.endpoint.url", `file://${CLIENT_FOLDER}/token`],
+  ["sasl.oauthbearer.token.endpoint.url", `file://${CLIENT_SECRETS_DIR}/token`],
 ];
 
-/** How names of ServiceAccounts begin in Kafka. Nobody but Kubernetes makes such a token, and it makes no other. */
-export const SERVICE_ACCOUNTS = "system:serviceaccount:";
+/**
+ * The prefix of ServiceAccount principals in Kafka. Only Kubernetes issues tokens with this prefix, and all its tokens
+ * have it.
+ */
+export const SERVICE_ACCOUNT_PRINCIPAL_PREFIX = "system:serviceaccount:";
 
-/** The same of clients of another issuer: what it calls them could else be a name of this stack. */
-export const SUBJECTS = "oidc:";
+/** The prefix for principals from an external issuer, whose names could otherwise collide with this stack's users. */
+export const OIDC_PRINCIPAL_PREFIX = "oidc:";
 
-/** Names under which a user's clients log in by tokens. */
-export const tokenNames = ({
+/** Returns the principals that a user's clients get when they authenticate with tokens. */
+export const tokenPrincipals = ({
   serviceAccounts = [],
   subjects = [],
 }: {
-  /** As `namespace/name`. */
+  /** Each entry has the form `namespace/name`. */
   readonly serviceAccounts?: readonly string[] | undefined;
   readonly subjects?: readonly string[] | undefined;
 }): string[] => [
-  ...serviceAccounts.map((account) => `${SERVICE_ACCOUNTS}${account.replace("/", ":")}`),
-  ...subjects.map((subject) => `${SUBJECTS}${subject}`),
+  ...serviceAccounts.map((account) => `${SERVICE_ACCOUNT_PRINCIPAL_PREFIX}${account.replace("/", ":")}`),
+  ...subjects.map((subject) => `${OIDC_PRINCIPAL_PREFIX}${subject}`),
 ];
 
-/** How names begin that only declared users may have rights under. */
-export const ownedNames = ({ client, external }: Tokens): string[] => [
-  ...(client ? [SERVICE_ACCOUNTS] : []),
-  ...(external ? [SUBJECTS] : []),
+/** Returns the principal prefixes under which only declared users may have ACLs. */
+export const managedPrincipalPrefixes = ({ client, external }: TokenAuthSettings): string[] => [
+  ...(client ? [SERVICE_ACCOUNT_PRINCIPAL_PREFIX] : []),
+  ...(external ? [OIDC_PRINCIPAL_PREFIX] : []),
 ];

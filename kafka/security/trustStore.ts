@@ -1,33 +1,34 @@
 /**
- * A Java key store that holds certificates to trust and no key, for clients that take no PEM. Format: that of
- * sun.security.provider.JavaKeyStore, version 2, which every Java reads.
+ * Builds a Java key store with trusted certificates and no private key, for clients that cannot read PEM. It uses
+ * version 2 of the format of sun.security.provider.JavaKeyStore, which every Java version reads.
  */
 import { createHash, X509Certificate } from "node:crypto";
 
 const MAGIC = 0xfeedfeed;
 const VERSION = 2;
-const TRUSTED = 2;
-/** What the format mixes into its digest. */
+const TRUSTED_CERTIFICATE_TAG = 2;
+/** The fixed text that the format includes in its digest. */
 const SALT = "Mighty Aphrodite";
 
 const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /**
- * @param pem certificates, one after the other
- * @param password for Java to check that the file is whole; it keeps nothing secret
- * @returns the file; the same one for the same arguments
+ * Builds the trust store.
+ * @param pem the concatenated certificates
+ * @param password only lets Java check the file's integrity, and encrypts nothing
+ * @returns the file content, which is identical for identical arguments
  */
-export function javaTrustStore(pem: string, password: string): Buffer {
-  const certificates = (pem.match(CERTIFICATE) ?? []).map((one) => new X509Certificate(one).raw);
+export function buildJavaTrustStore(pem: string, password: string): Buffer {
+  const certificates = (pem.match(CERTIFICATE) ?? []).map((certificate) => new X509Certificate(certificate).raw);
   const content = Buffer.concat([
-    ...[MAGIC, VERSION, certificates.length].map(int),
+    ...[MAGIC, VERSION, certificates.length].map(encodeInt32),
     ...certificates.flatMap((der, index) => [
-      int(TRUSTED),
-      text(`ca-${index}`),
-      // When the entry was made: never, or the file would be another one each time.
+      encodeInt32(TRUSTED_CERTIFICATE_TAG),
+      encodeString(`ca-${index}`),
+      // The creation time is zero, so that the file is the same on every run.
       Buffer.alloc(8),
-      text("X.509"),
-      int(der.length),
+      encodeString("X.509"),
+      encodeInt32(der.length),
       der,
     ]),
   ]);
@@ -35,13 +36,13 @@ export function javaTrustStore(pem: string, password: string): Buffer {
   return Buffer.concat([content, digest.digest()]);
 }
 
-function int(value: number): Buffer {
+function encodeInt32(value: number): Buffer {
   const bytes = Buffer.alloc(4);
   bytes.writeUInt32BE(value);
   return bytes;
 }
 
-function text(value: string): Buffer {
+function encodeString(value: string): Buffer {
   const bytes = Buffer.from(value, "utf8");
   const length = Buffer.alloc(2);
   length.writeUInt16BE(bytes.length);

@@ -1,4 +1,7 @@
 import { isIP } from "node:net";
 
-/** 4 or 6 for an address, 0 for a name. Node's own look for the sixth version takes milliseconds at first, and most hosts are names. */
+/**
+ * Returns 4 or 6 for an IP address, and 0 for a host name. It skips Node's check for obvious names, because the first
+ * IPv6 check takes milliseconds.
+ */
 export const ipVersion = (host: string): number => (/^\d|:/.test(host) ? isIP(host) : 0);

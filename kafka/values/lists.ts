@@ -1,6 +1,6 @@
-/** What Node 20 lacks for lists. */
+/** Provides list helpers that Node.js 20 lacks. */
 
-/** `Map.groupBy`. */
+/** Groups items by key, like `Map.groupBy`. */
 export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) {
@@ -12,4 +12,4 @@ export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K,
   return groups;
 }
 
-export const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
+export const sum = (numbers: readonly number[]): number => numbers.reduce((total, value) => total + value, 0);

@@ -1,13 +1,16 @@
-/** How messages write where a value stands: `kafka.heap`, `topics.items["user.events"].partitions`, `allowUnsafe[0].rule`. */
+/**
+ * Formats the path of a setting for messages, such as `kafka.heap`, `topics.items["user.events"].partitions` or
+ * `allowUnsafe[0].rule`.
+ */
 
-export type Segment = string | number;
+export type SettingPathSegment = string | number;
 
-const PLAIN = /^[A-Za-z_][\w-]*$/;
+const PLAIN_KEY = /^[A-Za-z_][\w-]*$/;
 
-export function formatPath(path: readonly Segment[]): string {
+export function formatSettingPath(path: readonly SettingPathSegment[]): string {
   const text = path.map((segment) => {
     if (typeof segment === "number") return `[${segment}]`;
-    return PLAIN.test(segment) ? `.${segment}` : `[${JSON.stringify(segment)}]`;
+    return PLAIN_KEY.test(segment) ? `.${segment}` : `[${JSON.stringify(segment)}]`;
   });
   return text.join("").replace(/^\./, "");
 }

@@ -1,70 +1,75 @@
 /**
- * Sizes and durations as people write them, parsed in one place. Sizes stay text in the settings (Kubernetes and the JVM
- * read them as written) and become bytes only where a rule or a formula needs a number.
+ * Parses and formats sizes and durations. Sizes stay as text in the settings, because Kubernetes and the JVM read them
+ * as written. They are only converted to bytes when a rule or formula needs a number.
  */
 
-const BINARY: Record<string, number> = { Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, Pi: 2 ** 50 };
-const DECIMAL: Record<string, number> = { k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15 };
+const BINARY_SUFFIXES: Record<string, number> = { Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, Pi: 2 ** 50 };
+const DECIMAL_SUFFIXES: Record<string, number> = { k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15 };
 export const MIB = 2 ** 20;
-/** In milliseconds. */
-export const [SECOND, MINUTE, HOUR, DAY] = [1000, 60_000, 3_600_000, 86_400_000];
-const DURATION: Record<string, number> = {
+export const [SECOND_MS, MINUTE_MS, HOUR_MS, DAY_MS] = [1000, 60_000, 3_600_000, 86_400_000];
+const DURATION_UNITS: Record<string, number> = {
   ms: 1,
-  s: SECOND,
-  m: MINUTE,
-  h: HOUR,
-  d: DAY,
-  w: 7 * DAY,
+  s: SECOND_MS,
+  m: MINUTE_MS,
+  h: HOUR_MS,
+  d: DAY_MS,
+  w: 7 * DAY_MS,
 };
 
-/** A Kubernetes memory or storage quantity: a number with an optional suffix Ki Mi Gi Ti Pi or k M G T P. */
-export const QUANTITY = /^(\d+(?:\.\d+)?)(Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?$/;
-/** A Kubernetes CPU quantity: cores (`2`, `0.5`) or millicores (`500m`). */
-export const CPU = /^(\d+(?:\.\d+)?|\d+m)$/;
-/** A JVM heap size: an integer with k, m or g. */
-export const HEAP = /^(\d+)([kmgKMG])$/;
-/** A duration: an integer with ms, s, m, h, d or w. */
-export const TIME = /^(\d+)(ms|s|m|h|d|w)$/;
+/**
+ * Matches a Kubernetes memory or storage quantity, which is a number with an optional suffix (Ki, Mi, Gi, Ti, Pi, k, M,
+ * G, T or P).
+ */
+export const QUANTITY_PATTERN = /^(\d+(?:\.\d+)?)(Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?$/;
+/** Matches a Kubernetes CPU quantity in cores (`2`, `0.5`) or millicores (`500m`). */
+export const CPU_QUANTITY_PATTERN = /^(\d+(?:\.\d+)?|\d+m)$/;
+/** Matches a JVM heap size, which is an integer followed by k, m or g. */
+export const HEAP_SIZE_PATTERN = /^(\d+)([kmgKMG])$/;
+/** Matches a duration, which is an integer followed by ms, s, m, h, d or w. */
+export const DURATION_PATTERN = /^(\d+)(ms|s|m|h|d|w)$/;
 
-/** Bytes of a Kubernetes quantity such as `500Gi`, a part of one counted whole; `undefined` when the text is not one. */
-export function quantityBytes(text: string): number | undefined {
-  const match = QUANTITY.exec(text);
+/** Converts a Kubernetes quantity such as `500Gi` to bytes, rounding up. Returns `undefined` if the text is invalid. */
+export function parseQuantityBytes(text: string): number | undefined {
+  const match = QUANTITY_PATTERN.exec(text);
   if (!match?.[1]) return undefined;
   const suffix = match[2] ?? "";
-  return Math.ceil(Number(match[1]) * (BINARY[suffix] ?? DECIMAL[suffix] ?? 1));
+  return Math.ceil(Number(match[1]) * (BINARY_SUFFIXES[suffix] ?? DECIMAL_SUFFIXES[suffix] ?? 1));
 }
 
-/** Bytes of a JVM heap size such as `8g`; `undefined` when the text is not one. The JVM reads k, m, g as powers of 1024. */
-export function heapBytes(text: string): number | undefined {
-  const match = HEAP.exec(text);
+/**
+ * Converts a JVM heap size such as `8g` to bytes, where k, m and g are powers of 1024. Returns `undefined` if the text
+ * is invalid.
+ */
+export function parseHeapBytes(text: string): number | undefined {
+  const match = HEAP_SIZE_PATTERN.exec(text);
   if (!match?.[1] || !match[2]) return undefined;
   return Number(match[1]) * { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 }[match[2].toLowerCase() as "k" | "m" | "g"];
 }
 
-/** Cores of a Kubernetes CPU quantity such as `500m`; `undefined` when the text is not one. */
-export function cpuCores(text: string): number | undefined {
-  if (!CPU.test(text)) return undefined;
+/** Converts a Kubernetes CPU quantity such as `500m` to cores. Returns `undefined` if the text is invalid. */
+export function parseCpuCores(text: string): number | undefined {
+  if (!CPU_QUANTITY_PATTERN.test(text)) return undefined;
   return text.endsWith("m") ? Number(text.slice(0, -1)) / 1000 : Number(text);
 }
 
-/** Milliseconds of a duration such as `7d`; `undefined` when the text is not one. */
-export function durationMs(text: string): number | undefined {
-  const match = TIME.exec(text);
+/** Converts a duration such as `7d` to milliseconds. Returns `undefined` if the text is invalid. */
+export function parseDurationMs(text: string): number | undefined {
+  const match = DURATION_PATTERN.exec(text);
   if (!match?.[1] || !match[2]) return undefined;
-  return Number(match[1]) * (DURATION[match[2]] ?? Number.NaN);
+  return Number(match[1]) * (DURATION_UNITS[match[2]] ?? Number.NaN);
 }
 
-/** Bytes as a person reads them in a message: `1.5 TiB`, `512 MiB`. */
-export function humanBytes(bytes: number): string {
+/** Formats bytes for a message, such as `1.5 TiB` or `512 MiB`. */
+export function formatBytes(bytes: number): string {
   const units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
   const power = Math.min(Math.floor(Math.log2(Math.max(bytes, 1)) / 10), units.length - 1);
   const value = bytes / 2 ** (10 * power);
   return `${Number(value.toFixed(value < 10 ? 1 : 0))} ${units[power] ?? "B"}`;
 }
 
-/** Milliseconds as a stack file writes them: `7d`; -1 is `unlimited`. */
-export function humanDuration(ms: number): string {
+/** Formats milliseconds as in a stack file, such as `7d`. A negative value becomes `unlimited`. */
+export function formatDuration(ms: number): string {
   if (ms < 0) return "unlimited";
-  const unit = (["d", "h", "m", "s"] as const).find((name) => ms > 0 && ms % (DURATION[name] ?? 0) === 0) ?? "ms";
-  return `${ms / (DURATION[unit] ?? 1)}${unit}`;
+  const unit = (["d", "h", "m", "s"] as const).find((name) => ms > 0 && ms % (DURATION_UNITS[name] ?? 0) === 0) ?? "ms";
+  return `${ms / (DURATION_UNITS[unit] ?? 1)}${unit}`;
 }

@@ -1,20 +1,20 @@
-/** Stars as shells have them, in lists where Kafka reads names, or Java regular expressions. */
+/** Interprets shell-style wildcards that users write where Kafka expects exact names or Java regular expressions. */
 
-/** The beginning that `orders-*` means; undefined for text with a star elsewhere, or with none. */
-export const starredBeginning = (text: string): string | undefined => /^([^*]+)\*+$/.exec(text.trim())?.[1];
+/** Returns the prefix of a glob such as `orders-*`, or undefined unless the only wildcard is at the end. */
+export const prefixFromGlob = (text: string): string | undefined => /^([^*]+)\*+$/.exec(text.trim())?.[1];
 
-/** The regular expression that `payments-*` means; undefined for one that has no such star. */
-export function meantPattern(text: string): string | undefined {
-  // Whoever writes classes, groups or a backslash knows them.
+/** Converts a glob such as `payments-*` to a regular expression. Returns undefined if the text is not such a glob. */
+export function regexFromGlob(text: string): string | undefined {
+  // Text with character classes, groups or backslashes was clearly meant as a regular expression.
   const isPlain = /^[\w.,*\s-]+$/.test(text) && /[\w-]\*/.test(text);
   return isPlain ? text.replace(/(?<=[\w-])\*+/g, ".*") : undefined;
 }
 
-/** Of the names that there are, those that a star means, as one would type them; undefined where there are none. */
-export function starredNames(text: string, known: readonly string[]): string | undefined {
+/** Returns the known names that a glob matches, separated by commas, or undefined if none match. */
+export function formatGlobMatches(text: string, known: readonly string[]): string | undefined {
   const parts = text.trim().split(/\*+/);
   if (parts.length < 2) return undefined;
-  const meant = new RegExp(`^${parts.map((part) => part.replace(/[^\w-]/g, "\\$&")).join(".*")}$`);
-  const names = known.filter((name) => meant.test(name));
+  const pattern = new RegExp(`^${parts.map((part) => part.replace(/[^\w-]/g, "\\$&")).join(".*")}$`);
+  const names = known.filter((name) => pattern.test(name));
   return names.length === 0 ? undefined : names.join(", ");
 }

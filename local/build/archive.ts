@@ -2,37 +2,36 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { createReadStream, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { once } from "../cache.ts";
-import { run } from "../run.ts";
+import { buildFolderOnce } from "../cache.ts";
+import { runHostCommand } from "../run.ts";
 
-/** A layer of an image: a folder in the cache that holds `layer.tar` and its digest. */
-export type Layer = string;
+/** An image layer, represented by the cache folder that contains `layer.tar` and its digest. */
+export type ImageLayerFolder = string;
 
-/** An image: its name with tag, its layers from the bottom up, and how it runs. */
-export interface Image {
+/** A container image with its name and tag, its layers from the bottom up, and its runtime configuration. */
+export interface ContainerImage {
   name: string;
-  layers: Layer[];
+  layers: ImageLayerFolder[];
   config: { Env?: string[]; User?: string; WorkingDir?: string; Entrypoint?: string[]; Cmd?: string[] };
 }
 
 /**
- * Makes a layer once, from a folder that `fill` fills. The same content gives the same bytes: names are sorted, times are
- * left out.
- *
- * @param exclude tar patterns of what stays out
+ * Builds a layer from the folder that `fill` populates, unless the layer is already cached. The archive is
+ * reproducible, because names are sorted and timestamps are zeroed.
+ * @param exclude tar patterns for the files to leave out
  */
-export async function makeLayer(
-  layer: Layer,
+export async function buildImageLayer(
+  layer: ImageLayerFolder,
   fill: (root: string) => Promise<void>,
   exclude: readonly string[] = [],
-): Promise<Layer> {
-  return await once(layer, async (folder) => {
+): Promise<ImageLayerFolder> {
+  return await buildFolderOnce(layer, async (folder) => {
     const root = join(folder, "root");
     mkdirSync(root);
     await fill(root);
     const file = join(folder, "layer.tar");
     const reproducible = ["--sort=name", "--mtime=@0", "--numeric-owner"];
-    await run("tar", [
+    await runHostCommand("tar", [
       ...exclude.map((pattern) => `--exclude=${pattern}`),
       ...reproducible,
       "-C",
@@ -41,37 +40,40 @@ export async function makeLayer(
       file,
       ".",
     ]);
-    await run("rm", ["-rf", root]);
+    await runHostCommand("rm", ["-rf", root]);
     writeFileSync(join(folder, "digest"), await sha256(file));
   });
 }
 
-/** Identity of an image's content and configuration. */
-export function imageKey(image: Image): string {
+/** Returns a hash that identifies an image's content and configuration. */
+export function imageFingerprint(image: ContainerImage): string {
   return createHash("sha256").update(imageConfig(image)).update(image.name).digest("hex").slice(0, 16);
 }
 
 /**
- * Streams images as one docker-archive: a layer that several share is in it once.
- *
- * @param folder an empty folder for the index; remove it afterwards
- * @returns a running `tar` whose standard output is the archive
+ * Streams the images as a single docker-archive, which contains each shared layer only once.
+ * @param folder an empty folder for the index, which the caller must remove afterwards
+ * @returns a running `tar` process whose standard output is the archive
  */
-export function archiveOf(images: readonly Image[], folder: string): ChildProcess {
+export function streamImageArchive(images: readonly ContainerImage[], folder: string): ChildProcess {
   const index = images.map((image) => {
-    const name = `${imageKey(image)}.json`;
+    const name = `${imageFingerprint(image)}.json`;
     writeFileSync(join(folder, name), imageConfig(image));
-    return { Config: name, RepoTags: [image.name], Layers: image.layers.map((layer) => `${digestOf(layer)}.tar`) };
+    return {
+      Config: name,
+      RepoTags: [image.name],
+      Layers: image.layers.map((layer) => `${readLayerDigest(layer)}.tar`),
+    };
   });
   writeFileSync(join(folder, "manifest.json"), JSON.stringify(index));
   for (const layer of new Set(images.flatMap((image) => image.layers))) {
-    symlinkSync(join(layer, "layer.tar"), join(folder, `${digestOf(layer)}.tar`));
+    symlinkSync(join(layer, "layer.tar"), join(folder, `${readLayerDigest(layer)}.tar`));
   }
   return spawn("tar", ["--dereference", "-C", folder, "-cf", "-", "."], { stdio: ["ignore", "pipe", "inherit"] });
 }
 
-function imageConfig(image: Image): string {
-  const layers = image.layers.map((layer) => `sha256:${digestOf(layer)}`);
+function imageConfig(image: ContainerImage): string {
+  const layers = image.layers.map((layer) => `sha256:${readLayerDigest(layer)}`);
   return JSON.stringify({
     architecture: "amd64",
     os: "linux",
@@ -80,7 +82,7 @@ function imageConfig(image: Image): string {
   });
 }
 
-const digestOf = (layer: Layer): string => readFileSync(join(layer, "digest"), "utf8");
+const readLayerDigest = (layer: ImageLayerFolder): string => readFileSync(join(layer, "digest"), "utf8");
 
 async function sha256(file: string): Promise<string> {
   const hash = createHash("sha256");

@@ -1,14 +1,15 @@
 /**
- * The archive of Kafka's classes that the official image has (KIP-975): with it a server starts in half the time. The JVM that
- * will read it has to write it, as a server ends that was run for this alone.
+ * Builds the archive of Kafka's classes that the official image includes (KIP-975), which halves a server's startup
+ * time. The JVM that will read the archive must also write it, so a server is started only for this purpose and writes
+ * the archive when it exits.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { run } from "../run.ts";
-import type { Layer } from "./archive.ts";
+import { runHostCommand } from "../run.ts";
+import type { ImageLayerFolder } from "./archive.ts";
 
-/** Runs in the image's root, in a network of its own. */
-export const TRAINING = `set -eu
+/** The script that produces the archive. It runs in the image's root file system, in a separate network namespace. */
+export const CLASS_ARCHIVE_SCRIPT = `set -eu
 archive=$1
 cd /tmp
 cat > server.properties << 'END'
@@ -34,23 +35,22 @@ cat server.log
 `;
 
 /**
- * Adds /opt/kafka/kafka.jsa to an image's root.
- *
- * @param root folder with what the layer will hold, Kafka's installation among it
- * @param base the layer below, with the JVM
+ * Adds /opt/kafka/kafka.jsa to an image's root file system.
+ * @param root the folder with the layer's content, including the Kafka installation
+ * @param base the underlying layer, which contains the JVM
  */
-export async function addClassArchive(root: string, base: Layer, log: string): Promise<void> {
-  const whole = mkdtempSync(join(dirname(root), "whole-"));
+export async function addJvmClassArchive(root: string, base: ImageLayerFolder, log: string): Promise<void> {
+  const mergedRoot = mkdtempSync(join(dirname(root), "whole-"));
   const archive = "/opt/kafka/kafka.jsa";
-  await run("tar", ["-C", whole, "-xf", join(base, "layer.tar")], { log });
-  // The JVM compares the times of the jars, which a layer has left out.
-  await run("sh", ["-c", 'tar -C "$0" --mtime=@0 -cf - . | tar -C "$1" -xf -', root, whole], { log });
-  for (const folder of ["proc", "dev", "tmp"]) mkdirSync(join(whole, folder), { recursive: true });
-  writeFileSync(join(whole, "train.sh"), TRAINING);
-  const inside =
+  await runHostCommand("tar", ["-C", mergedRoot, "-xf", join(base, "layer.tar")], { log });
+  // Zero the jars' timestamps as they will be in the layer, because the JVM checks them against the archive.
+  await runHostCommand("sh", ["-c", 'tar -C "$0" --mtime=@0 -cf - . | tar -C "$1" -xf -', root, mergedRoot], { log });
+  for (const folder of ["proc", "dev", "tmp"]) mkdirSync(join(mergedRoot, folder), { recursive: true });
+  writeFileSync(join(mergedRoot, "train.sh"), CLASS_ARCHIVE_SCRIPT);
+  const chrootScript =
     'ip link set lo up; mount -t proc proc "$0/proc"; mount --bind /dev "$0/dev"; exec chroot "$0" sh /train.sh "$1"';
   const namespaces = ["--net", "--mount", "--pid", "--fork", "--kill-child"];
-  await run("unshare", [...namespaces, "sh", "-ec", inside, whole, archive], { log });
-  await run("cp", [join(whole, archive), join(root, archive)], { log });
-  rmSync(whole, { recursive: true });
+  await runHostCommand("unshare", [...namespaces, "sh", "-ec", chrootScript, mergedRoot, archive], { log });
+  await runHostCommand("cp", [join(mergedRoot, archive), join(root, archive)], { log });
+  rmSync(mergedRoot, { recursive: true });
 }

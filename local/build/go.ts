@@ -1,46 +1,49 @@
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { cacheKey, once, type Progress } from "../cache.ts";
-import { LocalError } from "../errors.ts";
-import { goProblem, goVersion } from "../host.ts";
-import { run } from "../run.ts";
-import { installCommand, sdkVersion, versions } from "../versions.ts";
-import { type Correction, ofCertManager, ofKubernetesProvider, ofPulumi } from "./corrections.ts";
-import { Pace } from "./pace.ts";
+import { buildFolderOnce, cacheKey, type ProgressCallback } from "../cache.ts";
+import { LocalSetupError } from "../errors.ts";
+import { goVersionProblem, readGoVersion } from "../host.ts";
+import { runHostCommand } from "../run.ts";
+import { EMBEDDED_VERSIONS, pluginInstallCommand, pulumiSdkVersion } from "../versions.ts";
+import { BuildTimeEstimator } from "./buildTimeEstimator.ts";
+import { CERT_MANAGER_PATCHES, KUBERNETES_PROVIDER_PATCHES, PULUMI_CLI_PATCHES, type SourcePatch } from "./patches.ts";
 
-/** A set of programs that are built together from one Go module. */
-export interface GoTools {
-  /** Module path and version; empty for a program without dependencies. */
+/** Describes how to build a set of binaries from one Go module. */
+export interface GoBuildRecipe {
+  /** The module path, which is empty for a program without dependencies. */
   module: string;
   version: string;
-  /** Import paths of the main packages; `.` for a main of our own in `build/<name>`. */
+  /** The import paths of the main packages. `.` stands for this project's main package in `build/<name>`. */
   packages: readonly string[];
-  /** Linker flags `-X`, which set the version that a program shows. */
+  /** The values of the linker's `-X` flags, which set the version that a binary reports. */
   variables?: readonly string[];
-  /** Of the build, separated by commas. */
+  /** The build tags, separated by commas. */
   tags?: string;
-  /** A command that brings the program without Go, where there is one. */
+  /** A command that installs the binary without Go, if there is such a command. */
   instead?: string;
-  corrections?: readonly Correction[];
-  /** Files of the module that a main of our own embeds. */
+  corrections?: readonly SourcePatch[];
+  /** The files of the module that this project's main package embeds. */
   embeds?: readonly string[];
-  /** Folder of the module → folder beside the programs that gets a copy of it. */
+  /** Maps folders of the module to the folders, next to the binaries, that they are copied to. */
   copies?: Readonly<Record<string, string>>;
-  /** Whether it is made with the libraries of Kubernetes' release, and what else all of these use: Go then compiles each once. */
+  /**
+   * Whether the build uses the same dependency versions as Kubernetes and the other builds with this flag, so that Go
+   * compiles each dependency only once.
+   */
   shares?: true;
 }
 
-const kube = versions.kubernetes;
+const kubernetesVersion = EMBEDDED_VERSIONS.kubernetes;
 
-function kubernetesTools(...commands: string[]): GoTools {
+function kubernetesRecipe(...commands: string[]): GoBuildRecipe {
   return {
     module: "k8s.io/kubernetes",
-    version: kube,
+    version: kubernetesVersion,
     packages: commands.map((name) => `k8s.io/kubernetes/cmd/${name}`),
     variables: [
-      `k8s.io/component-base/version.gitVersion=v${kube}`,
-      `k8s.io/component-base/version.gitMajor=${kube.split(".")[0] ?? ""}`,
-      `k8s.io/component-base/version.gitMinor=${kube.split(".")[1] ?? ""}`,
+      `k8s.io/component-base/version.gitVersion=v${kubernetesVersion}`,
+      `k8s.io/component-base/version.gitMajor=${kubernetesVersion.split(".")[0] ?? ""}`,
+      `k8s.io/component-base/version.gitMinor=${kubernetesVersion.split(".")[1] ?? ""}`,
     ],
     shares: true,
   };
@@ -48,130 +51,138 @@ function kubernetesTools(...commands: string[]): GoTools {
 
 const pulumi = {
   module: "github.com/pulumi/pulumi/pkg/v3",
-  version: versions.pulumi,
+  version: EMBEDDED_VERSIONS.pulumi,
   packages: ["github.com/pulumi/pulumi/pkg/v3/cmd/pulumi"],
-  variables: [`github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=v${versions.pulumi}`],
+  variables: [`github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=v${EMBEDDED_VERSIONS.pulumi}`],
 };
 
-/** Every program that is built from source, by the name of its folder in the cache. */
-export const goTools = {
-  kubernetes: kubernetesTools("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"),
-  kubectl: kubernetesTools("kubectl"),
-  coredns: { module: "github.com/coredns/coredns", version: versions.coredns, packages: ["."], shares: true },
+/** The recipes for everything that is built from source, keyed by the name of the folder in the cache. */
+export const GO_BUILD_RECIPES = {
+  kubernetes: kubernetesRecipe("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"),
+  kubectl: kubernetesRecipe("kubectl"),
+  coredns: { module: "github.com/coredns/coredns", version: EMBEDDED_VERSIONS.coredns, packages: ["."], shares: true },
   "local-path-provisioner": {
     module: "github.com/rancher/local-path-provisioner",
-    version: versions.localPathProvisioner,
+    version: EMBEDDED_VERSIONS.localPathProvisioner,
     packages: ["github.com/rancher/local-path-provisioner"],
     shares: true,
   },
   "cert-manager": {
     module: "github.com/cert-manager/cert-manager",
-    version: versions.certManager,
+    version: EMBEDDED_VERSIONS.certManager,
     packages: ["."],
     copies: { "deploy/crds": "crds" },
-    corrections: ofCertManager,
+    corrections: CERT_MANAGER_PATCHES,
     shares: true,
   },
-  /** For the tests alone: evaluates network policies. */
-  cyclonus: { module: "github.com/mattfenwick/cyclonus", version: versions.cyclonus, packages: ["."] },
-  /** For the tests alone: an S3 server. */
+  /** Evaluates network policies. Only the tests use it. */
+  cyclonus: { module: "github.com/mattfenwick/cyclonus", version: EMBEDDED_VERSIONS.cyclonus, packages: ["."] },
+  /** An S3 server, which only the tests use. */
   versitygw: {
     module: "github.com/versity/versitygw",
-    version: versions.versitygw,
+    version: EMBEDDED_VERSIONS.versitygw,
     packages: ["github.com/versity/versitygw/cmd/versitygw"],
   },
-  /** For the tests alone: the operator and a Prometheus that finds pods, which Debian's does not. */
+  /** Only the tests use the operator and this Prometheus. Unlike Debian's build, this Prometheus can discover pods. */
   "prometheus-operator": {
     module: "github.com/prometheus-operator/prometheus-operator",
-    version: versions.prometheusOperator,
+    version: EMBEDDED_VERSIONS.prometheusOperator,
     packages: ["github.com/prometheus-operator/prometheus-operator/cmd/operator"],
   },
   prometheus: {
     module: "github.com/prometheus/prometheus",
-    version: versions.prometheus,
+    version: EMBEDDED_VERSIONS.prometheus,
     packages: ["github.com/prometheus/prometheus/cmd/prometheus"],
     tags: "remove_all_sd,enable_kubernetes_sd",
   },
-  pause: { module: "", version: versions.pause, packages: ["."] },
+  pause: { module: "", version: EMBEDDED_VERSIONS.pause, packages: ["."] },
   pulumi: {
     ...pulumi,
-    corrections: ofPulumi,
+    corrections: PULUMI_CLI_PATCHES,
     shares: true,
   },
-  /** For states and secrets that lie in a cloud. */
+  /** The CLI with support for state and secrets that are stored in a cloud. */
   "pulumi-with-clouds": {
     ...pulumi,
     shares: true,
   },
   "pulumi-language-nodejs": {
     module: "github.com/pulumi/pulumi/sdk/v3",
-    version: versions.pulumiLanguageHost,
+    version: EMBEDDED_VERSIONS.pulumiLanguageHost,
     packages: ["github.com/pulumi/pulumi/sdk/v3/nodejs/cmd/pulumi-language-nodejs"],
   },
-  /** For the tests alone: writes SDKs for Python and Go. Beside it the host for YAML programs, which has the same libraries. */
+  /**
+   * Generates SDKs for Python and Go, and only the tests use it. The language host for YAML is built with it because
+   * they use the same libraries.
+   */
   "pulumi-sdk": {
     module: "github.com/pulumi/pulumi-yaml",
-    version: versions.pulumiYaml,
+    version: EMBEDDED_VERSIONS.pulumiYaml,
     packages: [".", "github.com/pulumi/pulumi-yaml/cmd/pulumi-language-yaml"],
   },
   "pulumi-resource-kubernetes": {
     module: "github.com/pulumi/pulumi-kubernetes/provider/v4",
-    version: versions.pulumiKubernetes,
+    version: EMBEDDED_VERSIONS.pulumiKubernetes,
     packages: ["."],
-    // What the SDK asks for: the engine warns of any older one in every run.
-    variables: [`github.com/pulumi/pulumi-kubernetes/provider/v4/pkg/version.Version=${sdkVersion("kubernetes")}`],
-    instead: installCommand("kubernetes"),
-    corrections: ofKubernetesProvider,
+    // Report the version that the SDK requests, because the engine warns about an older provider on every run.
+    variables: [
+      `github.com/pulumi/pulumi-kubernetes/provider/v4/pkg/version.Version=${pulumiSdkVersion("kubernetes")}`,
+    ],
+    instead: pluginInstallCommand("kubernetes"),
+    corrections: KUBERNETES_PROVIDER_PATCHES,
     embeds: ["schema.json", "terraform-mapping.json"].map((file) => `cmd/pulumi-resource-kubernetes/${file}`),
     shares: true,
   },
-} satisfies Record<string, GoTools>;
+} satisfies Record<string, GoBuildRecipe>;
 
-/** Name of a set of programs. */
-export type GoToolsName = keyof typeof goTools;
+/** The name of a build recipe. */
+export type GoBuildName = keyof typeof GO_BUILD_RECIPES;
 
-/** Folder of a set's programs in the cache: its name holds the version and changes with the recipe. */
-export function goToolsFolder(cache: string, name: GoToolsName): string {
-  const tools: GoTools = goTools[name];
-  const source = tools.packages[0] === "." ? readFileSync(mainFile(name), "utf8") : "";
+/**
+ * Returns the cache folder of a recipe's binaries. Its path includes the version and changes whenever the recipe
+ * changes.
+ */
+export function goBinariesFolder(cache: string, name: GoBuildName): string {
+  const recipe: GoBuildRecipe = GO_BUILD_RECIPES[name];
+  const source = recipe.packages[0] === "." ? readFileSync(mainFile(name), "utf8") : "";
   return join(
     cache,
     "tools",
-    cacheKey(name, tools.version, { ...tools, source, requirements: requirements(tools) }),
+    cacheKey(name, recipe.version, { ...recipe, source, requirements: requirements(recipe) }),
     "bin",
   );
 }
 
 /**
- * Builds a set of programs unless the cache has it.
- *
- * @returns the folder that holds the programs
- * @throws LocalError when there is no Go of the right version, or the build fails
+ * Builds a recipe's binaries unless they are already cached.
+ * @returns the folder that contains the binaries
+ * @throws LocalSetupError if no suitable Go is installed, or if the build fails
  */
-export async function buildGoTools(cache: string, name: GoToolsName, progress: Progress): Promise<string> {
-  const bin = goToolsFolder(cache, name);
-  const tools: GoTools = goTools[name];
-  await once(join(bin, ".."), async (folder) => {
-    const problem = goProblem(await goVersion());
+export async function buildGoBinaries(cache: string, name: GoBuildName, progress: ProgressCallback): Promise<string> {
+  const bin = goBinariesFolder(cache, name);
+  const recipe: GoBuildRecipe = GO_BUILD_RECIPES[name];
+  await buildFolderOnce(join(bin, ".."), async (folder) => {
+    const problem = goVersionProblem(await readGoVersion());
     if (problem !== undefined) {
-      const instead = tools.instead === undefined ? "" : ` Or run \`${tools.instead}\`.`;
-      throw new LocalError(`${name} ${tools.version} is built from source. ${problem}${instead}`);
+      const alternative = recipe.instead === undefined ? "" : ` Or run \`${recipe.instead}\`.`;
+      throw new LocalSetupError(`${name} ${recipe.version} is built from source. ${problem}${alternative}`);
     }
-    progress(`building ${name} ${tools.version}`);
+    progress(`building ${name} ${recipe.version}`);
     const source = join(folder, "source");
     mkdirSync(source);
-    writeFileSync(join(source, "go.mod"), await goModule(name, tools));
-    if (tools.corrections) await correct((await download(tools)).Dir, join(source, CORRECTED), tools.corrections);
-    if (tools.packages[0] === ".") cpSync(mainFile(name), join(source, "main.go"));
-    for (const file of tools.embeds ?? [])
-      cpSync(join((await download(tools)).Dir, file), join(source, basename(file)));
-    const flags = ["-s", "-w", ...(tools.variables ?? []).map((variable) => `-X ${variable}`)].join(" ");
+    writeFileSync(join(source, "go.mod"), await renderGoMod(name, recipe));
+    if (recipe.corrections)
+      await copyAndPatch((await downloadModule(recipe)).Dir, join(source, PATCHED_FOLDER), recipe.corrections);
+    if (recipe.packages[0] === ".") cpSync(mainFile(name), join(source, "main.go"));
+    for (const file of recipe.embeds ?? [])
+      cpSync(join((await downloadModule(recipe)).Dir, file), join(source, basename(file)));
+    const flags = ["-s", "-w", ...(recipe.variables ?? []).map((variable) => `-X ${variable}`)].join(" ");
     const output = join(folder, "bin");
     mkdirSync(output);
     let count = 0;
     const begin = Date.now();
-    let shown = begin;
-    await run(
+    let lastReportTime = begin;
+    await runHostCommand(
       "nice",
       [
         "go",
@@ -180,62 +191,68 @@ export async function buildGoTools(cache: string, name: GoToolsName, progress: P
         "-mod=mod",
         "-trimpath",
         "-tags",
-        tools.tags ?? "",
+        recipe.tags ?? "",
         "-ldflags",
         flags,
         "-o",
         `${output}/`,
-        ...tools.packages,
+        ...recipe.packages,
       ],
       {
         cwd: source,
-        // The compiler collects its garbage less often: a tenth of its time.
+        // GOGC makes the compiler collect garbage less often, which saves a tenth of its time.
         env: { ...process.env, CGO_ENABLED: "0", GOGC: "400" },
         onLine: (line) => {
           if (!line.startsWith("go: ")) count += 1;
-          if (Date.now() - shown < 5000) return;
-          shown = Date.now();
-          const left = pace.left(name, count, shown - begin);
-          progress(`building ${name} ${tools.version}: ${count} packages${left}; now ${line}`);
+          if (Date.now() - lastReportTime < 5000) return;
+          lastReportTime = Date.now();
+          const timeLeft = estimator.formatTimeLeft(name, count, lastReportTime - begin);
+          progress(`building ${name} ${recipe.version}: ${count} packages${timeLeft}; now ${line}`);
         },
       },
     );
-    pace.done(count, Date.now() - begin);
-    for (const [from, to] of Object.entries(tools.copies ?? {})) {
-      cpSync(join((await download(tools)).Dir, from), join(folder, to), { recursive: true });
+    estimator.recordBuild(count, Date.now() - begin);
+    for (const [from, to] of Object.entries(recipe.copies ?? {})) {
+      cpSync(join((await downloadModule(recipe)).Dir, from), join(folder, to), { recursive: true });
     }
   });
   return bin;
 }
 
-const pace = new Pace();
+const estimator = new BuildTimeEstimator();
 const mainFile = (name: string): string => join(import.meta.dirname, name, "main.go");
 
-/** The modules that a build asks for: its own, or those of all that share libraries, so that each gets the same releases of them. */
-function requirements(tools: GoTools): string[] {
-  const all: readonly GoTools[] = tools.shares ? Object.values(goTools) : [tools];
-  const modules = all.filter(({ shares, module }) => shares === tools.shares && module !== "");
+/**
+ * Returns the `require` lines of a build. A build with `shares` requires the modules of all such builds, so that they
+ * all resolve to the same dependency versions.
+ */
+function requirements(recipe: GoBuildRecipe): string[] {
+  const all: readonly GoBuildRecipe[] = recipe.shares ? Object.values(GO_BUILD_RECIPES) : [recipe];
+  const modules = all.filter(({ shares, module }) => shares === recipe.shares && module !== "");
   return [...new Set(modules.map(({ module, version }) => `require ${module} v${version}`))];
 }
 
-/** The go.mod of a build: our own module name, what it asks for, and what Kubernetes asks its users to repeat. */
-async function goModule(name: string, tools: GoTools): Promise<string> {
-  const lines = [`module kafka-platform-local/${name}`, "go 1.25.0", ...requirements(tools)];
-  if (tools.corrections) lines.push(`replace ${tools.module} => ./${CORRECTED}`);
-  if (tools.shares) {
-    const found = await run("go", ["list", "-m", "-json", `k8s.io/kubernetes@v${kube}`]);
+/**
+ * Returns the go.mod of a build, with its module name, its requirements and the replacements that Kubernetes requires
+ * its users to repeat.
+ */
+async function renderGoMod(name: string, recipe: GoBuildRecipe): Promise<string> {
+  const lines = [`module kafka-platform-local/${name}`, "go 1.25.0", ...requirements(recipe)];
+  if (recipe.corrections) lines.push(`replace ${recipe.module} => ./${PATCHED_FOLDER}`);
+  if (recipe.shares) {
+    const found = await runHostCommand("go", ["list", "-m", "-json", `k8s.io/kubernetes@v${kubernetesVersion}`]);
     const { GoMod } = JSON.parse(found) as { readonly GoMod: string };
-    lines.push(...stagingModules(readFileSync(GoMod, "utf8"), kube));
+    lines.push(...stagingModuleDirectives(readFileSync(GoMod, "utf8"), kubernetesVersion));
   }
   return `${lines.join("\n")}\n`;
 }
 
-const CORRECTED = "corrected";
+const PATCHED_FOLDER = "corrected";
 
-/** Copies a module, as Go lets nobody change what it keeps. */
-async function correct(module: string, copy: string, corrections: readonly Correction[]): Promise<void> {
+/** Copies a module and patches the copy, because Go's module cache is read-only. */
+async function copyAndPatch(module: string, copy: string, corrections: readonly SourcePatch[]): Promise<void> {
   cpSync(module, copy, { recursive: true });
-  await run("chmod", ["-R", "u+w", copy]);
+  await runHostCommand("chmod", ["-R", "u+w", copy]);
   for (const { file, text, instead = "" } of corrections) {
     const path = join(copy, file);
     if (text === undefined) {
@@ -244,26 +261,30 @@ async function correct(module: string, copy: string, corrections: readonly Corre
     }
     const code = readFileSync(path, "utf8");
     if (!code.includes(text)) {
-      throw new LocalError(`${file} has no ${JSON.stringify(text)} to correct: is the module newer?`);
+      throw new LocalSetupError(`${file} has no ${JSON.stringify(text)} to correct: is the module newer?`);
     }
     writeFileSync(path, code.replace(text, instead));
   }
 }
 
-/** Where Go keeps the module: its folder, and its go.mod. */
-async function download({ module, version }: GoTools): Promise<{ readonly Dir: string; readonly GoMod: string }> {
-  return JSON.parse(await run("go", ["mod", "download", "-json", `${module}@v${version}`])) as {
+/** Downloads a module and returns the paths of its folder and its go.mod in Go's module cache. */
+async function downloadModule({
+  module,
+  version,
+}: GoBuildRecipe): Promise<{ readonly Dir: string; readonly GoMod: string }> {
+  return JSON.parse(await runHostCommand("go", ["mod", "download", "-json", `${module}@v${version}`])) as {
     Dir: string;
     GoMod: string;
   };
 }
 
 /**
- * The lines that stand for the replacements of Kubernetes' own go.mod: each staging folder is published as a module whose minor and
- * patch are Kubernetes', with major 0. Each is required, too: where it were not, Go would name another version in what it compiles, and
- * compile all of it again for the next program.
+ * Returns the go.mod lines that correspond to the replacements in Kubernetes' own go.mod. Each staging folder is
+ * published as a module with major version 0 and Kubernetes' minor and patch version. Each module is also required
+ * explicitly, because Go would otherwise record a different version in the compiled packages and recompile them all for
+ * the next binary.
  */
-export function stagingModules(goMod: string, version: string): string[] {
+export function stagingModuleDirectives(goMod: string, version: string): string[] {
   const published = `v0.${version.split(".").slice(1).join(".")}`;
   return [...goMod.matchAll(/^\s*(?:replace )?(k8s\.io\/[\w.-]+) => \.\/staging\//gm)].flatMap(([, module = ""]) => [
     `require ${module} ${published}`,

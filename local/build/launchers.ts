@@ -1,4 +1,7 @@
-/** The scripts of a Kafka installation, by version: what the official image has in /opt/kafka/bin. */
+/**
+ * The tool scripts that the official image has in /opt/kafka/bin. `before4` is the main class before Kafka 4, if it
+ * differs.
+ */
 const launchers: { script: string; main: string; before4?: string }[] = [
   { script: "kafka-storage.sh", main: "kafka.tools.StorageTool" },
   { script: "kafka-topics.sh", main: "org.apache.kafka.tools.TopicCommand" },
@@ -33,7 +36,7 @@ const launchers: { script: string; main: string; before4?: string }[] = [
   { script: "kafka-consumer-perf-test.sh", main: "org.apache.kafka.tools.ConsumerPerformance" },
 ];
 
-/** Default heaps of the official scripts, where they differ from 256 MB. */
+/** The default heap sizes of the official scripts, where they differ from 256 MB. */
 const heaps: Record<string, string> = {
   "kafka-console-producer.sh": "-Xmx512M",
   "kafka-console-consumer.sh": "-Xmx512M",
@@ -42,9 +45,9 @@ const heaps: Record<string, string> = {
 };
 
 /**
- * `kafka-run-class.sh`: reads the environment as the official one does. KAFKA_LOG4J_OPTS, KAFKA_HEAP_OPTS,
- * KAFKA_JVM_PERFORMANCE_OPTS, KAFKA_JMX_OPTS, JMX_PORT, KAFKA_GC_LOG_OPTS, KAFKA_OPTS, LOG_DIR, CLASSPATH and JAVA_HOME
- * hold; `-name` and `-loggc` come before the class. With `-loggc` LOG_DIR must be writable, as there.
+ * Returns `kafka-run-class.sh`. Like the official script, it honours KAFKA_LOG4J_OPTS, KAFKA_HEAP_OPTS,
+ * KAFKA_JVM_PERFORMANCE_OPTS, KAFKA_JMX_OPTS, JMX_PORT, KAFKA_GC_LOG_OPTS, KAFKA_OPTS, LOG_DIR, CLASSPATH and
+ * JAVA_HOME. The options `-name` and `-loggc` must precede the class name, and `-loggc` requires a writable LOG_DIR.
  */
 const runClass = (logging: string): string => `#!/bin/bash
 base=$(dirname "$0")/..
@@ -80,7 +83,7 @@ base=$(dirname "$0")/..
 exec "$(dirname "$0")/kafka-run-class.sh" \${EXTRA_ARGS--name ${name} -loggc} ${main} "$@"
 `;
 
-const tool = (main: string, heap: string | undefined): string => `#!/bin/bash
+const toolScript = (main: string, heap: string | undefined): string => `#!/bin/bash
 ${heap === undefined ? "" : `[ -n "$KAFKA_HEAP_OPTS" ] || export KAFKA_HEAP_OPTS="${heap}"\n`}exec "$(dirname "$0")/kafka-run-class.sh" ${main} "$@"
 `;
 
@@ -108,10 +111,10 @@ const log4j2 = (level: string, target: string): string => `Configuration:
 `;
 
 /**
- * Every file under /opt/kafka but the jars, by its path there: the launchers in `bin`, the logging set-ups in `config`.
- * Servers log to standard output, tools their warnings to standard error.
+ * Returns all files under /opt/kafka except the jars, keyed by relative path. These are the scripts in `bin` and the
+ * logging configuration in `config`. Servers log to standard output, and tools log their warnings to standard error.
  */
-export function kafkaFiles(version: string): Record<string, string> {
+export function kafkaInstallationFiles(version: string): Record<string, string> {
   const before4 = version.startsWith("3.");
   const logging = before4 ? "log4j.configuration=file:@log4j.properties" : "log4j2.configurationFile=@log4j2.yaml";
   const logFile = logging.slice(logging.indexOf("@") + 1);
@@ -130,13 +133,13 @@ export function kafkaFiles(version: string): Record<string, string> {
     [`config/${logFile}`]: logConfig[0] ?? "",
     [`config/tools-${logFile}`]: logConfig[1] ?? "",
   };
-  for (const { script, main, before4: earlier } of launchers) {
-    files[`bin/${script}`] = tool(before4 && earlier !== undefined ? earlier : main, heaps[script]);
+  for (const { script, main, before4: mainBefore4 } of launchers) {
+    files[`bin/${script}`] = toolScript(before4 && mainBefore4 !== undefined ? mainBefore4 : main, heaps[script]);
   }
   if (before4) {
     const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
     files["bin/zookeeper-server-start.sh"] = serverStart(main, "zookeeper", "-Xmx512M -Xms512M", logging);
-    files["bin/zookeeper-shell.sh"] = tool(
+    files["bin/zookeeper-shell.sh"] = toolScript(
       "org.apache.zookeeper.ZooKeeperMainWithTlsSupportForKafka -server",
       undefined,
     );

@@ -1,13 +1,17 @@
-/** Jars from Maven Central, with everything that they need at run time. */
+/** Downloads jars and their runtime dependencies from Maven Central. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { run } from "../run.ts";
+import { runHostCommand } from "../run.ts";
 
-export type Artifact = readonly [group: string, name: string, version: string];
+export type MavenArtifact = readonly [group: string, name: string, version: string];
 
 /** Copies artifacts and their run-time dependencies into a folder. */
-export async function fetchJars(artifacts: readonly Artifact[], folder: string, log: string): Promise<void> {
+export async function downloadMavenJars(
+  artifacts: readonly MavenArtifact[],
+  folder: string,
+  log: string,
+): Promise<void> {
   const dependencies = artifacts.map(
     ([group, name, version]) =>
       `<dependency><groupId>${group}</groupId><artifactId>${name}</artifactId><version>${version}</version></dependency>`,
@@ -21,18 +25,18 @@ export async function fetchJars(artifacts: readonly Artifact[], folder: string, 
 <dependencies>${dependencies.join("\n")}</dependencies></project>`,
     );
     const goal = ["dependency:copy-dependencies", `-DoutputDirectory=${folder}`, "-DincludeScope=runtime"];
-    await run("nice", ["mvn", "-q", "-B", "-f", join(work, "pom.xml"), ...goal], { log });
+    await runHostCommand("nice", ["mvn", "-q", "-B", "-f", join(work, "pom.xml"), ...goal], { log });
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
 }
 
 /**
- * Copies one file, without what it depends on.
- * @param kind its type and classifier, such as `tar.gz:all`
- * @returns where it lies in the folder
+ * Downloads a single file without its dependencies.
+ * @param kind the file's type and classifier, such as `tar.gz:all`
+ * @returns the path of the downloaded file
  */
-export async function fetchArchive(
+export async function downloadMavenArchive(
   artifact: string,
   version: string,
   kind: string,
@@ -40,7 +44,9 @@ export async function fetchArchive(
   log: string,
 ): Promise<string> {
   const [type = "", classifier = ""] = kind.split(":");
-  const wanted = `-Dartifact=${artifact}:${version}:${kind}`;
-  await run("nice", ["mvn", "-q", "-B", "dependency:copy", wanted, `-DoutputDirectory=${folder}`], { log });
+  const artifactFlag = `-Dartifact=${artifact}:${version}:${kind}`;
+  await runHostCommand("nice", ["mvn", "-q", "-B", "dependency:copy", artifactFlag, `-DoutputDirectory=${folder}`], {
+    log,
+  });
   return join(folder, `${artifact.split(":")[1] ?? ""}-${version}-${classifier}.${type}`);
 }

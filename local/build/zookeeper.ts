@@ -1,13 +1,19 @@
-/** A ZooKeeper installation as the official image has it: the launcher, and where its jars come from. */
-import type { Artifact } from "./maven.ts";
+/**
+ * Describes a ZooKeeper installation like that of the official image, with its launch scripts and the Maven artifacts
+ * of its jars.
+ */
+import type { MavenArtifact } from "./maven.ts";
 
-export const zookeeperHome = (version: string): string => `/apache-zookeeper-${version}-bin`;
+export const zookeeperInstallPath = (version: string): string => `/apache-zookeeper-${version}-bin`;
 
-/** Releases whose module for Prometheus is not on Maven Central; that of the patch before is the same code. */
-const metricsOf: Readonly<Record<string, string>> = { "3.8.4": "3.8.3" };
+/**
+ * The Prometheus module of some releases is not on Maven Central. They use the module of the previous patch release,
+ * which has the same code.
+ */
+const metricsFallbackVersions: Readonly<Record<string, string>> = { "3.8.4": "3.8.3" };
 
-/** What the release's archive brings and its Maven dependencies leave out. */
-const provided: Artifact[] = [
+/** The libraries that the release archive includes but its Maven dependencies omit. */
+const bundledArtifacts: MavenArtifact[] = [
   ["org.eclipse.jetty", "jetty-server", "9.4.57.v20241219"],
   ["org.eclipse.jetty", "jetty-servlet", "9.4.57.v20241219"],
   ["io.dropwizard.metrics", "metrics-core", "4.1.12.1"],
@@ -15,15 +21,18 @@ const provided: Artifact[] = [
   ["commons-cli", "commons-cli", "1.5.0"],
 ];
 
-/** What a release consists of. */
-export const zookeeperArtifacts = (version: string): Artifact[] => [
+/** Returns the Maven artifacts that make up a ZooKeeper release. */
+export const zookeeperMavenArtifacts = (version: string): MavenArtifact[] => [
   ["org.apache.zookeeper", "zookeeper", version],
-  ["org.apache.zookeeper", "zookeeper-prometheus-metrics", metricsOf[version] ?? version],
-  ...provided,
+  ["org.apache.zookeeper", "zookeeper-prometheus-metrics", metricsFallbackVersions[version] ?? version],
+  ...bundledArtifacts,
 ];
 
-/** Reads the environment as the official launcher does; `ZK_SERVER_HEAP` is in MB and gives way to an own -Xmx. */
-const server = `#!/usr/bin/env bash
+/**
+ * Honours the same environment variables as the official script. `ZK_SERVER_HEAP` is in MB, and an explicit -Xmx
+ * overrides it.
+ */
+const serverScript = `#!/usr/bin/env bash
 home=$(cd "$(dirname "\${BASH_SOURCE-$0}")/.." && pwd)
 : "\${ZOOCFGDIR:=/conf}"
 [ -f "$ZOOCFGDIR/zookeeper-env.sh" ] && . "$ZOOCFGDIR/zookeeper-env.sh"
@@ -39,10 +48,13 @@ case $1 in
 esac
 `;
 
-const client = `#!/usr/bin/env bash
+const clientScript = `#!/usr/bin/env bash
 home=$(cd "$(dirname "\${BASH_SOURCE-$0}")/.." && pwd)
 exec "\${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx\${ZK_CLIENT_HEAP:-256}m $CLIENT_JVMFLAGS -cp "\${ZOOCFGDIR:-/conf}:$home/lib/*" org.apache.zookeeper.ZooKeeperMain "$@"
 `;
 
-/** Every file under the installation but the jars, by its path there. */
-export const zookeeperFiles: Readonly<Record<string, string>> = { "bin/zkServer.sh": server, "bin/zkCli.sh": client };
+/** All files of the installation except the jars, keyed by relative path. */
+export const ZOOKEEPER_LAUNCH_SCRIPTS: Readonly<Record<string, string>> = {
+  "bin/zkServer.sh": serverScript,
+  "bin/zkCli.sh": clientScript,
+};

@@ -2,26 +2,35 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parse } from "yaml";
-import { goToolsFolder } from "../build/go.ts";
-import { LocalError } from "../errors.ts";
-import type { Layout } from "../layout.ts";
-import { apply, hasCondition, type KubeObject, list } from "./api.ts";
+import { goBinariesFolder } from "../build/go.ts";
+import { LocalSetupError } from "../errors.ts";
+import type { EmbeddedClusterPaths } from "../layout.ts";
+import { applyClusterObject, isConditionTrue, listClusterObjects, type MinimalKubeObject } from "./api.ts";
 
-const API = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+const CRD_API_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-/** Applies the custom resources of cert-manager and waits until the API server serves them: its controllers watch them at once. */
-export async function applyCertManager(cache: string, at: Layout): Promise<void> {
-  const folder = join(goToolsFolder(cache, "cert-manager"), "../crds");
+/**
+ * Applies cert-manager's CRDs and waits until the API server serves them, because its controllers watch them as soon as
+ * they start.
+ */
+export async function applyCertManagerCrds(cache: string, paths: EmbeddedClusterPaths): Promise<void> {
+  const folder = join(goBinariesFolder(cache, "cert-manager"), "../crds");
   const definitions = readdirSync(folder)
     .filter((file) => file.endsWith(".yaml"))
-    .map((file) => parse(readFileSync(join(folder, file), "utf8")) as KubeObject);
-  await Promise.all(definitions.map((one) => apply(at, `${API}/${one.metadata.name}`, one)));
+    .map((file) => parse(readFileSync(join(folder, file), "utf8")) as MinimalKubeObject);
+  await Promise.all(
+    definitions.map((definition) =>
+      applyClusterObject(paths, `${CRD_API_PATH}/${definition.metadata.name}`, definition),
+    ),
+  );
   const names = definitions.map(({ metadata }) => metadata.name);
-  const end = Date.now() + 30_000;
-  while (Date.now() < end) {
-    const served = (await list(at, API)).filter((one) => hasCondition(one, "Established"));
+  const deadline = Date.now() + 30_000;
+  while (Date.now() < deadline) {
+    const served = (await listClusterObjects(paths, CRD_API_PATH)).filter((definition) =>
+      isConditionTrue(definition, "Established"),
+    );
     if (names.every((name) => served.some(({ metadata }) => metadata.name === name))) return;
     await sleep(100);
   }
-  throw new LocalError("The API server did not serve cert-manager's resources within 30 s.");
+  throw new LocalSetupError("The API server did not serve cert-manager's resources within 30 s.");
 }

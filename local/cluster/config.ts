@@ -1,52 +1,68 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { containerdSocket, controlGroup, type Layout, net, nodeName, runFolder } from "../layout.ts";
-import { imageNames } from "../versions.ts";
+import {
+  CLUSTER_RUNTIME_FOLDER,
+  CONTAINERD_SOCKET,
+  EMBEDDED_NETWORK,
+  EMBEDDED_NODE_NAME,
+  type EmbeddedClusterPaths,
+  POD_CGROUP_NAME,
+} from "../layout.ts";
+import { EMBEDDED_IMAGE_NAMES } from "../versions.ts";
 
-/** Writes the configuration files of all parts; the same content for the same cache folder. */
-export function writeConfig(at: Layout): void {
-  for (const folder of [at.config, at.logs, at.pids, at.volumes, at.imported, join(at.config, "cni"), runFolder]) {
+/** Writes the configuration files of all cluster processes. The content depends only on the cache folder. */
+export function writeClusterConfigFiles(paths: EmbeddedClusterPaths): void {
+  for (const folder of [
+    paths.config,
+    paths.logs,
+    paths.pids,
+    paths.volumes,
+    paths.imported,
+    join(paths.config, "cni"),
+    CLUSTER_RUNTIME_FOLDER,
+  ]) {
     mkdirSync(folder, { recursive: true });
   }
-  mkdirSync(join(at.config, "registries/_default"), { recursive: true });
-  for (const [name, content] of Object.entries(files(at))) {
+  mkdirSync(join(paths.config, "registries/_default"), { recursive: true });
+  for (const [name, content] of Object.entries(configFiles(paths))) {
     const text = typeof content === "string" ? content : `${JSON.stringify(content, null, 2)}\n`;
-    writeFileSync(join(at.config, name), text);
+    writeFileSync(join(paths.config, name), text);
   }
 }
 
-function files(at: Layout): Record<string, unknown> {
+function configFiles(paths: EmbeddedClusterPaths): Record<string, unknown> {
   return {
-    "containerd.toml": containerd(at),
-    // An image that was not brought in is refused at once, instead of being looked for outside the machine.
+    "containerd.toml": containerdConfig(paths),
+    // Pulling an image that was not imported fails immediately, instead of contacting a registry outside this machine.
     "registries/_default/hosts.toml": 'server = "http://127.0.0.1:1"\n',
-    // Point to point: all traffic of a pod passes the machine's routing, so Services need no bridge filter module.
+    // With point-to-point links all pod traffic passes through the host's routing, so Services work without the bridge
+    // netfilter module.
     "cni/10-pods.conflist": {
       cniVersion: "1.0.0",
-      name: net.cniNetwork,
+      name: EMBEDDED_NETWORK.cniNetwork,
       plugins: [
         {
           type: "ptp",
           ipMasq: false,
           ipam: {
             type: "host-local",
-            dataDir: join(runFolder, "cni"),
-            ranges: [[{ subnet: net.pods, gateway: net.node }]],
+            dataDir: join(CLUSTER_RUNTIME_FOLDER, "cni"),
+            ranges: [[{ subnet: EMBEDDED_NETWORK.pods, gateway: EMBEDDED_NETWORK.node }]],
             routes: [{ dst: "0.0.0.0/0" }],
           },
         },
         { type: "portmap", capabilities: { portMappings: true } },
       ],
     },
-    "kubelet.json": kubelet(at),
+    "kubelet.json": kubeletConfig(paths),
     "resolv.conf": "nameserver 127.0.0.1\n",
     Corefile: `.:53 {
-  bind ${net.node}
+  bind ${EMBEDDED_NETWORK.node}
   errors
-  health ${net.node}:8081
+  health ${EMBEDDED_NETWORK.node}:8081
   cache 5
   kubernetes cluster.local in-addr.arpa {
-    kubeconfig ${at.kubeconfig}
+    kubeconfig ${paths.kubeconfig}
     pods insecure
   }
   template ANY ANY {
@@ -54,7 +70,7 @@ function files(at: Layout): Record<string, unknown> {
   }
 }
 `,
-    "local-path.json": { nodePathMap: [{ node: nodeName, paths: [at.volumes] }] },
+    "local-path.json": { nodePathMap: [{ node: EMBEDDED_NODE_NAME, paths: [paths.volumes] }] },
     "helper-pod.json": {
       apiVersion: "v1",
       kind: "Pod",
@@ -62,61 +78,61 @@ function files(at: Layout): Record<string, unknown> {
       spec: {
         hostNetwork: true,
         terminationGracePeriodSeconds: 0,
-        containers: [{ name: "helper-pod", image: imageNames.node, imagePullPolicy: "IfNotPresent" }],
+        containers: [{ name: "helper-pod", image: EMBEDDED_IMAGE_NAMES.node, imagePullPolicy: "IfNotPresent" }],
       },
     },
   };
 }
 
-function containerd(at: Layout): string {
+function containerdConfig(paths: EmbeddedClusterPaths): string {
   const cri = `plugins."io.containerd.grpc.v1.cri"`;
   return `version = 2
-root = "${at.containerd}"
-state = "${runFolder}/containerd"
+root = "${paths.containerd}"
+state = "${CLUSTER_RUNTIME_FOLDER}/containerd"
 [grpc]
-  address = "${containerdSocket}"
+  address = "${CONTAINERD_SOCKET}"
 [${cri}]
-  sandbox_image = "${imageNames.pause}"
+  sandbox_image = "${EMBEDDED_IMAGE_NAMES.pause}"
   restrict_oom_score_adj = true
   netns_mounts_under_state_dir = true
   [${cri}.registry]
-    config_path = "${at.config}/registries"
+    config_path = "${paths.config}/registries"
   [${cri}.cni]
     bin_dir = "/usr/lib/cni"
-    conf_dir = "${at.config}/cni"
+    conf_dir = "${paths.config}/cni"
   [${cri}.containerd.runtimes.runc]
     runtime_type = "io.containerd.runc.v2"
     [${cri}.containerd.runtimes.runc.options]
       SystemdCgroup = false
-      Root = "${runFolder}/runc"
+      Root = "${CLUSTER_RUNTIME_FOLDER}/runc"
 `;
 }
 
-function kubelet(at: Layout): object {
+function kubeletConfig(paths: EmbeddedClusterPaths): object {
   return {
     apiVersion: "kubelet.config.k8s.io/v1beta1",
     kind: "KubeletConfiguration",
-    address: net.node,
+    address: EMBEDDED_NETWORK.node,
     authentication: {
       anonymous: { enabled: false },
       webhook: { enabled: true },
-      x509: { clientCAFile: join(at.pki, "ca.crt") },
+      x509: { clientCAFile: join(paths.pki, "ca.crt") },
     },
     authorization: { mode: "Webhook" },
     cgroupDriver: "cgroupfs",
-    cgroupRoot: `/${controlGroup}`,
-    clusterDNS: [net.node],
+    cgroupRoot: `/${POD_CGROUP_NAME}`,
+    clusterDNS: [EMBEDDED_NETWORK.node],
     clusterDomain: "cluster.local",
-    containerRuntimeEndpoint: `unix://${containerdSocket}`,
+    containerRuntimeEndpoint: `unix://${CONTAINERD_SOCKET}`,
     enforceNodeAllocatable: [],
     evictionHard: {},
     failSwapOn: false,
-    // 100 switches the collection off: an image that went could not be fetched again.
+    // A threshold of 100 disables image garbage collection, because a deleted image could not be pulled again.
     imageGCHighThresholdPercent: 100,
     makeIPTablesUtilChains: false,
-    podLogsDir: at.podLogs,
-    resolvConf: join(at.config, "resolv.conf"),
+    podLogsDir: paths.podLogs,
+    resolvConf: join(paths.config, "resolv.conf"),
     serializeImagePulls: false,
-    volumePluginDir: join(at.kubelet, "volume-plugins"),
+    volumePluginDir: join(paths.kubelet, "volume-plugins"),
   };
 }

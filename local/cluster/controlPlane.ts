@@ -1,64 +1,73 @@
 import { get } from "node:https";
 import { connect } from "node:net";
 import { join } from "node:path";
-import { type GoToolsName, goToolsFolder } from "../build/go.ts";
-import { containerdSocket, type Layout, net, nodeName, zone } from "../layout.ts";
-import { imageNames } from "../versions.ts";
-import { callApi } from "./api.ts";
+import { type GoBuildName, goBinariesFolder } from "../build/go.ts";
+import {
+  CONTAINERD_SOCKET,
+  EMBEDDED_NETWORK,
+  EMBEDDED_NODE_NAME,
+  EMBEDDED_NODE_ZONE,
+  type EmbeddedClusterPaths,
+} from "../layout.ts";
+import { EMBEDDED_IMAGE_NAMES } from "../versions.ts";
+import { callEmbeddedApiServer } from "./api.ts";
 
-/** A program of the cluster. */
+/** A process that is part of the embedded cluster. */
 export interface ControlPlaneProcess {
   name: string;
   command: string;
   args: string[];
-  /** Configuration files: the part is started again when one of them changes. */
+  /** The configuration files of the process. It is restarted when any of them changes. */
   files: string[];
-  /** Whether it answers; a part without one is healthy while it runs. */
+  /** The health check. A process without a health check counts as healthy while it is running. */
   healthy?: () => Promise<boolean>;
 }
 
-/** All parts, in the order in which they start. */
-export function clusterParts(cache: string, at: Layout): Record<PartName, ControlPlaneProcess> {
-  const built = (set: GoToolsName, name: string): string => join(goToolsFolder(cache, set), name);
-  const kube = (name: string): string => built("kubernetes", name);
-  const pki = (file: string): string => join(at.pki, file);
-  const config = (file: string): string => join(at.config, file);
-  const kubeconfig = `--kubeconfig=${at.kubeconfig}`;
+/** Returns all processes of the cluster, in the order in which they start. */
+export function controlPlaneProcesses(
+  cache: string,
+  paths: EmbeddedClusterPaths,
+): Record<ClusterProcessName, ControlPlaneProcess> {
+  const builtBinary = (set: GoBuildName, name: string): string => join(goBinariesFolder(cache, set), name);
+  const kube = (name: string): string => builtBinary("kubernetes", name);
+  const pki = (file: string): string => join(paths.pki, file);
+  const config = (file: string): string => join(paths.config, file);
+  const kubeconfig = `--kubeconfig=${paths.kubeconfig}`;
   return {
     containerd: {
       name: "containerd",
       command: "/usr/bin/containerd",
       args: ["--config", config("containerd.toml")],
       files: [config("containerd.toml"), config("cni/10-pods.conflist")],
-      healthy: () => connects(containerdSocket),
+      healthy: () => isUnixSocketListening(CONTAINERD_SOCKET),
     },
     etcd: {
       name: "etcd",
       command: "/usr/bin/etcd",
       args: [
-        `--data-dir=${at.etcd}`,
-        `--listen-client-urls=${net.etcd}`,
-        `--advertise-client-urls=${net.etcd}`,
+        `--data-dir=${paths.etcd}`,
+        `--listen-client-urls=${EMBEDDED_NETWORK.etcd}`,
+        `--advertise-client-urls=${EMBEDDED_NETWORK.etcd}`,
         "--listen-peer-urls=http://127.0.0.1:23800",
         "--initial-advertise-peer-urls=http://127.0.0.1:23800",
         "--initial-cluster=default=http://127.0.0.1:23800",
-        // A cluster that is thrown away need not outlive a power cut.
+        // A disposable cluster does not need to survive a power failure.
         "--unsafe-no-fsync",
         "--log-level=warn",
         "--logger=zap",
       ],
       files: [],
-      healthy: () => answers(`${net.etcd}/health`),
+      healthy: () => isHttpHealthy(`${EMBEDDED_NETWORK.etcd}/health`),
     },
     "kube-apiserver": {
       name: "kube-apiserver",
       command: kube("kube-apiserver"),
       args: [
-        `--etcd-servers=${net.etcd}`,
-        `--bind-address=${net.node}`,
-        `--advertise-address=${net.node}`,
+        `--etcd-servers=${EMBEDDED_NETWORK.etcd}`,
+        `--bind-address=${EMBEDDED_NETWORK.node}`,
+        `--advertise-address=${EMBEDDED_NETWORK.node}`,
         "--secure-port=6443",
-        `--service-cluster-ip-range=${net.services}`,
+        `--service-cluster-ip-range=${EMBEDDED_NETWORK.services}`,
         `--tls-cert-file=${pki("api.crt")}`,
         `--tls-private-key-file=${pki("api.key")}`,
         `--client-ca-file=${pki("ca.crt")}`,
@@ -71,12 +80,13 @@ export function clusterParts(cache: string, at: Layout): Record<PartName, Contro
         `--kubelet-client-certificate=${pki("kubelet-client.crt")}`,
         `--kubelet-client-key=${pki("kubelet-client.key")}`,
         "--kubelet-preferred-address-types=InternalIP",
-        // Both wait for progress notifications, which Kubernetes asks of etcd 3.4.31 and newer: Debian's is older. With WatchList a
-        // watch with bookmarks and no resourceVersion, as informers in Java begin, would be answered with 500.
+        // Both features wait for progress notifications, which Kubernetes only requests from etcd 3.4.31 and newer, and
+        // Debian's etcd is older. With WatchList, a watch with bookmarks and no resourceVersion, which is how Java
+        // informers start, would fail with status 500.
         "--feature-gates=SizeBasedListCostEstimate=false,WatchList=false",
       ],
       files: [pki("api.crt")],
-      healthy: () => callApi(at, "GET", "/readyz").then(Boolean, () => false),
+      healthy: () => callEmbeddedApiServer(paths, "GET", "/readyz").then(Boolean, () => false),
     },
     "kube-controller-manager": {
       name: "kube-controller-manager",
@@ -84,21 +94,21 @@ export function clusterParts(cache: string, at: Layout): Record<PartName, Contro
       args: [
         kubeconfig,
         "--bind-address=127.0.0.1",
-        `--cert-dir=${at.pids}`,
+        `--cert-dir=${paths.pids}`,
         `--service-account-private-key-file=${pki("sa.key")}`,
         `--root-ca-file=${pki("ca.crt")}`,
-        `--flex-volume-plugin-dir=${join(at.kubelet, "volume-plugins")}`,
+        `--flex-volume-plugin-dir=${join(paths.kubelet, "volume-plugins")}`,
         "--leader-elect=false",
       ],
-      files: [at.kubeconfig],
-      healthy: () => answersTls("https://127.0.0.1:10257/healthz"),
+      files: [paths.kubeconfig],
+      healthy: () => isHttpsHealthy("https://127.0.0.1:10257/healthz"),
     },
     "kube-scheduler": {
       name: "kube-scheduler",
       command: kube("kube-scheduler"),
-      args: [kubeconfig, "--bind-address=127.0.0.1", `--cert-dir=${at.pids}`, "--leader-elect=false"],
-      files: [at.kubeconfig],
-      healthy: () => answersTls("https://127.0.0.1:10259/healthz"),
+      args: [kubeconfig, "--bind-address=127.0.0.1", `--cert-dir=${paths.pids}`, "--leader-elect=false"],
+      files: [paths.kubeconfig],
+      healthy: () => isHttpsHealthy("https://127.0.0.1:10259/healthz"),
     },
     kubelet: {
       name: "kubelet",
@@ -106,14 +116,14 @@ export function clusterParts(cache: string, at: Layout): Record<PartName, Contro
       args: [
         kubeconfig,
         `--config=${config("kubelet.json")}`,
-        `--hostname-override=${nodeName}`,
-        `--node-ip=${net.node}`,
-        `--node-labels=topology.kubernetes.io/zone=${zone},topology.kubernetes.io/region=local`,
-        `--root-dir=${at.kubelet}`,
-        `--cert-dir=${join(at.kubelet, "pki")}`,
+        `--hostname-override=${EMBEDDED_NODE_NAME}`,
+        `--node-ip=${EMBEDDED_NETWORK.node}`,
+        `--node-labels=topology.kubernetes.io/zone=${EMBEDDED_NODE_ZONE},topology.kubernetes.io/region=local`,
+        `--root-dir=${paths.kubelet}`,
+        `--cert-dir=${join(paths.kubelet, "pki")}`,
       ],
       files: [config("kubelet.json")],
-      healthy: () => answers("http://127.0.0.1:10248/healthz"),
+      healthy: () => isHttpHealthy("http://127.0.0.1:10248/healthz"),
     },
     "kube-proxy": {
       name: "kube-proxy",
@@ -121,33 +131,33 @@ export function clusterParts(cache: string, at: Layout): Record<PartName, Contro
       args: [
         kubeconfig,
         "--proxy-mode=nftables",
-        `--cluster-cidr=${net.pods}`,
-        `--hostname-override=${nodeName}`,
+        `--cluster-cidr=${EMBEDDED_NETWORK.pods}`,
+        `--hostname-override=${EMBEDDED_NODE_NAME}`,
         "--healthz-bind-address=127.0.0.1:10256",
         "--metrics-bind-address=127.0.0.1:10249",
         "--conntrack-max-per-core=0",
         "--conntrack-tcp-timeout-established=0",
         "--conntrack-tcp-timeout-close-wait=0",
       ],
-      files: [at.kubeconfig],
-      healthy: () => answers("http://127.0.0.1:10256/livez"),
+      files: [paths.kubeconfig],
+      healthy: () => isHttpHealthy("http://127.0.0.1:10256/livez"),
     },
     coredns: {
       name: "coredns",
-      command: built("coredns", "coredns"),
+      command: builtBinary("coredns", "coredns"),
       args: ["-conf", config("Corefile")],
       files: [config("Corefile")],
-      healthy: () => answers(`http://${net.node}:8081/health`),
+      healthy: () => isHttpHealthy(`http://${EMBEDDED_NETWORK.node}:8081/health`),
     },
     "local-path-provisioner": {
       name: "local-path-provisioner",
-      command: built("local-path-provisioner", "local-path-provisioner"),
+      command: builtBinary("local-path-provisioner", "local-path-provisioner"),
       args: [
         "start",
-        `--kubeconfig=${at.kubeconfig}`,
+        `--kubeconfig=${paths.kubeconfig}`,
         `--config=${config("local-path.json")}`,
         `--helper-pod-file=${config("helper-pod.json")}`,
-        `--helper-image=${imageNames.node}`,
+        `--helper-image=${EMBEDDED_IMAGE_NAMES.node}`,
         "--namespace=local-path-storage",
         "--service-account-name=default",
         "--configmap-name=local-path-config",
@@ -156,15 +166,14 @@ export function clusterParts(cache: string, at: Layout): Record<PartName, Contro
     },
     "cert-manager": {
       name: "cert-manager",
-      command: built("cert-manager", "cert-manager"),
-      args: [at.kubeconfig],
-      files: [at.kubeconfig],
+      command: builtBinary("cert-manager", "cert-manager"),
+      args: [paths.kubeconfig],
+      files: [paths.kubeconfig],
     },
   };
 }
 
-/** Names of the parts. */
-export const partNames = [
+export const CLUSTER_PROCESS_NAMES = [
   "containerd",
   "etcd",
   "kube-apiserver",
@@ -177,22 +186,25 @@ export const partNames = [
   "cert-manager",
 ] as const;
 
-/** See {@link partNames}. */
-export type PartName = (typeof partNames)[number];
+/** See {@link CLUSTER_PROCESS_NAMES}. */
+export type ClusterProcessName = (typeof CLUSTER_PROCESS_NAMES)[number];
 
-async function answers(url: string): Promise<boolean> {
+async function isHttpHealthy(url: string): Promise<boolean> {
   return await fetch(url, { signal: AbortSignal.timeout(2000) }).then(
-    (answer) => answer.ok,
+    (response) => response.ok,
     () => false,
   );
 }
 
-/** For parts that sign their certificate themselves; nothing but their health is asked of them. */
-async function answersTls(url: string): Promise<boolean> {
+/**
+ * Checks a process that has a self-signed certificate. The certificate is not verified, because this only reads the
+ * health status.
+ */
+async function isHttpsHealthy(url: string): Promise<boolean> {
   return await new Promise((resolve) => {
-    const call = get(url, { rejectUnauthorized: false, timeout: 2000, agent: false }, (answer) => {
-      answer.resume();
-      resolve(answer.statusCode === 200);
+    const call = get(url, { rejectUnauthorized: false, timeout: 2000, agent: false }, (response) => {
+      response.resume();
+      resolve(response.statusCode === 200);
     });
     call.once("timeout", () => call.destroy());
     call.once("error", () => {
@@ -201,8 +213,8 @@ async function answersTls(url: string): Promise<boolean> {
   });
 }
 
-/** Whether something listens on a Unix socket. */
-export async function connects(socket: string): Promise<boolean> {
+/** Returns whether a process is listening on the Unix socket. */
+export async function isUnixSocketListening(socket: string): Promise<boolean> {
   return await new Promise((resolve) => {
     const connection = connect(socket);
     connection.once("connect", () => {

@@ -1,46 +1,56 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, rmdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import type { Progress } from "../cache.ts";
-import { LocalError } from "../errors.ts";
-import { containerdSocket, type Layout, layout, net, runFolder } from "../layout.ts";
-import { run } from "../run.ts";
-import { connects, partNames } from "./controlPlane.ts";
-import { controlGroupFolders, removeNetwork, restoreKernelSettings } from "./network.ts";
-import { refuseOthers } from "./owner.ts";
-import { endProcess, stop } from "./processes.ts";
+import type { ProgressCallback } from "../cache.ts";
+import { LocalSetupError } from "../errors.ts";
+import {
+  CLUSTER_RUNTIME_FOLDER,
+  CONTAINERD_SOCKET,
+  EMBEDDED_NETWORK,
+  type EmbeddedClusterPaths,
+  embeddedClusterPaths,
+} from "../layout.ts";
+import { runHostCommand } from "../run.ts";
+import { CLUSTER_PROCESS_NAMES, isUnixSocketListening } from "./controlPlane.ts";
+import { podCgroupFolders, removeClusterNetwork, restoreKernelSettings } from "./network.ts";
+import { assertNoOtherEmbeddedCluster } from "./owner.ts";
+import { stopClusterProcess, terminateProcess } from "./processes.ts";
 
-/** Ends the cluster and removes its data: processes, pods, mounts, network, files. The build cache stays. */
-export async function takeDown(cache: string, progress: Progress): Promise<void> {
-  const at = layout(cache);
-  if (!existsSync(at.root) && !existsSync(runFolder)) return;
-  if (process.geteuid?.() !== 0) throw new LocalError("The cluster runs as root; ending it takes root too.");
-  refuseOthers(at);
-  // First what would start pods again, then the pods, then what they lived on.
+/** Stops the cluster and removes its processes, pods, mounts, network and files. The build cache is kept. */
+export async function destroyEmbeddedCluster(cache: string, progress: ProgressCallback): Promise<void> {
+  const paths = embeddedClusterPaths(cache);
+  if (!existsSync(paths.root) && !existsSync(CLUSTER_RUNTIME_FOLDER)) return;
+  if (process.geteuid?.() !== 0) throw new LocalSetupError("The cluster runs as root; ending it takes root too.");
+  assertNoOtherEmbeddedCluster(paths);
+  // First stop the processes that would restart pods, then the pods, and then containerd and etcd.
   progress("ending the node");
-  await Promise.all(partNames.filter((name) => name !== "containerd" && name !== "etcd").map((name) => stop(at, name)));
+  await Promise.all(
+    CLUSTER_PROCESS_NAMES.filter((name) => name !== "containerd" && name !== "etcd").map((name) =>
+      stopClusterProcess(paths, name),
+    ),
+  );
   progress("ending the pods");
-  await endPods();
+  await killPodProcesses();
   progress("ending containerd and etcd");
-  await Promise.all([stop(at, "containerd"), stop(at, "etcd")]);
-  for (const pid of processesWith(`-address ${containerdSocket}`)) await endProcess(pid, ["SIGKILL"]);
+  await Promise.all([stopClusterProcess(paths, "containerd"), stopClusterProcess(paths, "etcd")]);
+  for (const pid of findPidsByCommandLine(`-address ${CONTAINERD_SOCKET}`)) await terminateProcess(pid, ["SIGKILL"]);
   progress("removing mounts, network and data");
-  await removeMounts(at);
-  await removeNetwork();
-  for (const folder of controlGroupFolders()) removeControlGroup(folder);
+  await removeMounts(paths);
+  await removeClusterNetwork();
+  for (const folder of podCgroupFolders()) removeControlGroup(folder);
   restoreKernelSettings();
-  await removeTraces(at);
+  await removeLeftoverFiles(paths);
 }
 
-/** Ends every process in the pods' control group, however deep. */
-async function endPods(): Promise<void> {
-  const pids = new Set(controlGroupFolders().flatMap(processesIn));
-  await Promise.all([...pids].map((pid) => endProcess(pid, ["SIGKILL"])));
+/** Kills every process in the pods' cgroup and in its descendants. */
+async function killPodProcesses(): Promise<void> {
+  const pids = new Set(podCgroupFolders().flatMap(listCgroupPids));
+  await Promise.all([...pids].map((pid) => terminateProcess(pid, ["SIGKILL"])));
 }
 
-function processesIn(group: string): number[] {
+function listCgroupPids(group: string): number[] {
   if (!existsSync(group)) return [];
-  const own = readFileSync(join(group, "cgroup.procs"), "utf8").split("\n").filter(Boolean).map(Number);
-  return [...own, ...subfolders(group).flatMap(processesIn)];
+  const pids = readFileSync(join(group, "cgroup.procs"), "utf8").split("\n").filter(Boolean).map(Number);
+  return [...pids, ...subfolders(group).flatMap(listCgroupPids)];
 }
 
 function removeControlGroup(group: string): void {
@@ -54,8 +64,8 @@ const subfolders = (folder: string): string[] =>
     .filter((entry) => entry.isDirectory())
     .map((entry) => join(folder, entry.name));
 
-/** Processes whose command line holds a text that only this cluster's have. */
-function processesWith(text: string): number[] {
+/** Returns the processes whose command line contains the text, which must be unique to this cluster's processes. */
+function findPidsByCommandLine(text: string): number[] {
   return readdirSync("/proc")
     .filter((entry) => /^\d+$/.test(entry) && Number(entry) !== process.pid)
     .map(Number)
@@ -68,35 +78,37 @@ function processesWith(text: string): number[] {
     });
 }
 
-async function removeMounts(at: Layout): Promise<void> {
-  const places = readFileSync("/proc/self/mounts", "utf8")
+async function removeMounts(paths: EmbeddedClusterPaths): Promise<void> {
+  const mountPoints = readFileSync("/proc/self/mounts", "utf8")
     .split("\n")
     .map((line) =>
       (line.split(" ")[1] ?? "").replace(/\\(\d{3})/g, (_, octal: string) => String.fromCharCode(parseInt(octal, 8))),
     )
-    .filter((place) => place.startsWith(`${at.root}/`) || place.startsWith(`${runFolder}/`))
+    .filter(
+      (mountPoint) => mountPoint.startsWith(`${paths.root}/`) || mountPoint.startsWith(`${CLUSTER_RUNTIME_FOLDER}/`),
+    )
     .reverse();
-  for (const place of places) await run("umount", ["--lazy", place]).catch(() => undefined);
+  for (const mountPoint of mountPoints) await runHostCommand("umount", ["--lazy", mountPoint]).catch(() => undefined);
 }
 
-/** Removes the cluster's own folders and what its parts leave in fixed places of the machine. */
-async function removeTraces(at: Layout): Promise<void> {
-  for (const link of entries("/var/log/containers")) {
-    if (lstatSync(link).isSymbolicLink() && readlinkSync(link).startsWith(at.podLogs)) rmSync(link);
+/** Removes the cluster's folders, and the files that its processes leave at fixed paths on the host. */
+async function removeLeftoverFiles(paths: EmbeddedClusterPaths): Promise<void> {
+  for (const link of listFolder("/var/log/containers")) {
+    if (lstatSync(link).isSymbolicLink() && readlinkSync(link).startsWith(paths.podLogs)) rmSync(link);
   }
   const results = "/var/lib/cni/results";
-  for (const result of entries(results)) {
-    const container = new RegExp(`^${net.cniNetwork}-(\\w+)-`).exec(basename(result))?.[1];
+  for (const result of listFolder(results)) {
+    const container = new RegExp(`^${EMBEDDED_NETWORK.cniNetwork}-(\\w+)-`).exec(basename(result))?.[1];
     if (container === undefined) continue;
     rmSync(result);
     rmSync(join(results, `cni-loopback-${container}-lo`), { force: true });
   }
   const shims = "/run/containerd/s";
   const devices = "/var/lib/kubelet/device-plugins";
-  for (const socket of [...entries(shims), ...entries(devices)]) {
-    if (!(await connects(socket))) rmSync(socket, { force: true });
+  for (const socket of [...listFolder(shims), ...listFolder(devices)]) {
+    if (!(await isUnixSocketListening(socket))) rmSync(socket, { force: true });
   }
-  for (const folder of [runFolder, at.root]) rmSync(folder, { recursive: true, force: true });
+  for (const folder of [CLUSTER_RUNTIME_FOLDER, paths.root]) rmSync(folder, { recursive: true, force: true });
   const shared = [
     "/var/log/containers",
     results,
@@ -107,9 +119,9 @@ async function removeTraces(at: Layout): Promise<void> {
     "/var/lib/kubelet",
   ];
   for (const folder of shared) {
-    if (existsSync(folder) && entries(folder).length === 0) rmdirSync(folder);
+    if (existsSync(folder) && listFolder(folder).length === 0) rmdirSync(folder);
   }
 }
 
-const entries = (folder: string): string[] =>
+const listFolder = (folder: string): string[] =>
   existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];

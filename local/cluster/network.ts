@@ -1,10 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { controlGroup, net, runFolder } from "../layout.ts";
-import { run } from "../run.ts";
+import { CLUSTER_RUNTIME_FOLDER, EMBEDDED_NETWORK, POD_CGROUP_NAME } from "../layout.ts";
+import { runHostCommand } from "../run.ts";
 
-/** Kernel settings that the network and the kubelet change, kept to be put back. */
+/**
+ * The kernel settings that the network setup and the kubelet change. Their values are saved so that they can be
+ * restored.
+ */
 const kernelSettings = [
   "net/ipv4/ip_forward",
   "vm/overcommit_memory",
@@ -14,56 +17,62 @@ const kernelSettings = [
   "kernel/keys/root_maxkeys",
   "kernel/keys/root_maxbytes",
 ];
-/** There is one of it at the root of version 2, and none in version 1. */
-const controllers = "/sys/fs/cgroup/cgroup.controllers";
-const keptSettings = join(runFolder, "kernel-settings.json");
+/** This file exists in cgroup v2 but not in cgroup v1. */
+const cgroupControllersFile = "/sys/fs/cgroup/cgroup.controllers";
+const savedSettingsFile = join(CLUSTER_RUNTIME_FOLDER, "kernel-settings.json");
 const settingFile = (setting: string): string => join("/proc/sys", setting);
 
-/** Makes the node's address, the route that keeps Services on this machine, and the pods' control group. */
-export async function makeNetwork(): Promise<void> {
-  if (!existsSync(keptSettings)) {
+/**
+ * Creates the Kubernetes node's address, the route that keeps Service traffic on this machine, and the pods' cgroup.
+ */
+export async function createClusterNetwork(): Promise<void> {
+  if (!existsSync(savedSettingsFile)) {
     const values = kernelSettings.map((setting) => [setting, readFileSync(settingFile(setting), "utf8").trim()]);
-    writeFileSync(keptSettings, JSON.stringify(Object.fromEntries(values)));
+    writeFileSync(savedSettingsFile, JSON.stringify(Object.fromEntries(values)));
   }
-  if (!existsSync(`/sys/class/net/${net.bridge}`)) {
-    await run("ip", ["link", "add", net.bridge, "type", "bridge"]);
+  if (!existsSync(`/sys/class/net/${EMBEDDED_NETWORK.bridge}`)) {
+    await runHostCommand("ip", ["link", "add", EMBEDDED_NETWORK.bridge, "type", "bridge"]);
   }
-  await run("ip", ["address", "replace", `${net.node}/24`, "dev", net.bridge]);
-  await run("ip", ["link", "set", net.bridge, "up"]);
+  await runHostCommand("ip", ["address", "replace", `${EMBEDDED_NETWORK.node}/24`, "dev", EMBEDDED_NETWORK.bridge]);
+  await runHostCommand("ip", ["link", "set", EMBEDDED_NETWORK.bridge, "up"]);
   // Packets for a Service without endpoints stay here instead of taking the machine's default route.
-  await run("ip", ["route", "replace", net.services, "dev", "lo"]);
+  await runHostCommand("ip", ["route", "replace", EMBEDDED_NETWORK.services, "dev", "lo"]);
   writeFileSync(settingFile("net/ipv4/ip_forward"), "1");
-  for (const folder of controlGroupFolders()) mkdirSync(folder, { recursive: true });
-  if (existsSync(controllers)) await enableControllers();
+  for (const folder of podCgroupFolders()) mkdirSync(folder, { recursive: true });
+  if (existsSync(cgroupControllersFile)) await enableControllers();
 }
 
-/** In version 2 a group has only the controllers that its parent hands down; the kubelet wants all that there are. */
+/**
+ * In cgroup v2 a group only has the controllers that its parent delegates, and the kubelet needs all available
+ * controllers.
+ */
 async function enableControllers(): Promise<void> {
-  for (const name of readFileSync(controllers, "utf8").trim().split(" ")) {
-    await writeFile(join(dirname(controllers), "cgroup.subtree_control"), `+${name}`).catch(() => undefined);
+  for (const name of readFileSync(cgroupControllersFile, "utf8").trim().split(" ")) {
+    await writeFile(join(dirname(cgroupControllersFile), "cgroup.subtree_control"), `+${name}`).catch(() => undefined);
   }
 }
 
-/** Undoes {@link makeNetwork} and what kube-proxy and the pod network left. */
-export async function removeNetwork(): Promise<void> {
-  const quietly = (command: string, ...args: string[]): Promise<unknown> => run(command, args).catch(() => undefined);
-  await quietly("ip", "link", "delete", net.bridge);
-  await quietly("ip", "route", "delete", net.services, "dev", "lo");
-  for (const family of ["ip", "ip6"]) await quietly("nft", "delete", "table", family, "kube-proxy");
+/** Undoes {@link createClusterNetwork}, and removes what kube-proxy and the pod network left behind. */
+export async function removeClusterNetwork(): Promise<void> {
+  const runIgnoringErrors = (command: string, ...args: string[]): Promise<unknown> =>
+    runHostCommand(command, args).catch(() => undefined);
+  await runIgnoringErrors("ip", "link", "delete", EMBEDDED_NETWORK.bridge);
+  await runIgnoringErrors("ip", "route", "delete", EMBEDDED_NETWORK.services, "dev", "lo");
+  for (const family of ["ip", "ip6"]) await runIgnoringErrors("nft", "delete", "table", family, "kube-proxy");
 }
 
-/** Gives the kernel settings the values that they had before the cluster came. */
+/** Restores the values that the kernel settings had before the cluster was started. */
 export function restoreKernelSettings(): void {
-  if (!existsSync(keptSettings)) return;
-  const values = JSON.parse(readFileSync(keptSettings, "utf8")) as Record<string, string>;
+  if (!existsSync(savedSettingsFile)) return;
+  const values = JSON.parse(readFileSync(savedSettingsFile, "utf8")) as Record<string, string>;
   for (const [setting, value] of Object.entries(values)) writeFileSync(settingFile(setting), value);
 }
 
-/** The pods' control group in each hierarchy of this machine, be it version 1 or 2. */
-export function controlGroupFolders(): string[] {
-  const base = dirname(controllers);
-  if (existsSync(controllers)) return [join(base, controlGroup)];
+/** Returns the folder of the pods' cgroup in each hierarchy of this machine, for both cgroup v1 and v2. */
+export function podCgroupFolders(): string[] {
+  const base = dirname(cgroupControllersFile);
+  if (existsSync(cgroupControllersFile)) return [join(base, POD_CGROUP_NAME)];
   return readdirSync(base, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
-    .map((entry) => join(base, entry.name, controlGroup));
+    .map((entry) => join(base, entry.name, POD_CGROUP_NAME));
 }

@@ -1,26 +1,28 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { LocalError } from "../errors.ts";
-import { type Layout, runFolder } from "../layout.ts";
+import { LocalSetupError } from "../errors.ts";
+import { CLUSTER_RUNTIME_FOLDER, type EmbeddedClusterPaths } from "../layout.ts";
 
-const file = join(runFolder, "owner");
+const ownerFile = join(CLUSTER_RUNTIME_FOLDER, "owner");
 
 /**
- * Takes the machine's addresses and sockets for this cluster: there is one embedded cluster at a time.
- *
- * @throws LocalError when a cluster of another cache folder has them
+ * Reserves the machine's addresses and sockets for this cluster, because only one embedded cluster can run at a time.
+ * @throws LocalSetupError if a cluster in another cache folder has reserved them
  */
-export function claim(at: Layout): void {
-  refuseOthers(at);
-  mkdirSync(runFolder, { recursive: true });
-  writeFileSync(file, at.root);
+export function claimHostForCluster(paths: EmbeddedClusterPaths): void {
+  assertNoOtherEmbeddedCluster(paths);
+  mkdirSync(CLUSTER_RUNTIME_FOLDER, { recursive: true });
+  writeFileSync(ownerFile, paths.root);
 }
 
-/** See {@link claim}. Whose files are gone owns nothing. */
-export function refuseOthers(at: Layout): void {
-  const owner = existsSync(file) ? readFileSync(file, "utf8") : at.root;
-  if (owner === at.root || !existsSync(owner)) return;
-  throw new LocalError(
+/**
+ * Throws if another cluster has called {@link claimHostForCluster}. The claim of a cluster whose files have been
+ * deleted is ignored.
+ */
+export function assertNoOtherEmbeddedCluster(paths: EmbeddedClusterPaths): void {
+  const owner = existsSync(ownerFile) ? readFileSync(ownerFile, "utf8") : paths.root;
+  if (owner === paths.root || !existsSync(owner)) return;
+  throw new LocalSetupError(
     `Another embedded cluster holds this machine's addresses: the one in ${owner}.\n` +
       `Use it, or end it by \`KAFKA_PLATFORM_CACHE=${dirname(owner)} npm run local -- down\`.`,
   );

@@ -2,17 +2,20 @@ import { randomBytes } from "node:crypto";
 import { chmodSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { once } from "../cache.ts";
-import { type Layout, net, nodeName } from "../layout.ts";
-import { run } from "../run.ts";
+import { buildFolderOnce } from "../cache.ts";
+import { EMBEDDED_NETWORK, EMBEDDED_NODE_NAME, type EmbeddedClusterPaths } from "../layout.ts";
+import { runHostCommand } from "../run.ts";
 
 const days = ["-days", "3650"];
 const newKey = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
 
-/** Makes the cluster's authority, certificates, service-account key and token once, and its kubeconfig. */
-export async function makePki(at: Layout): Promise<void> {
-  await once(at.pki, async (folder) => {
-    const openssl = (...args: string[]): Promise<string> => run("openssl", args, { cwd: folder });
+/**
+ * Creates the cluster's CA, certificates, service account key and admin token unless they exist, and writes the
+ * kubeconfig.
+ */
+export async function createPkiAndKubeconfig(paths: EmbeddedClusterPaths): Promise<void> {
+  await buildFolderOnce(paths.pki, async (folder) => {
+    const openssl = (...args: string[]): Promise<string> => runHostCommand("openssl", args, { cwd: folder });
     await openssl(
       "req",
       "-x509",
@@ -28,10 +31,16 @@ export async function makePki(at: Layout): Promise<void> {
     const names = ["localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc"].map(
       (name) => `DNS:${name}`,
     );
-    const addresses = ["127.0.0.1", net.firstService, net.node].map((address) => `IP:${address}`);
+    const addresses = ["127.0.0.1", EMBEDDED_NETWORK.firstService, EMBEDDED_NETWORK.node].map(
+      (address) => `IP:${address}`,
+    );
     await Promise.all([
-      leaf("api", "/CN=kube-apiserver", `subjectAltName=${[...names, ...addresses].join(",")}`),
-      leaf("kubelet-client", "/O=system:masters/CN=apiserver-kubelet-client", "extendedKeyUsage=clientAuth"),
+      issueCertificate("api", "/CN=kube-apiserver", `subjectAltName=${[...names, ...addresses].join(",")}`),
+      issueCertificate(
+        "kubelet-client",
+        "/O=system:masters/CN=apiserver-kubelet-client",
+        "extendedKeyUsage=clientAuth",
+      ),
       openssl("ecparam", "-genkey", "-name", "prime256v1", "-noout", "-out", "sa.key"),
     ]);
     writeFileSync(join(folder, "tokens.csv"), `${randomBytes(24).toString("hex")},admin,admin,"system:masters"\n`);
@@ -39,16 +48,16 @@ export async function makePki(at: Layout): Promise<void> {
       chmodSync(join(folder, secret), 0o600);
     }
 
-    async function leaf(name: string, subject: string, extensions: string): Promise<void> {
+    async function issueCertificate(name: string, subject: string, extensions: string): Promise<void> {
       writeFileSync(join(folder, `${name}.ext`), `${extensions}\n`);
       await openssl("req", ...newKey, "-keyout", `${name}.key`, "-out", `${name}.csr`, "-subj", subject);
-      const authority = ["-CA", "ca.crt", "-CAkey", "ca.key", "-set_serial", `0x${randomBytes(8).toString("hex")}`];
+      const caFlags = ["-CA", "ca.crt", "-CAkey", "ca.key", "-set_serial", `0x${randomBytes(8).toString("hex")}`];
       await openssl(
         "x509",
         "-req",
         "-in",
         `${name}.csr`,
-        ...authority,
+        ...caFlags,
         "-out",
         `${name}.crt`,
         ...days,
@@ -57,24 +66,24 @@ export async function makePki(at: Layout): Promise<void> {
       );
     }
   });
-  writeFileSync(at.kubeconfig, kubeconfig(at), { mode: 0o600 });
+  writeFileSync(paths.kubeconfig, renderKubeconfig(paths), { mode: 0o600 });
 }
 
-/** The administrator's token. */
-export function adminToken(at: Layout): string {
-  return readFileSync(join(at.pki, "tokens.csv"), "utf8").split(",")[0] ?? "";
+/** Returns the administrator's bearer token. */
+export function readAdminToken(paths: EmbeddedClusterPaths): string {
+  return readFileSync(join(paths.pki, "tokens.csv"), "utf8").split(",")[0] ?? "";
 }
 
-/** A kubeconfig that holds all it needs, so it may be copied. */
-function kubeconfig(at: Layout): string {
+/** Returns a self-contained kubeconfig, which still works if it is copied elsewhere. */
+function renderKubeconfig(paths: EmbeddedClusterPaths): string {
   const name = "kafka-platform-local";
-  const authority = readFileSync(join(at.pki, "ca.crt")).toString("base64");
+  const caData = readFileSync(join(paths.pki, "ca.crt")).toString("base64");
   return stringify({
     apiVersion: "v1",
     kind: "Config",
-    clusters: [{ name, cluster: { server: net.api, "certificate-authority-data": authority } }],
-    users: [{ name: nodeName, user: { token: adminToken(at) } }],
-    contexts: [{ name, context: { cluster: name, user: nodeName } }],
+    clusters: [{ name, cluster: { server: EMBEDDED_NETWORK.api, "certificate-authority-data": caData } }],
+    users: [{ name: EMBEDDED_NODE_NAME, user: { token: readAdminToken(paths) } }],
+    contexts: [{ name, context: { cluster: name, user: EMBEDDED_NODE_NAME } }],
     "current-context": name,
   });
 }

@@ -3,53 +3,59 @@ import { createHash } from "node:crypto";
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { LocalError, withLog } from "../errors.ts";
-import type { Layout } from "../layout.ts";
+import { errorWithLogTail, LocalSetupError } from "../errors.ts";
+import type { EmbeddedClusterPaths } from "../layout.ts";
 import type { ControlPlaneProcess } from "./controlPlane.ts";
 
-/** What is kept of a started process, so that no other one is ever taken for it. */
-interface Started {
+/** The record of a started process, which ensures that another process is never mistaken for it. */
+interface ProcessRecord {
   pid: number;
-  /** Boot and tick at which it began: a later process with the same pid has another one. */
+  /**
+   * The boot id and the clock tick at which the process started. A later process with the same pid has a different
+   * value.
+   */
   since: string;
-  /** Identity of its command line and its configuration files. */
+  /** A hash of the process's command line and configuration files. */
   recipe: string;
 }
 
-/** A process that is ours and runs, by its pid. */
-export function runningPid(at: Layout, name: string): number | undefined {
-  const started = readStarted(at, name);
-  return started !== undefined && since(started.pid) === started.since ? started.pid : undefined;
+/** Returns the pid of a process that this cluster started, or undefined if it is not running. */
+export function findRunningPid(paths: EmbeddedClusterPaths, name: string): number | undefined {
+  const record = readProcessRecord(paths, name);
+  return record !== undefined && readProcessStartTime(record.pid) === record.since ? record.pid : undefined;
 }
 
-/** Whether a part was started in this cluster, however that ended. */
-export const hasBegun = (at: Layout, name: string): boolean => existsSync(pidFile(at, name));
+/** Returns whether the process was started in this cluster, even if it has exited since. */
+export const wasProcessStarted = (paths: EmbeddedClusterPaths, name: string): boolean =>
+  existsSync(pidFile(paths, name));
 
-/** Where a part's log is. */
-export const logFile = (at: Layout, name: string): string => join(at.logs, `${name}.log`);
+/** Returns the path of a process's log. */
+export const processLogFile = (paths: EmbeddedClusterPaths, name: string): string => join(paths.logs, `${name}.log`);
 
 /**
- * Starts a part unless it runs as it should now: one that died, or whose command line or configuration differs, is
- * started again.
- *
- * @returns whether it was started
+ * Starts a process unless it is already running with the current configuration. A process that died, or whose command
+ * line or configuration has changed, is restarted.
+ * @returns whether the process was started
  */
-export async function start(at: Layout, part: ControlPlaneProcess): Promise<boolean> {
-  const recipe = recipeOf(part);
-  if (runningPid(at, part.name) !== undefined) {
-    if (readStarted(at, part.name)?.recipe === recipe) return false;
-    await stop(at, part.name);
+export async function startClusterProcess(
+  paths: EmbeddedClusterPaths,
+  definition: ControlPlaneProcess,
+): Promise<boolean> {
+  const recipe = hashProcessConfig(definition);
+  if (findRunningPid(paths, definition.name) !== undefined) {
+    if (readProcessRecord(paths, definition.name)?.recipe === recipe) return false;
+    await stopClusterProcess(paths, definition.name);
   }
-  mkdirSync(at.pids, { recursive: true });
-  const log = logFile(at, part.name);
+  mkdirSync(paths.pids, { recursive: true });
+  const log = processLogFile(paths, definition.name);
   if (existsSync(log)) renameSync(log, `${log}.1`);
   const output = openSync(log, "a");
-  // A session of its own: it neither ends with the terminal nor takes part in its signals.
-  const child = spawn(part.command, part.args, {
-    cwd: at.root,
+  // The process is detached, so that it outlives the terminal and does not receive the terminal's signals.
+  const child = spawn(definition.command, definition.args, {
+    cwd: paths.root,
     detached: true,
     stdio: ["ignore", output, output],
-    env: { PATH: "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", HOME: at.root },
+    env: { PATH: "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", HOME: paths.root },
   });
   const failure = new Promise<Error | undefined>((resolve) => {
     child.once("error", resolve);
@@ -60,62 +66,67 @@ export async function start(at: Layout, part: ControlPlaneProcess): Promise<bool
   const error = await failure;
   closeSync(output);
   if (error !== undefined || child.pid === undefined) {
-    throw new LocalError(`${part.name} could not be started: ${error?.message ?? "no process"}`);
+    throw new LocalSetupError(`${definition.name} could not be started: ${error?.message ?? "no process"}`);
   }
   child.unref();
-  const started: Started = { pid: child.pid, since: since(child.pid) ?? "", recipe };
-  writeFileSync(pidFile(at, part.name), JSON.stringify(started));
+  const record: ProcessRecord = { pid: child.pid, since: readProcessStartTime(child.pid) ?? "", recipe };
+  writeFileSync(pidFile(paths, definition.name), JSON.stringify(record));
   return true;
 }
 
 /**
- * Waits until a part answers.
- *
- * @param waiting called once when it does not answer at once
- * @throws LocalError with the end of its log when it ends, or does not answer in time
+ * Waits until a process passes its health check.
+ * @param onWaiting called once if the first health check fails
+ * @throws LocalSetupError with the end of the log, if the process exits or does not become healthy in time
  */
-export async function untilHealthy(
-  at: Layout,
-  part: ControlPlaneProcess,
-  waiting = () => {},
+export async function waitForProcessHealthy(
+  paths: EmbeddedClusterPaths,
+  definition: ControlPlaneProcess,
+  onWaiting = () => {},
   seconds = 90,
 ): Promise<void> {
-  const end = Date.now() + seconds * 1000;
-  let told = false;
-  while (Date.now() < end) {
-    if (runningPid(at, part.name) === undefined) {
-      throw withLog(`${part.name} ended right after its start. The end of its log:`, logFile(at, part.name));
+  const deadline = Date.now() + seconds * 1000;
+  let hasReported = false;
+  while (Date.now() < deadline) {
+    if (findRunningPid(paths, definition.name) === undefined) {
+      throw errorWithLogTail(
+        `${definition.name} ended right after its start. The end of its log:`,
+        processLogFile(paths, definition.name),
+      );
     }
-    if (part.healthy === undefined || (await part.healthy())) return;
-    if (!told) waiting();
-    told = true;
+    if (definition.healthy === undefined || (await definition.healthy())) return;
+    if (!hasReported) onWaiting();
+    hasReported = true;
     await sleep(150);
   }
-  throw withLog(`${part.name} did not become healthy within ${seconds} s. The end of its log:`, logFile(at, part.name));
+  throw errorWithLogTail(
+    `${definition.name} did not become healthy within ${seconds} s. The end of its log:`,
+    processLogFile(paths, definition.name),
+  );
 }
 
-/** Ends a part: asks first, and after ten seconds no longer. Does nothing when it does not run. */
-export async function stop(at: Layout, name: string): Promise<void> {
-  const pid = runningPid(at, name);
-  if (pid !== undefined) await endProcess(pid);
-  rmSync(pidFile(at, name), { force: true });
+/** Stops a process with SIGTERM, followed by SIGKILL after ten seconds. Does nothing if the process is not running. */
+export async function stopClusterProcess(paths: EmbeddedClusterPaths, name: string): Promise<void> {
+  const pid = findRunningPid(paths, name);
+  if (pid !== undefined) await terminateProcess(pid);
+  rmSync(pidFile(paths, name), { force: true });
 }
 
-/** Ends a process that is known to be ours. */
-export async function endProcess(pid: number, signals: NodeJS.Signals[] = ["SIGTERM", "SIGKILL"]): Promise<void> {
-  const began = since(pid);
+/** Terminates a process. The caller must have checked that the process belongs to this cluster. */
+export async function terminateProcess(pid: number, signals: NodeJS.Signals[] = ["SIGTERM", "SIGKILL"]): Promise<void> {
+  const startTime = readProcessStartTime(pid);
   for (const signal of signals) {
-    if (began === undefined || since(pid) !== began) return;
+    if (startTime === undefined || readProcessStartTime(pid) !== startTime) return;
     process.kill(pid, signal);
-    for (let waited = 0; waited < 100 && since(pid) === began; waited += 1) await sleep(100);
+    for (let waited = 0; waited < 100 && readProcessStartTime(pid) === startTime; waited += 1) await sleep(100);
   }
 }
 
 /**
- * When a process began, as boot and clock tick; undefined when it is not there or only its exit code is left.
- * Source: proc_pid_stat(5), fields 3 (state) and 22 (start time).
+ * Returns the start time of a process as boot id and clock tick, or undefined if the process is gone or is a zombie.
+ * See proc_pid_stat(5), fields 3 (state) and 22 (start time).
  */
-export function since(pid: number): string | undefined {
+export function readProcessStartTime(pid: number): string | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
@@ -126,18 +137,18 @@ export function since(pid: number): string | undefined {
   }
 }
 
-const pidFile = (at: Layout, name: string): string => join(at.pids, `${name}.json`);
+const pidFile = (paths: EmbeddedClusterPaths, name: string): string => join(paths.pids, `${name}.json`);
 
-function readStarted(at: Layout, name: string): Started | undefined {
+function readProcessRecord(paths: EmbeddedClusterPaths, name: string): ProcessRecord | undefined {
   try {
-    return JSON.parse(readFileSync(pidFile(at, name), "utf8")) as Started;
+    return JSON.parse(readFileSync(pidFile(paths, name), "utf8")) as ProcessRecord;
   } catch {
     return undefined;
   }
 }
 
-function recipeOf(part: ControlPlaneProcess): string {
-  const hash = createHash("sha256").update(JSON.stringify([part.command, part.args]));
-  for (const file of part.files) hash.update(readFileSync(file));
+function hashProcessConfig(definition: ControlPlaneProcess): string {
+  const hash = createHash("sha256").update(JSON.stringify([definition.command, definition.args]));
+  for (const file of definition.files) hash.update(readFileSync(file));
   return hash.digest("hex");
 }

@@ -1,37 +1,38 @@
-import { type Layout, layout } from "../layout.ts";
-import { list } from "./api.ts";
-import { type ControlPlaneProcess, clusterParts } from "./controlPlane.ts";
-import { hasBegun, logFile, runningPid } from "./processes.ts";
+import { type EmbeddedClusterPaths, embeddedClusterPaths } from "../layout.ts";
+import { listClusterObjects } from "./api.ts";
+import { type ControlPlaneProcess, controlPlaneProcesses } from "./controlPlane.ts";
+import { findRunningPid, processLogFile, wasProcessStarted } from "./processes.ts";
 
-/** State of one part. */
-export interface PartStatus {
+/** The status of one process of the cluster. */
+export interface ClusterProcessStatus {
   name: string;
-  /** Undefined when it does not run. */
+  /** The pid, or undefined if the process is not running. */
   pid: number | undefined;
-  /** False where no stack has needed it yet. */
+  /** Whether the process was ever started. It is false if no stack has needed the process yet. */
   begun: boolean;
   healthy: boolean;
   log: string;
 }
 
-/** State of the cluster. */
-export interface Status {
+export interface EmbeddedClusterStatus {
   running: boolean;
   kubeconfig: string;
-  parts: PartStatus[];
-  /** Number of pods by phase; empty when the API server does not answer. */
+  parts: ClusterProcessStatus[];
+  /** The number of pods in each phase. It is empty if the API server does not respond. */
   pods: Record<string, number>;
   nodes: string[];
 }
 
-/** Looks at every part and asks the API server; changes nothing. */
-export async function readStatus(cache: string): Promise<Status> {
-  const at = layout(cache);
-  const parts = await Promise.all(Object.values(clusterParts(cache, at)).map((part) => partStatus(at, part)));
+/** Checks every process and queries the API server, without changing anything. */
+export async function readEmbeddedClusterStatus(cache: string): Promise<EmbeddedClusterStatus> {
+  const paths = embeddedClusterPaths(cache);
+  const parts = await Promise.all(
+    Object.values(controlPlaneProcesses(cache, paths)).map((definition) => readProcessStatus(paths, definition)),
+  );
   const pods: Record<string, number> = {};
   const [nodes, allPods] = await Promise.all([
-    list(at, "/api/v1/nodes").catch(() => []),
-    list(at, "/api/v1/pods").catch(() => []),
+    listClusterObjects(paths, "/api/v1/nodes").catch(() => []),
+    listClusterObjects(paths, "/api/v1/pods").catch(() => []),
   ]);
   for (const pod of allPods) {
     const phase = pod.status?.phase ?? "Unknown";
@@ -39,7 +40,7 @@ export async function readStatus(cache: string): Promise<Status> {
   }
   return {
     running: parts.some(({ healthy }) => healthy) && parts.every(({ healthy, begun }) => healthy || !begun),
-    kubeconfig: at.kubeconfig,
+    kubeconfig: paths.kubeconfig,
     parts,
     pods,
     nodes: nodes.map((node) => {
@@ -49,8 +50,17 @@ export async function readStatus(cache: string): Promise<Status> {
   };
 }
 
-async function partStatus(at: Layout, part: ControlPlaneProcess): Promise<PartStatus> {
-  const pid = runningPid(at, part.name);
-  const healthy = pid !== undefined && (part.healthy === undefined || (await part.healthy()));
-  return { name: part.name, pid, begun: hasBegun(at, part.name), healthy, log: logFile(at, part.name) };
+async function readProcessStatus(
+  paths: EmbeddedClusterPaths,
+  definition: ControlPlaneProcess,
+): Promise<ClusterProcessStatus> {
+  const pid = findRunningPid(paths, definition.name);
+  const healthy = pid !== undefined && (definition.healthy === undefined || (await definition.healthy()));
+  return {
+    name: definition.name,
+    pid,
+    begun: wasProcessStarted(paths, definition.name),
+    healthy,
+    log: processLogFile(paths, definition.name),
+  };
 }

@@ -1,51 +1,60 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Image } from "../build/archive.ts";
-import { buildGoTools } from "../build/go.ts";
-import { buildImages } from "../build/images.ts";
-import type { Progress } from "../cache.ts";
-import { LocalError, withLog } from "../errors.ts";
-import { clusterPackages, findExecutable, hostFacts, installPackages, refusal } from "../host.ts";
-import { type Layout, layout, nodeName } from "../layout.ts";
-import { hasCondition, list } from "./api.ts";
-import { applyCertManager } from "./certManager.ts";
-import { writeConfig } from "./config.ts";
-import { clusterParts, type PartName } from "./controlPlane.ts";
-import { importImages } from "./images.ts";
-import { makeNetwork } from "./network.ts";
-import { claim, refuseOthers } from "./owner.ts";
-import { makePki } from "./pki.ts";
-import { hasBegun, logFile, start, untilHealthy } from "./processes.ts";
-import { applyStorage } from "./storage.ts";
+import type { ContainerImage } from "../build/archive.ts";
+import { buildGoBinaries } from "../build/go.ts";
+import { buildContainerImages } from "../build/images.ts";
+import type { ProgressCallback } from "../cache.ts";
+import { errorWithLogTail, LocalSetupError } from "../errors.ts";
+import {
+  CLUSTER_DEBIAN_PACKAGES,
+  findExecutable,
+  installDebianPackages,
+  readHostFacts,
+  unsupportedHostMessage,
+} from "../host.ts";
+import { EMBEDDED_NODE_NAME, type EmbeddedClusterPaths, embeddedClusterPaths } from "../layout.ts";
+import { isConditionTrue, listClusterObjects } from "./api.ts";
+import { applyCertManagerCrds } from "./certManager.ts";
+import { writeClusterConfigFiles } from "./config.ts";
+import { type ClusterProcessName, controlPlaneProcesses } from "./controlPlane.ts";
+import { importImagesIntoContainerd } from "./images.ts";
+import { createClusterNetwork } from "./network.ts";
+import { assertNoOtherEmbeddedCluster, claimHostForCluster } from "./owner.ts";
+import { createPkiAndKubeconfig } from "./pki.ts";
+import { processLogFile, startClusterProcess, waitForProcessHealthy, wasProcessStarted } from "./processes.ts";
+import { applyLocalStorageClasses } from "./storage.ts";
 
-/** One step on the way up; every one of them does nothing where nothing is to be done. */
-export interface Step {
+/** One step of starting the cluster. A step does nothing if its work is already done. */
+export interface ClusterStartupStep {
   title: string;
-  run: (progress: Progress) => Promise<void>;
-  /** Whether the API server takes objects from here on; their pods begin after the last step. */
+  run: (progress: ProgressCallback) => Promise<void>;
+  /** Whether the API server accepts objects after this step. Their pods only start after the last step. */
   answers?: true;
 }
 
-/** What a stack needs of the cluster, where that is all that is to be there yet. */
-export interface Needs {
-  /** Names of images. */
+/** The images and add-ons that a stack needs, so that the cluster can skip the others for now. */
+export interface ClusterRequirements {
+  /** The names of the container images. */
   readonly images: readonly string[];
   readonly certManager: boolean;
 }
 
-/** The way from whatever is there to a running cluster, in order. @param needs default everything */
-export function upSteps(cache: string, needs?: Needs): Step[] {
-  const at = layout(cache);
-  const parts = clusterParts(cache, at);
-  let images: Image[] = [];
+/**
+ * Returns the ordered steps that bring the cluster from any state to running.
+ * @param needs defaults to all images and add-ons
+ */
+export function clusterStartupSteps(cache: string, needs?: ClusterRequirements): ClusterStartupStep[] {
+  const paths = embeddedClusterPaths(cache);
+  const processes = controlPlaneProcesses(cache, paths);
+  let images: ContainerImage[] = [];
   let imported: Promise<void> = Promise.resolve();
-  const bring = async (names: PartName[], progress: Progress): Promise<void> => {
+  const startAndWait = async (names: ClusterProcessName[], progress: ProgressCallback): Promise<void> => {
     for (const name of names) {
-      if (await start(at, parts[name])) progress(`started ${name}`);
+      if (await startClusterProcess(paths, processes[name])) progress(`started ${name}`);
     }
     for (const name of names) {
-      await untilHealthy(at, parts[name], () => {
+      await waitForProcessHealthy(paths, processes[name], () => {
         progress(`waiting for ${name}`);
       });
     }
@@ -54,38 +63,38 @@ export function upSteps(cache: string, needs?: Needs): Step[] {
     {
       title: "Machine and Debian packages",
       run: async (progress) => {
-        const problem = refusal(await hostFacts());
-        if (problem !== undefined) throw new LocalError(problem);
-        refuseOthers(at);
-        if (at.kubelet.length > 70) {
-          throw new LocalError(
+        const problem = unsupportedHostMessage(await readHostFacts());
+        if (problem !== undefined) throw new LocalSetupError(problem);
+        assertNoOtherEmbeddedCluster(paths);
+        if (paths.kubelet.length > 70) {
+          throw new LocalSetupError(
             `The cache folder ${cache} is too long a path for sockets. Set KAFKA_PLATFORM_CACHE to a shorter one.`,
           );
         }
         mkdirSync(cache, { recursive: true });
-        await installPackages(clusterPackages, join(cache, "packages.log"), progress);
+        await installDebianPackages(CLUSTER_DEBIAN_PACKAGES, join(cache, "packages.log"), progress);
       },
     },
     {
       title: "Kubernetes and container images",
       run: async (progress) => {
-        // Compilers want the processors, the images the network and the disk: side by side they take less.
-        const [madeImages, tools] = await Promise.allSettled([
-          buildImages(cache, progress, needs?.images),
-          buildCluster(cache, progress, needs),
+        // Compiling is limited by CPU, and building images by network and disk, so running both in parallel saves time.
+        const [builtImages, tools] = await Promise.allSettled([
+          buildContainerImages(cache, progress, needs?.images),
+          buildClusterBinaries(cache, progress, needs),
         ]);
         if (tools.status === "rejected") throw tools.reason;
-        if (madeImages.status === "rejected") throw madeImages.reason;
-        images = madeImages.value;
+        if (builtImages.status === "rejected") throw builtImages.reason;
+        images = builtImages.value;
       },
     },
     {
       title: "Network, certificates, configuration",
       run: async () => {
-        claim(at);
-        await makePki(at);
-        writeConfig(at);
-        await makeNetwork();
+        claimHostForCluster(paths);
+        await createPkiAndKubeconfig(paths);
+        writeClusterConfigFiles(paths);
+        await createClusterNetwork();
       },
     },
     {
@@ -93,12 +102,13 @@ export function upSteps(cache: string, needs?: Needs): Step[] {
       answers: true,
       run: async (progress) => {
         await Promise.all([
-          bring(["containerd"], progress).then(() => {
-            // It takes longer than the control plane, which does not need them; a failure is for the node's step to tell.
-            imported = importImages(at, images, progress);
+          startAndWait(["containerd"], progress).then(() => {
+            // The import takes longer than starting the control plane, which does not need the images. The "Node" step
+            // reports a failed import.
+            imported = importImagesIntoContainerd(paths, images, progress);
             imported.catch(() => undefined);
           }),
-          bring(["etcd"], progress).then(() => bring(["kube-apiserver"], progress)),
+          startAndWait(["etcd"], progress).then(() => startAndWait(["kube-apiserver"], progress)),
         ]);
       },
     },
@@ -106,34 +116,41 @@ export function upSteps(cache: string, needs?: Needs): Step[] {
       title: "Node",
       run: async (progress) => {
         await Promise.all([
-          bring(["kube-controller-manager", "kubelet", "kube-proxy", "coredns"], progress),
-          applyStorage(at).then(() => bring(["local-path-provisioner"], progress)),
-          needs?.certManager === false && !hasBegun(at, "cert-manager")
+          startAndWait(["kube-controller-manager", "kubelet", "kube-proxy", "coredns"], progress),
+          applyLocalStorageClasses(paths).then(() => startAndWait(["local-path-provisioner"], progress)),
+          needs?.certManager === false && !wasProcessStarted(paths, "cert-manager")
             ? undefined
-            : applyCertManager(cache, at).then(() => bring(["cert-manager"], progress)),
+            : applyCertManagerCrds(cache, paths).then(() => startAndWait(["cert-manager"], progress)),
         ]);
-        await Promise.all([untilNodeReady(at), imported]);
-        // After the images: a pod must never look for one elsewhere.
-        await bring(["kube-scheduler"], progress);
+        await Promise.all([waitForNodeReady(paths), imported]);
+        // The scheduler starts after the images are imported, so that no pod ever tries to pull an image.
+        await startAndWait(["kube-scheduler"], progress);
       },
     },
   ];
 }
 
-async function buildCluster(cache: string, progress: Progress, needs: Needs | undefined): Promise<void> {
+async function buildClusterBinaries(
+  cache: string,
+  progress: ProgressCallback,
+  needs: ClusterRequirements | undefined,
+): Promise<void> {
   for (const name of ["kubernetes", "coredns", "local-path-provisioner"] as const) {
-    await buildGoTools(cache, name, progress);
+    await buildGoBinaries(cache, name, progress);
   }
-  if (needs?.certManager !== false) await buildGoTools(cache, "cert-manager", progress);
-  if (needs === undefined && findExecutable("kubectl") === undefined) await buildGoTools(cache, "kubectl", progress);
+  if (needs?.certManager !== false) await buildGoBinaries(cache, "cert-manager", progress);
+  if (needs === undefined && findExecutable("kubectl") === undefined) await buildGoBinaries(cache, "kubectl", progress);
 }
 
-async function untilNodeReady(at: Layout): Promise<void> {
-  const end = Date.now() + 60_000;
-  while (Date.now() < end) {
-    const nodes = await list(at, "/api/v1/nodes");
-    if (nodes.some((node) => node.metadata.name === nodeName && hasCondition(node, "Ready"))) return;
+async function waitForNodeReady(paths: EmbeddedClusterPaths): Promise<void> {
+  const deadline = Date.now() + 60_000;
+  while (Date.now() < deadline) {
+    const nodes = await listClusterObjects(paths, "/api/v1/nodes");
+    if (nodes.some((node) => node.metadata.name === EMBEDDED_NODE_NAME && isConditionTrue(node, "Ready"))) return;
     await sleep(200);
   }
-  throw withLog("The node did not become Ready within 60 s. The end of the kubelet's log:", logFile(at, "kubelet"));
+  throw errorWithLogTail(
+    "The node did not become Ready within 60 s. The end of the kubelet's log:",
+    processLogFile(paths, "kubelet"),
+  );
 }

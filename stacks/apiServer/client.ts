@@ -1,6 +1,7 @@
 /**
- * The one client of the API server for commands and for the Pulumi program. Every request has a time limit, and is repeated after a
- * transient failure: so a `create` may answer 409 and a `delete` 404, where the answer to an earlier attempt was lost.
+ * The Kubernetes API client that the CLI and the Pulumi program share. Every request has a timeout and is retried after
+ * a transient failure. If the response to an earlier attempt was lost, a `create` may therefore return 409 and a
+ * `delete` may return 404.
  */
 import {
   AppsV1Api,
@@ -16,10 +17,10 @@ import {
   type RequestContext,
   type ResponseContext,
 } from "@kubernetes/client-node";
-import { type ClusterAccess, loadKubeconfig } from "./kubeconfig.ts";
-import { NoAnswerError, type Retries, retried } from "./retry.ts";
+import { type KubeconfigSource, loadKubeconfig } from "./kubeconfig.ts";
+import { type ApiRetryOptions, ApiTimeoutError, retryApiRequest } from "./retry.ts";
 
-export interface ApiServer {
+export interface KubernetesClient {
   readonly kubeconfig: KubeConfig;
   readonly core: CoreV1Api;
   readonly apps: AppsV1Api;
@@ -30,35 +31,41 @@ export interface ApiServer {
   readonly custom: CustomObjectsApi;
 }
 
-export interface ClientOptions extends Retries {
-  /** Time limit of one attempt. Default a minute, as long as the API server itself works on a request. */
+export interface KubernetesClientOptions extends ApiRetryOptions {
+  /** The timeout of one attempt. The default is one minute, which is the API server's own limit for a request. */
   readonly timeoutMs?: number;
 }
 
 type Method = (parameters: unknown, options: ConfigurationOptions) => Promise<unknown>;
 
-export function apiServer(access: ClusterAccess, { timeoutMs = 60_000, ...retries }: ClientOptions = {}): ApiServer {
+export function createKubernetesClient(
+  access: KubeconfigSource,
+  { timeoutMs = 60_000, ...retries }: KubernetesClientOptions = {},
+): KubernetesClient {
   const kubeconfig = loadKubeconfig(access);
-  const guarded = <Api extends object>(api: Api): Api =>
+  const withRetries = <Api extends object>(api: Api): Api =>
     new Proxy(api, {
       get: (_, name) => (parameters: unknown) => {
         const method = (api[name as keyof Api] as Method).bind(api);
-        return retried(() => withTimeout((options) => method(parameters, options), timeoutMs), retries);
+        return retryApiRequest(() => withTimeout((options) => method(parameters, options), timeoutMs), retries);
       },
     });
   return {
     kubeconfig,
-    core: guarded(kubeconfig.makeApiClient(CoreV1Api)),
-    apps: guarded(kubeconfig.makeApiClient(AppsV1Api)),
-    batch: guarded(kubeconfig.makeApiClient(BatchV1Api)),
-    networking: guarded(kubeconfig.makeApiClient(NetworkingV1Api)),
-    policy: guarded(kubeconfig.makeApiClient(PolicyV1Api)),
-    rbac: guarded(kubeconfig.makeApiClient(RbacAuthorizationV1Api)),
-    custom: guarded(kubeconfig.makeApiClient(CustomObjectsApi)),
+    core: withRetries(kubeconfig.makeApiClient(CoreV1Api)),
+    apps: withRetries(kubeconfig.makeApiClient(AppsV1Api)),
+    batch: withRetries(kubeconfig.makeApiClient(BatchV1Api)),
+    networking: withRetries(kubeconfig.makeApiClient(NetworkingV1Api)),
+    policy: withRetries(kubeconfig.makeApiClient(PolicyV1Api)),
+    rbac: withRetries(kubeconfig.makeApiClient(RbacAuthorizationV1Api)),
+    custom: withRetries(kubeconfig.makeApiClient(CustomObjectsApi)),
   };
 }
 
-/** The signal closes the connection, which would keep the process alive; the limit also covers a credential plugin that hangs. */
+/**
+ * Aborts a request after a timeout. The signal closes the connection, which would otherwise keep the process alive. The
+ * timeout also covers a credential plugin that hangs.
+ */
 function withTimeout<T>(request: (options: ConfigurationOptions) => Promise<T>, timeoutMs: number): Promise<T> {
   const signal = AbortSignal.timeout(timeoutMs);
   const pre = (context: RequestContext) => {
@@ -68,7 +75,7 @@ function withTimeout<T>(request: (options: ConfigurationOptions) => Promise<T>, 
   const post = (context: ResponseContext) => new Observable(Promise.resolve(context));
   return new Promise((resolve, reject) => {
     signal.addEventListener("abort", () => {
-      reject(new NoAnswerError(`no answer within ${timeoutMs / 1000} s`));
+      reject(new ApiTimeoutError(`no answer within ${timeoutMs / 1000} s`));
     });
     request({ middlewareMergeStrategy: "append", middleware: [{ pre, post }] }).then(resolve, reject);
   });

@@ -1,9 +1,9 @@
 /** Computes the conflicts that a server-side apply would report, from the `managedFields` of the live object. */
 import type { KubernetesObject } from "@kubernetes/client-node";
-import { Learned } from "../../components/shared/learned.ts";
+import { DeferredValue } from "../../components/shared/deferred.ts";
 
 export interface FieldConflict {
-  /** For example `spec.template.spec.containers[name=kafka].image`. */
+  /** The path of the field, for example `spec.template.spec.containers[name=kafka].image`. */
   readonly path: string;
   /** The field manager that owns the field now, for example `kubectl`. */
   readonly manager: string;
@@ -17,45 +17,56 @@ type Difference = Omit<FieldConflict, "manager">;
 
 const PROVIDER_MANAGER = /^pulumi-(resource-)?kubernetes/;
 
-/** The fields that another manager than Pulumi owns, and for which `desired` has a different value. */
-export function fieldConflicts(live: KubernetesObject, desired: object): FieldConflict[] {
+/** Returns the fields that a manager other than Pulumi owns, and for which `desired` has a different value. */
+export function findFieldConflicts(live: KubernetesObject, desired: object): FieldConflict[] {
   const conflicts = (live.metadata?.managedFields ?? []).flatMap(({ manager = "", fieldsV1 = {} }) =>
     PROVIDER_MANAGER.test(manager)
       ? []
-      : differences(fieldsV1 as FieldSet, live, desired, "").map((difference) => ({ ...difference, manager })),
+      : findDifferences(fieldsV1 as FieldSet, live, desired, "").map((difference) => ({ ...difference, manager })),
   );
   // Several managers own a field together if they applied the same value.
   return [...new Map(conflicts.map((conflict) => [conflict.path, conflict])).values()];
 }
 
-function differences(fields: FieldSet, found: unknown, wanted: unknown, path: string): Difference[] {
+function findDifferences(fields: FieldSet, found: unknown, wanted: unknown, path: string): Difference[] {
   if (found === undefined || wanted === undefined) return [];
   const children = Object.entries(fields);
   if (children.length === 0) return path === "" || matches(found, wanted) ? [] : [{ path, found, wanted }];
   return children.flatMap(([key, child]) => {
     const name = key.slice(2);
     if (key.startsWith("f:"))
-      return differences(child, field(found, name), field(wanted, name), path === "" ? name : `${path}.${name}`);
+      return findDifferences(
+        child,
+        getField(found, name),
+        getField(wanted, name),
+        path === "" ? name : `${path}.${name}`,
+      );
     if (!key.startsWith("k:")) return [];
     const keys = Object.entries(JSON.parse(name) as Record<string, string | number>);
     const selector = keys.map((pair) => pair.join("=")).join();
-    return differences(child, listItem(found, keys), listItem(wanted, keys), `${path}[${selector}]`);
+    return findDifferences(child, findListItem(found, keys), findListItem(wanted, keys), `${path}[${selector}]`);
   });
 }
 
-const field = (object: unknown, name: string): unknown =>
+const getField = (object: unknown, name: string): unknown =>
   typeof object === "object" && object !== null ? (object as Record<string, unknown>)[name] : undefined;
 
-/** A key that the item omits has its default, such as a port's `protocol`. */
-const listItem = (list: unknown, keys: readonly (readonly [string, unknown])[]): unknown =>
+/**
+ * Finds the list item with these keys. A key that the item omits, such as a port's `protocol`, is assumed to have its
+ * default and matches.
+ */
+const findListItem = (list: unknown, keys: readonly (readonly [string, unknown])[]): unknown =>
   Array.isArray(list)
-    ? list.find((item) => keys.every(([key, value]) => (field(item, key) ?? value) === value))
+    ? list.find((item) => keys.every(([key, value]) => (getField(item, key) ?? value) === value))
     : undefined;
 
-/** Whether `found` is `wanted` plus the API server's defaults. A value that only the deployment knows cannot be compared, and matches. */
+/**
+ * Whether `found` equals `wanted` plus the API server's defaults. A deferred value always matches, because only the
+ * deployment knows it.
+ */
 function matches(found: unknown, wanted: unknown): boolean {
-  if (wanted === undefined || wanted instanceof Learned) return true;
+  if (wanted === undefined || wanted instanceof DeferredValue) return true;
   if (typeof wanted !== "object" || wanted === null) return found === wanted;
-  if (Array.isArray(wanted) && field(found, "length") !== wanted.length) return false;
-  return Object.entries(wanted).every(([key, value]) => matches(field(found, key), value));
+  if (Array.isArray(wanted) && getField(found, "length") !== wanted.length) return false;
+  return Object.entries(wanted).every(([key, value]) => matches(getField(found, key), value));
 }

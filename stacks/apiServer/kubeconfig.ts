@@ -1,45 +1,51 @@
-/** The kubeconfig by which commands reach a cluster: one file, or those of $KUBECONFIG as kubectl merges them. */
+/**
+ * Loads the kubeconfig with which commands reach a cluster. It is either one file, or the files in $KUBECONFIG merged
+ * as kubectl merges them.
+ */
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
 import { KubeConfig } from "@kubernetes/client-node";
 
-export interface ClusterAccess {
-  /** Its path, several as $KUBECONFIG has them, or its text, which the Kubernetes provider takes too. */
+export interface KubeconfigSource {
+  /**
+   * A path, a list of paths as in $KUBECONFIG, or the contents of a kubeconfig, which the Kubernetes provider accepts
+   * too.
+   */
   readonly kubeconfig: string;
-  /** kubeconfig context; the current one where it is absent. */
+  /** The kubeconfig context. The default is the current context. */
   readonly context?: string;
 }
 
-/** Paths as $KUBECONFIG has them, with `;` between them on Windows; default kubectl's own file. */
-export const defaultKubeconfig = (env: Readonly<Record<string, string | undefined>> = process.env): string =>
+/** Returns the paths in $KUBECONFIG, which are separated by `;` on Windows, or else kubectl's default file. */
+export const defaultKubeconfigPath = (env: Readonly<Record<string, string | undefined>> = process.env): string =>
   env["KUBECONFIG"] || join(homedir(), ".kube", "config");
 
-/** The cluster that settings or flags name; for what they leave out, the one of kubectl. */
-export const clusterAccess = (
+/** Returns the kubeconfig and context from the settings or flags. Omitted values default to those that kubectl uses. */
+export const resolveKubeconfigSource = (
   { kubeconfig, context }: { readonly kubeconfig?: string | null; readonly context?: string | null },
   env = process.env,
-): ClusterAccess => ({ kubeconfig: kubeconfig || defaultKubeconfig(env), ...(context ? { context } : {}) });
+): KubeconfigSource => ({ kubeconfig: kubeconfig || defaultKubeconfigPath(env), ...(context ? { context } : {}) });
 
-const isText = (kubeconfig: string): boolean => /[\n{]/.test(kubeconfig);
+const isInlineKubeconfig = (kubeconfig: string): boolean => /[\n{]/.test(kubeconfig);
 
-/** A pod without a kubeconfig uses its ServiceAccount, as kubectl and the provider do. */
-function filesOf(kubeconfig: string): KubeConfig[] {
-  const own = new KubeConfig();
-  if (isText(kubeconfig)) {
+/** Loads each kubeconfig file. A pod without a kubeconfig uses its ServiceAccount, as kubectl and the provider do. */
+function loadKubeconfigFiles(kubeconfig: string): KubeConfig[] {
+  const config = new KubeConfig();
+  if (isInlineKubeconfig(kubeconfig)) {
     try {
-      own.loadFromString(kubeconfig);
+      config.loadFromString(kubeconfig);
     } catch {
-      // The parser's message quotes the text, which has credentials.
+      // Drop the parser's message, because it quotes the kubeconfig, which contains credentials.
       throw new Error("The text given as kubeconfig can't be read: check it by `kubectl config view`.");
     }
-    return [own];
+    return [config];
   }
-  const all = kubeconfig.replace(/^~(?=[/\\])/, homedir());
-  const paths = (existsSync(all) ? [all] : all.split(delimiter)).filter((path) => existsSync(path));
-  if (paths.length === 0 && kubeconfig === defaultKubeconfig({}) && process.env["KUBERNETES_SERVICE_HOST"]) {
-    own.loadFromCluster();
-    return [own];
+  const expanded = kubeconfig.replace(/^~(?=[/\\])/, homedir());
+  const paths = (existsSync(expanded) ? [expanded] : expanded.split(delimiter)).filter((path) => existsSync(path));
+  if (paths.length === 0 && kubeconfig === defaultKubeconfigPath({}) && process.env["KUBERNETES_SERVICE_HOST"]) {
+    config.loadFromCluster();
+    return [config];
   }
   return paths.map((path) => {
     const file = new KubeConfig();
@@ -48,31 +54,33 @@ function filesOf(kubeconfig: string): KubeConfig[] {
   });
 }
 
-const named = <T extends { readonly name: string }>(lists: readonly (readonly T[])[]): T[] => {
+const mergeByName = <T extends { readonly name: string }>(lists: readonly (readonly T[])[]): T[] => {
   const byName = new Map<string, T>();
-  for (const one of lists.flat()) if (!byName.has(one.name)) byName.set(one.name, one);
+  for (const entry of lists.flat()) if (!byName.has(entry.name)) byName.set(entry.name, entry);
   return [...byName.values()];
 };
 
 /**
- * Of each cluster, user and context the first file that has it counts, and so does the first current context. A file that is not
- * there is passed over, unless none is.
- *
- * @throws Error that names the files where none of them exists, and the contexts where the one that is asked for is none of them
+ * Loads and merges the kubeconfig files. The first file that defines a cluster, user, context or current context wins.
+ * Missing files are skipped.
+ * @throws Error that lists the paths if no file exists, or the available contexts if the requested context does not
+ * exist
  */
-export function loadKubeconfig({ kubeconfig, context }: ClusterAccess): KubeConfig {
-  const files = filesOf(kubeconfig);
+export function loadKubeconfig({ kubeconfig, context }: KubeconfigSource): KubeConfig {
+  const files = loadKubeconfigFiles(kubeconfig);
   if (files.length === 0) throw new Error(`No kubeconfig at ${kubeconfig}: name one by --kubeconfig or $KUBECONFIG.`);
-  const contexts = named(files.map((file) => file.contexts));
+  const contexts = mergeByName(files.map((file) => file.contexts));
   if (context !== undefined && !contexts.some(({ name }) => name === context)) {
     const found = contexts.map(({ name }) => name).join(", ") || "none";
-    // The text has credentials.
-    throw new Error(`No context ${context} in ${isText(kubeconfig) ? "the kubeconfig" : kubeconfig}: found ${found}.`);
+    // Never print an inline kubeconfig, because it contains credentials.
+    throw new Error(
+      `No context ${context} in ${isInlineKubeconfig(kubeconfig) ? "the kubeconfig" : kubeconfig}: found ${found}.`,
+    );
   }
   const merged = new KubeConfig();
   merged.loadFromOptions({
-    clusters: named(files.map((file) => file.clusters)),
-    users: named(files.map((file) => file.users)),
+    clusters: mergeByName(files.map((file) => file.clusters)),
+    users: mergeByName(files.map((file) => file.users)),
     contexts,
     currentContext: context ?? files.map((file) => file.currentContext).find(Boolean) ?? "",
   });

@@ -1,37 +1,41 @@
-/** The client for the Pulumi program. It is loaded on first use: that takes half a second, and most runs ask nothing. */
+/**
+ * Loads the Kubernetes client for the Pulumi program on first use, because loading takes half a second and most runs
+ * send no request.
+ */
 import zlib from "node:zlib";
 import type { KubeConfig } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
-import type { ApiServer } from "./client.ts";
+import type { KubernetesClient } from "./client.ts";
 import type * as retry from "./retry.ts";
 
-/** Without an answer the program warns and goes on, so it doesn't wait long. */
-const SHORT = { timeoutMs: 10_000, retryMs: 2_000 };
+/** The timeouts are short because the program only warns and continues if the API server does not respond. */
+const SHORT_TIMEOUTS = { timeoutMs: 10_000, retryMs: 2_000 };
 
 /**
- * The API server that the Kubernetes provider of a stack uses, too.
- * @throws Error in a Node that can't load Kubernetes' client: a failed import would end the whole program
+ * Returns a client for the same API server that the stack's Kubernetes provider uses.
+ * @throws Error if this version of Node.js cannot load the client. This is checked first, because a failed import would
+ * end the whole program.
  */
-export async function lazyClient(
+export async function loadKubernetesClient(
   kubernetes: Settings["kubernetes"],
-): Promise<ApiServer & Pick<typeof retry, "ignoring">> {
-  requireNode();
-  const [{ apiServer }, { clusterAccess }, { ignoring }] = await Promise.all([
+): Promise<KubernetesClient & Pick<typeof retry, "ignoreStatus">> {
+  assertSupportedNodeJs();
+  const [{ createKubernetesClient }, { resolveKubeconfigSource }, { ignoreStatus }] = await Promise.all([
     import("./client.ts"),
     import("./kubeconfig.ts"),
     import("./retry.ts"),
   ]);
-  return { ...apiServer(clusterAccess(kubernetes), SHORT), ignoring };
+  return { ...createKubernetesClient(resolveKubeconfigSource(kubernetes), SHORT_TIMEOUTS), ignoreStatus };
 }
 
-/** The kubeconfig of that client. */
-export async function lazyKubeconfig(kubernetes: Settings["kubernetes"]): Promise<KubeConfig> {
-  requireNode();
-  const { clusterAccess, loadKubeconfig } = await import("./kubeconfig.ts");
-  return loadKubeconfig(clusterAccess(kubernetes));
+/** Returns the kubeconfig that {@link loadKubernetesClient} uses. */
+export async function loadKubeconfigLazily(kubernetes: Settings["kubernetes"]): Promise<KubeConfig> {
+  assertSupportedNodeJs();
+  const { resolveKubeconfigSource, loadKubeconfig } = await import("./kubeconfig.ts");
+  return loadKubeconfig(resolveKubeconfigSource(kubernetes));
 }
 
-function requireNode(): void {
+function assertSupportedNodeJs(): void {
   if (!("createZstdDecompress" in zlib))
     throw new Error(`Node.js ${process.versions.node} can't ask it, 22.19 and later can`);
 }

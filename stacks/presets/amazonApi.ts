@@ -1,21 +1,22 @@
 /**
- * amazon-api: a small cluster in the namespace of its applications, one stated size, which is production here; dev and
- * staging are derived. "not stated" marks ours.
+ * The preset for amazon-api, a small cluster in the namespace of its applications. The system specifies a single size,
+ * which is used for production, and dev and staging are derived from it. "Assumed" marks values that the system does
+ * not specify.
  */
 import type { SettingsInput } from "../../components/schema.ts";
-import { DEV_CONTROLLER, type Preset } from "./preset.ts";
+import { DEV_CONTROLLER_RESOURCES, type Preset } from "./preset.ts";
 
-/** Not stated: controllers as large as the ZooKeeper nodes whose work they do. */
+/** Assumed. The controllers are as large as the ZooKeeper nodes that they replace. */
 const CONTROLLERS: SettingsInput["controllers"] = {
   heap: "256m",
   resources: { requests: { cpu: "200m", memory: "512Mi" }, limits: { cpu: "500m", memory: "1Gi" } },
   storage: { data: "5Gi" },
 };
 
-export const amazonApi: Preset = {
+export const AMAZON_API_PRESET: Preset = {
   base: {
     always: {
-      namespace: { name: "amazon-api", create: false }, // shared with the applications, so never made or deleted here
+      namespace: { name: "amazon-api", create: false }, // Shared with the applications, so never created or deleted.
       coordination: { mode: "zookeeper" },
       kafka: { autoCreateTopics: true, defaultPartitions: 3, retention: "7d" },
       topics: {
@@ -58,7 +59,7 @@ export const amazonApi: Preset = {
           storage: { data: "2Gi", logs: "2Gi" },
         },
       },
-      kraft: { controllers: { mode: "combined", resources: DEV_CONTROLLER } },
+      kraft: { controllers: { mode: "combined", resources: DEV_CONTROLLER_RESOURCES } },
     },
     staging: {
       always: {
@@ -92,7 +93,7 @@ export const amazonApi: Preset = {
           resources: { requests: { cpu: "200m", memory: "512Mi" }, limits: { cpu: "500m", memory: "1Gi" } },
           storage: { data: "5Gi", logs: "5Gi" },
         },
-        scheduling: { antiAffinity: "required" }, // not stated; it is to survive the loss of one node
+        scheduling: { antiAffinity: "required" }, // Assumed, because it must survive the loss of one node.
       },
       kraft: { controllers: CONTROLLERS },
     },

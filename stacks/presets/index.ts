@@ -1,17 +1,17 @@
-/** The presets by name. */
-import { amazonApi } from "./amazonApi.ts";
-import { llmAnalyticsHub } from "./llmAnalyticsHub.ts";
-import { none } from "./none.ts";
+/** Lists the presets by name. */
+import { AMAZON_API_PRESET } from "./amazonApi.ts";
+import { LLM_ANALYTICS_HUB_PRESET } from "./llmAnalyticsHub.ts";
+import { GENERIC_PRESET } from "./none.ts";
 import type { Preset, PresetName } from "./preset.ts";
-import { selfmonitor } from "./selfmonitor.ts";
-import { voicecore } from "./voicecore.ts";
+import { SELFMONITOR_PRESET } from "./selfmonitor.ts";
+import { VOICECORE_PRESET } from "./voicecore.ts";
 
-export type { Environment, Preset, PresetName, PresetPart } from "./preset.ts";
+export type { Preset, PresetEnvironment, PresetName, PresetSettings } from "./preset.ts";
 
-export const PRESETS: Readonly<Record<PresetName, Preset>> = {
-  none,
-  selfmonitor,
-  voicecore,
-  "llm-analytics-hub": llmAnalyticsHub,
-  "amazon-api": amazonApi,
+export const PRESETS_BY_NAME: Readonly<Record<PresetName, Preset>> = {
+  none: GENERIC_PRESET,
+  selfmonitor: SELFMONITOR_PRESET,
+  voicecore: VOICECORE_PRESET,
+  "llm-analytics-hub": LLM_ANALYTICS_HUB_PRESET,
+  "amazon-api": AMAZON_API_PRESET,
 };

@@ -1,16 +1,18 @@
 /**
- * LLM Analytics Hub: the secured cluster, one stated size, which is production here; dev and staging are derived. GB is
- * read as Gi. It states Kafka 3.6 on ZooKeeper 3.8.3; Kafka here is a supported version. "not stated" marks ours.
+ * The preset for LLM Analytics Hub, a secured cluster. The system specifies a single size, which is used for
+ * production, and dev and staging are derived from it. GB is read as Gi. It specifies Kafka 3.6 on ZooKeeper 3.8.3, but
+ * the preset uses a supported Kafka version. "Assumed" marks values that the system does not specify.
  */
-import { DEV_CONTROLLER, type Preset } from "./preset.ts";
+import { DEV_CONTROLLER_RESOURCES, type Preset } from "./preset.ts";
 
-export const llmAnalyticsHub: Preset = {
+export const LLM_ANALYTICS_HUB_PRESET: Preset = {
   base: {
     always: {
       namespace: {
-        name: "llm-analytics-hub", // not stated
+        name: "llm-analytics-hub", // Assumed.
         quota: { cpu: "50", memory: "200Gi", storage: "5Ti" },
-        // Asked for without numbers; wide enough for its brokers of 4 cores and 16Gi.
+        // The system requires a LimitRange but gives no numbers. These leave room for its brokers with 4 cores and
+        // 16Gi.
         limitRange: {
           default: { cpu: "1", memory: "1Gi" },
           defaultRequest: { cpu: "100m", memory: "256Mi" },
@@ -23,12 +25,12 @@ export const llmAnalyticsHub: Preset = {
         ioThreads: 16,
         compression: "lz4",
         autoCreateTopics: false,
-        defaultPartitions: 8, // 8 to 32 are in use
+        defaultPartitions: 8, // Its topics have 8 to 32 partitions.
         retention: "7d",
       },
       zookeeper: { version: "3.8.3" },
       topics: {
-        // All with the cluster's replication factor 3, minISR 2, lz4 and 7 days.
+        // All topics use the cluster's defaults: replication factor 3, min ISR 2, lz4 and 7 days.
         items: {
           "llm-events": { partitions: 32 },
           "llm-metrics": { partitions: 32 },
@@ -49,10 +51,10 @@ export const llmAnalyticsHub: Preset = {
       },
       security: { mode: "scram-tls", betweenNodes: "scram", networkPolicies: true },
       certificates: { jks: true },
-      // Hosts are a step before production for this system: these stand in for them.
+      // These hosts are placeholders, because the system chooses its real hosts before going to production.
       externalAccess: { enabled: true, hostTemplate: "kafka-{id}.example.com", bootstrapHost: "kafka.example.com" },
       rackAwareness: { enabled: true },
-      // Every alert; 50 ms is what it promises for a write.
+      // All alerts are enabled. The system promises a write latency of 50 ms.
       monitoring: {
         enabled: true,
         alerts: { KafkaProduceTailLatencyHigh: { threshold: 50 } },
@@ -64,8 +66,9 @@ export const llmAnalyticsHub: Preset = {
       scheduling: { antiAffinity: "required", zoneSpread: "preferred" },
     },
   },
-  // The stated 100,000 messages a second for 7 days are some 180 TB, so that is a burst; no mean is stated. Hence a size
-  // guard that keeps the topics within 80 % of the disk, with segments small enough for the guard to bite.
+  // The specified 100,000 messages per second would be about 180 TB in 7 days, so that rate is treated as a burst. No
+  // average is specified. A size limit therefore keeps the topics within 80 % of the disk, with segments small enough
+  // for the limit to take effect.
   environments: {
     dev: {
       always: {
@@ -80,9 +83,9 @@ export const llmAnalyticsHub: Preset = {
         },
         zookeeper: { replicas: 1 },
         scheduling: { antiAffinity: "preferred" },
-        rackAwareness: { enabled: false }, // ours: one node, which often has no zone
+        rackAwareness: { enabled: false }, // Assumed, because a single node often has no zone.
       },
-      kraft: { controllers: { mode: "combined", resources: DEV_CONTROLLER } },
+      kraft: { controllers: { mode: "combined", resources: DEV_CONTROLLER_RESOURCES } },
     },
     staging: {
       always: {

@@ -1,7 +1,9 @@
-/** No system: the defaults, and what an environment's name alone says. */
+/**
+ * The preset `none`, which is not for any particular system. It adds only what the name of each environment implies.
+ */
 import type { Preset } from "./preset.ts";
 
-export const none: Preset = {
+export const GENERIC_PRESET: Preset = {
   base: { always: {} },
   environments: {
     dev: { always: { deletionProtection: false } },

@@ -1,21 +1,27 @@
-/** What a preset is: plain data in the words of a stack file, with the parts that belong to one coordination mode apart. */
+/**
+ * Defines presets. A preset is plain data with the keys of a stack file, and it keeps the settings for each
+ * coordination mode separate.
+ */
 import type { ParsedSettings, SettingsInput } from "../../components/schema.ts";
 
 export type PresetName = ParsedSettings["preset"];
-export type Environment = ParsedSettings["environment"];
+export type PresetEnvironment = ParsedSettings["environment"];
 
-export interface PresetPart {
+export interface PresetSettings {
   readonly always: SettingsInput;
-  /** Merged in where coordination.mode is kraft. */
+  /** The settings that are added if `coordination.mode` is `kraft`. */
   readonly kraft?: SettingsInput;
-  /** Merged in where coordination.mode is zookeeper. */
+  /** The settings that are added if `coordination.mode` is `zookeeper`. */
   readonly zookeeper?: SettingsInput;
 }
 
 export interface Preset {
-  readonly base: PresetPart;
-  readonly environments: Readonly<Record<Environment, PresetPart>>;
+  readonly base: PresetSettings;
+  readonly environments: Readonly<Record<PresetEnvironment, PresetSettings>>;
 }
 
-/** What a controller of its own reserves in development: three of them leave room for Jobs on a machine with two cores. */
-export const DEV_CONTROLLER = { requests: { cpu: "100m" } } as const;
+/**
+ * The resources that a dedicated controller requests in development. Three such controllers leave room for Jobs on a
+ * machine with two cores.
+ */
+export const DEV_CONTROLLER_RESOURCES = { requests: { cpu: "100m" } } as const;

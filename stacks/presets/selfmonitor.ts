@@ -1,16 +1,17 @@
 /**
- * SelfMonitor: events of some twenty services, stated for three environments. Numbers without a remark are the system's
- * own; "not stated" marks ours. It runs Confluent Platform 7.4 (Kafka 3.4, out of support) on ZooKeeper; the image here is
- * Apache's of a supported version, `kafka.distribution: confluent` goes back.
+ * The preset for SelfMonitor, which carries the events of about twenty services and specifies three environments.
+ * "Assumed" marks values that the system does not specify, and all other numbers are its own. It runs Confluent
+ * Platform 7.4 (Kafka 3.4, out of support) on ZooKeeper. The preset uses a supported Apache image instead, and
+ * `kafka.distribution: confluent` switches back to Confluent.
  */
-import { DEV_CONTROLLER, type Preset } from "./preset.ts";
+import { DEV_CONTROLLER_RESOURCES, type Preset } from "./preset.ts";
 
 const TOPICS = [
   ...["user.events", "transaction.events", "fraud.alerts", "ml.predictions", "analytics.events", "audit.events"],
   ...["notification.events", "document.events", "compliance.events", "integration.events", "system.events"],
 ];
-/** Consumer groups with what they read. */
-const GROUPS = Object.entries({
+/** The consumer groups and the topics that each of them reads. */
+const CONSUMER_ROLES = Object.entries({
   "analytics-service": ["user.events", "transaction.events", "analytics.events"],
   "fraud-detection": ["transaction.events", "user.events"],
   "notification-service": ["user.events", "notification.events"],
@@ -18,8 +19,8 @@ const GROUPS = Object.entries({
   "ml-service": ["user.events", "transaction.events", "ml.predictions"],
 }).map(([group, topics]) => ({ role: "consumer" as const, topics, groups: [group] }));
 
-/** Its producers write it. */
-const USER_EVENT = JSON.stringify({
+/** The Avro schema that the system's producers write. */
+const USER_EVENT_SCHEMA = JSON.stringify({
   type: "record",
   name: "UserEvent",
   fields: [
@@ -31,18 +32,18 @@ const USER_EVENT = JSON.stringify({
   ],
 });
 
-export const selfmonitor: Preset = {
+export const SELFMONITOR_PRESET: Preset = {
   base: {
     always: {
       namespace: { name: "kafka" },
       coordination: { mode: "zookeeper" },
       names: { zookeeperClient: "zookeeper-service" },
       kafka: {
-        compression: "snappy", // its tuning choice
-        defaultPartitions: 4, // not stated; the fewest that one of its topics has
+        compression: "snappy", // The system's own tuning choice.
+        defaultPartitions: 4, // Assumed. This is the lowest count among its topics.
       },
       topics: {
-        // Replication factor 3 as far as there are brokers; minISR is not stated, so it follows (2 of 3).
+        // The replication factor is 3 if there are enough brokers. Min ISR is not specified, so it defaults to 2 of 3.
         items: {
           "user.events": { partitions: 12, retention: "7d" },
           "transaction.events": { partitions: 12, retention: "30d" },
@@ -60,12 +61,12 @@ export const selfmonitor: Preset = {
       schemaRegistry: {
         enabled: true,
         aliases: ["schema-registry-service"],
-        schemas: { "user.events-value": USER_EVENT },
+        schemas: { "user.events-value": USER_EVENT_SCHEMA },
       },
       connect: {
         enabled: true,
         aliases: ["kafka-connect-service"],
-        // It states the connector and Avro, not where the plugins come from.
+        // The system specifies the connector and Avro, but not where the plugins come from.
         plugins: { confluent: { converter: "io.confluent.connect.avro.AvroConverter" } },
         connectors: {
           "backup-user-events": {
@@ -78,7 +79,7 @@ export const selfmonitor: Preset = {
               "storage.class": "io.confluent.connect.s3.storage.S3Storage",
               "format.class": "io.confluent.connect.s3.format.avro.AvroFormat",
               "partition.duration.ms": 86_400_000,
-              // Not stated from here on. A folder a day, by the day of the record in UTC.
+              // The remaining values are assumed. There is one folder per day, by the record's date in UTC.
               "s3.region": "us-east-1",
               "flush.size": 10_000,
               "partitioner.class": "io.confluent.connect.storage.partitioner.TimeBasedPartitioner",
@@ -86,10 +87,11 @@ export const selfmonitor: Preset = {
               locale: "en-US",
               timezone: "UTC",
               "timestamp.extractor": "Record",
-              // A file is closed after an hour, though nothing more comes for it; after a crash some records are in two.
+              // A file is closed after an hour even if no more records arrive. After a crash, some records may be in
+              // two files.
               "rotate.schedule.interval.ms": 3_600_000,
               "behavior.on.null.values": "ignore",
-              // In memory for each partition; the default is five times that.
+              // This much is buffered in memory for each partition. The default is five times as large.
               "s3.part.size": 5_242_880,
             },
           },
@@ -98,7 +100,7 @@ export const selfmonitor: Preset = {
       ksqldb: { enabled: true },
       ui: { enabled: true, aliases: ["kafka-ui-service"] },
       monitoring: {
-        // Its five, all of them critical.
+        // The system specifies five alerts, all of them critical.
         allAlerts: false,
         dashboards: ["overview", "consumers", "brokers", "topics", "connect"],
         alerts: {
@@ -110,7 +112,8 @@ export const selfmonitor: Preset = {
         },
       },
       clients: {
-        // Its network policy selects this label, which nothing but this program sets; so the namespace is made here.
+        // The system's network policy selects this label, and only this program sets it, so the stack creates the
+        // namespace.
         namespaces: {
           selfmonitor: { create: true, labels: { name: "selfmonitor" }, serviceAccount: "kafka-user" },
         },
@@ -121,18 +124,18 @@ export const selfmonitor: Preset = {
   environments: {
     dev: {
       always: {
-        deletionProtection: false, // not stated
+        deletionProtection: false, // Assumed.
         kafka: {
           replicas: 1,
-          // The limit is not stated: what a JVM needs beside its heap does not fit into 512Mi together with page cache.
+          // The limit is assumed, because the JVM's overhead and the page cache don't fit into 512Mi with the heap.
           resources: { requests: { cpu: "250m", memory: "512Mi" }, limits: { memory: "1Gi" } },
-          heap: "320m", // not stated; under the 512Mi, with room for the log cleaner's 128 MiB buffer
+          heap: "320m", // Assumed. It is under 512Mi, with room for the log cleaner's 128 MiB buffer.
           storage: { data: "10Gi" },
-          terminationGrace: "60s", // not stated; one broker has nobody to move its leaders to
+          terminationGrace: "60s", // Assumed, because a single broker cannot hand over its leaders.
         },
         zookeeper: { replicas: 1 },
         connect: {
-          // Not stated.
+          // Assumed.
           replicas: 1,
           heap: "512m",
           resources: { requests: { cpu: "250m", memory: "1Gi" }, limits: { memory: "1Gi" } },
@@ -142,14 +145,14 @@ export const selfmonitor: Preset = {
           resources: { requests: { cpu: "100m", memory: "512Mi" }, limits: { memory: "1Gi" } },
         },
       },
-      kraft: { controllers: { mode: "combined", resources: DEV_CONTROLLER } }, // not stated; one pod instead of two
+      kraft: { controllers: { mode: "combined", resources: DEV_CONTROLLER_RESOURCES } }, // Assumed, to save a pod.
     },
     staging: {
       always: {
         kafka: {
           replicas: 3,
           replicationFactor: 3,
-          // CPU and limits are not stated.
+          // The CPU and the limits are assumed.
           resources: { requests: { cpu: "500m", memory: "1Gi" }, limits: { memory: "1Gi" } },
           storage: { data: "50Gi" },
         },
@@ -162,19 +165,19 @@ export const selfmonitor: Preset = {
         kafka: {
           replicas: 5,
           replicationFactor: 3,
-          // CPU and limits are not stated.
+          // The CPU and the limits are assumed.
           resources: { requests: { cpu: "1", memory: "2Gi" }, limits: { memory: "2Gi" } },
           storage: { data: "100Gi" },
-          // 1,000,000 events a day; the size of a record is not stated.
+          // The system specifies 1,000,000 events per day. The record size is assumed.
           load: { messagesPerSecond: 11.6, recordBytes: 1024 },
         },
         benchmark: { target: { messagesPerSecond: 11.6, p99: "10ms" } },
         monitoring: { enabled: true },
         security: { mode: "scram", networkPolicies: true },
-        // One user for all its services, as it has it; the groups are its own.
-        users: { items: { "kafka-user": { roles: [{ role: "producer", topics: TOPICS }, ...GROUPS] } } },
+        // The system uses a single user for all its services, with these consumer groups.
+        users: { items: { "kafka-user": { roles: [{ role: "producer", topics: TOPICS }, ...CONSUMER_ROLES] } } },
         backup: { enabled: true, bucket: "kafka-backups", topics: ["user.events"] },
-        scheduling: { antiAffinity: "required" }, // not stated; two replicas on one host are lost together
+        scheduling: { antiAffinity: "required" }, // Assumed, because replicas on one host are lost together.
       },
     },
   },

@@ -1,37 +1,40 @@
 /**
- * VoiceCore AI: call events in a service mesh, one stated size, which is production here; dev and staging are derived. It
- * states ZooKeeper as its choice for production and KRaft, with combined nodes, as the way for new clusters. GB is read as
- * Gi. "not stated" marks ours.
+ * The preset for VoiceCore AI, which carries call events in a service mesh. The system specifies a single size, which
+ * is used for production, and dev and staging are derived from it. It chooses ZooKeeper for production, and KRaft with
+ * combined nodes for new clusters. GB is read as Gi. "Assumed" marks values that the system does not specify.
  */
-import { DEV_CONTROLLER, type Preset } from "./preset.ts";
+import { DEV_CONTROLLER_RESOURCES, type Preset } from "./preset.ts";
 
-/** It asks for a schema of each topic and states none: these are the fields of its one example, an event of a call. */
-const event = (name: string, ...ids: readonly string[]): string =>
+/**
+ * The system requires a schema for each topic but specifies none. These fields come from its only example, a call
+ * event.
+ */
+const eventSchema = (name: string, ...ids: readonly string[]): string =>
   JSON.stringify({
     type: "record",
     name,
-    namespace: "voicecore.events", // not stated
+    namespace: "voicecore.events", // Assumed.
     fields: ["tenant_id", ...ids, "event_type", "data"].map((field) => ({ name: field, type: "string" })),
   });
 const SCHEMAS = {
-  "call.events-value": event("CallEvent", "call_id"),
-  "ai.interactions-value": event("AiInteraction"),
-  "crm.updates-value": event("CrmUpdate"),
-  "system.metrics-value": event("SystemMetric"),
-  "notification.events-value": event("NotificationEvent"),
-  "integration.events-value": event("IntegrationEvent"),
-  "analytics.events-value": event("AnalyticsEvent"),
-  "billing.transactions-value": event("BillingTransaction"),
-  "security.audit-value": event("SecurityAudit"),
+  "call.events-value": eventSchema("CallEvent", "call_id"),
+  "ai.interactions-value": eventSchema("AiInteraction"),
+  "crm.updates-value": eventSchema("CrmUpdate"),
+  "system.metrics-value": eventSchema("SystemMetric"),
+  "notification.events-value": eventSchema("NotificationEvent"),
+  "integration.events-value": eventSchema("IntegrationEvent"),
+  "analytics.events-value": eventSchema("AnalyticsEvent"),
+  "billing.transactions-value": eventSchema("BillingTransaction"),
+  "security.audit-value": eventSchema("SecurityAudit"),
 };
 
-export const voicecore: Preset = {
+export const VOICECORE_PRESET: Preset = {
   base: {
     always: {
       namespace: {
         name: "kafka",
         istioInjection: true,
-        // Not stated. The mesh's init container needs NET_ADMIN, which the stricter standards refuse to injected pods.
+        // Assumed. The mesh's init container needs NET_ADMIN, which the stricter standards don't allow.
         podSecurity: "privileged",
       },
       coordination: { mode: "zookeeper" },
@@ -39,8 +42,8 @@ export const voicecore: Preset = {
         networkThreads: 8,
         ioThreads: 8,
         compression: "snappy",
-        defaultPartitions: 12, // 12 to 24 are in use
-        retention: "7d", // not stated
+        defaultPartitions: 12, // Its topics have 12 to 24 partitions.
+        retention: "7d", // Assumed.
       },
       zookeeper: {
         resources: { requests: { cpu: "1", memory: "2Gi" }, limits: { memory: "2Gi" } },
@@ -55,7 +58,8 @@ export const voicecore: Preset = {
           "notification.events": { partitions: 12 },
           "integration.events": { partitions: 12 },
           "analytics.events": { partitions: 24 },
-          // Compacted with a time limit needs both policies. The size guard below must never cut a bill short.
+          // Compaction with a time limit needs both policies. The size limit below must never delete billing records
+          // early.
           "billing.transactions": {
             partitions: 12,
             critical: true,
@@ -63,10 +67,10 @@ export const voicecore: Preset = {
             retention: "30d",
             retentionBytes: "unlimited",
           },
-          // Compacted and called immutable: safe only while every event has a key of its own.
+          // The system calls this compacted topic immutable, which is only true while every event has a unique key.
           "security.audit": { partitions: 12, critical: true, cleanupPolicy: "compact" },
         },
-        deadLetter: "dead-letter.events", // asked for, name not stated
+        deadLetter: "dead-letter.events", // The topic is required, and its name is assumed.
       },
       schemaRegistry: {
         enabled: true,
@@ -78,12 +82,12 @@ export const voicecore: Preset = {
         enabled: true,
         replicas: 2,
         resources: { requests: { cpu: "2", memory: "4Gi" }, limits: { memory: "4Gi" } },
-        // JDBC, Elasticsearch and S3, beside the Avro converter; where they come from is not stated.
+        // The system uses JDBC, Elasticsearch, S3 and the Avro converter, but does not specify where they come from.
         plugins: { confluent: { converter: "io.confluent.connect.avro.AvroConverter" } },
       },
       monitoring: {
         enabled: true,
-        // Its eight, all of them critical.
+        // The system specifies eight alerts, all of them critical.
         allAlerts: false,
         dashboards: ["watch", "connect"],
         alerts: {
@@ -93,7 +97,7 @@ export const voicecore: Preset = {
           KafkaConsumerLagHigh: { threshold: 1000, for: "10m", severity: "critical" },
           KafkaProducerLatencyHigh: { threshold: 1000, for: "5m", severity: "critical" },
           KafkaDiskUsageHigh: { threshold: 80, for: "10m", severity: "critical" },
-          // No numbers are stated for these.
+          // The system specifies no thresholds for these alerts.
           KafkaISRShrink: { severity: "critical" },
           KafkaLeaderElectionRateHigh: { severity: "critical" },
         },
@@ -102,7 +106,7 @@ export const voicecore: Preset = {
         producer: {
           "compression.type": "snappy",
           "linger.ms": 10,
-          "max.in.flight.requests.per.connection": 5, // "limited"; 5 is the most that keeps order with idempotence
+          "max.in.flight.requests.per.connection": 5, // Specified as "limited". Idempotence keeps order up to 5.
         },
         consumer: { "isolation.level": "read_committed", "enable.auto.commit": false },
       },
@@ -110,8 +114,9 @@ export const voicecore: Preset = {
     },
     kraft: { names: { brokers: "kafka-kraft" }, controllers: { mode: "combined" } },
   },
-  // The stated 1,000,000 events a second would fill 300 GB within two minutes, so it is a burst; no mean is stated. Hence
-  // a size guard that keeps the topics within 80 % of the disk, with segments small enough for the guard to bite.
+  // The specified 1,000,000 events per second would fill 300 GB within two minutes, so that rate is treated as a burst.
+  // No average is specified. A size limit therefore keeps the topics within 80 % of the disk, with segments small
+  // enough for the limit to take effect.
   environments: {
     dev: {
       always: {
@@ -136,7 +141,7 @@ export const voicecore: Preset = {
         },
         scheduling: { antiAffinity: "preferred" },
       },
-      kraft: { controllers: { resources: DEV_CONTROLLER } },
+      kraft: { controllers: { resources: DEV_CONTROLLER_RESOURCES } },
     },
     staging: {
       always: {
@@ -159,7 +164,7 @@ export const voicecore: Preset = {
           replicas: 3,
           replicationFactor: 3,
           minInSyncReplicas: 2,
-          // No CPU limit beside the stated 4: throttling makes a broker fall out of the ISR.
+          // The specified 4 cores are only a request, because CPU throttling makes a broker fall out of the ISR.
           resources: { requests: { cpu: "4", memory: "8Gi" }, limits: { memory: "8Gi" } },
           heap: "4g",
           storage: { data: "100Gi" },

@@ -1,6 +1,7 @@
 /**
- * The schema of stack files as JSON Schema, so that editors complete and check them: `node stacks/settings/jsonSchema.ts`
- * writes stacks/stack.schema.json and the keys of Pulumi.yaml, `npm run format` lays it out. Draft 7 is what editors' YAML support reads best.
+ * Generates the JSON Schema of stack files, so that editors can complete and validate them. `node
+ * stacks/settings/jsonSchema.ts` writes stacks/stack.schema.json and the keys of Pulumi.yaml, and `npm run format`
+ * formats them. The schema uses draft 7, which the YAML plugins of editors support best.
  */
 
 import { readFileSync, writeFileSync } from "node:fs";
@@ -8,17 +9,17 @@ import { argv } from "node:process";
 import { fileURLToPath } from "node:url";
 import { stringify } from "yaml";
 import * as z from "zod";
-import { SECTIONS, SettingsSchema } from "../../components/schema.ts";
-import { isTree, type Tree } from "../../components/shared/settings/path.ts";
-import type { Section } from "../../components/shared/settings/section.ts";
+import { SETTINGS_SECTIONS, SettingsSchema } from "../../components/schema.ts";
+import { isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
+import type { SettingsSection } from "../../components/shared/settings/section.ts";
 
 const PROJECT = "kafka-platform";
 
-/** JSON Schema of Pulumi.<stack>.yaml. */
-export function stackFileSchema(): Tree {
+/** Returns the JSON Schema of Pulumi.<stack>.yaml. */
+export function stackFileJsonSchema(): JsonObject {
   const { properties } = z.toJSONSchema(SettingsSchema, { io: "input", target: "draft-7" });
   const keys = Object.entries(properties ?? {}).map(
-    ([key, schema]) => [`${PROJECT}:${key}`, optional(schema)] as const,
+    ([key, schema]) => [`${PROJECT}:${key}`, makeOptional(schema)] as const,
   );
   return {
     $schema: "http://json-schema.org/draft-07/schema#",
@@ -29,7 +30,8 @@ export function stackFileSchema(): Tree {
       config: {
         type: "object",
         properties: Object.fromEntries(keys),
-        // Keys of other namespaces are the engine's and the providers'; ours are only those above.
+        // Keys in other namespaces belong to the engine and the providers. In our namespace, only the keys above are
+        // allowed.
         propertyNames: { anyOf: [{ enum: keys.map(([key]) => key) }, { not: { pattern: `^${PROJECT}:` } }] },
       },
     },
@@ -37,54 +39,61 @@ export function stackFileSchema(): Tree {
 }
 
 /**
- * Everything may be left out, at every depth, but inside lists: these replace as a whole. What the schema itself lets be
- * missing, and entries of free maps, may also be null, which takes back what the preset says.
+ * Makes every key optional at every depth, except inside lists, because a list is replaced as a whole. Keys that were
+ * already optional, and map entries, may also be null, which unsets the preset's value.
  */
-function optional(schema: unknown): unknown {
-  if (Array.isArray(schema)) return schema.map(optional);
-  if (!isTree(schema) || schema["type"] === "array") return schema;
+function makeOptional(schema: unknown): unknown {
+  if (Array.isArray(schema)) return schema.map(makeOptional);
+  if (!isJsonObject(schema) || schema["type"] === "array") return schema;
   const { required, ...rest } = schema;
-  const always = Array.isArray(required) ? required : [];
+  const requiredKeys = Array.isArray(required) ? required : [];
   return Object.fromEntries(
     Object.entries(rest).map(([key, value]) => {
-      if (key === "additionalProperties" && isTree(value)) return [key, orNull(value)];
-      if (key !== "properties" || !isTree(value)) return [key, optional(value)];
+      if (key === "additionalProperties" && isJsonObject(value)) return [key, orNull(value)];
+      if (key !== "properties" || !isJsonObject(value)) return [key, makeOptional(value)];
       const properties = Object.entries(value).map(([name, property]) => {
-        return [name, always.includes(name) ? optional(property) : orNull(property)];
+        return [name, requiredKeys.includes(name) ? makeOptional(property) : orNull(property)];
       });
       return [key, Object.fromEntries(properties)];
     }),
   );
 }
 
-function orNull(schema: unknown): Tree {
-  const description = isTree(schema) ? schema["description"] : undefined;
-  return { ...(description === undefined ? {} : { description }), anyOf: [optional(schema), { type: "null" }] };
+function orNull(schema: unknown): JsonObject {
+  const description = isJsonObject(schema) ? schema["description"] : undefined;
+  return { ...(description === undefined ? {} : { description }), anyOf: [makeOptional(schema), { type: "null" }] };
 }
 
-/** Pulumi refuses a value of another type than Pulumi.yaml declares. A default must say nothing, or it would hide that of the preset. */
-function declared({ key, description, schema, defaults }: Section): Tree {
+/**
+ * Declares a section in Pulumi.yaml. Pulumi rejects a value whose type differs from the declared type. The default must
+ * be empty, or it would hide the preset's value.
+ */
+function projectConfigEntry({ key, description, schema, defaults }: SettingsSection): JsonObject {
   const choices =
     schema instanceof z.ZodEnum ? schema.options : schema instanceof z.ZodObject ? Object.keys(schema.shape) : [];
   const text = choices.length > 0 ? `${description}: ${choices.join(", ")}` : description;
   if (Array.isArray(defaults)) return { type: "array", items: { type: "object" }, description: text, default: [] };
-  if (isTree(defaults)) return { type: "object", description: text, default: {} };
-  // Booleans too, which have no way to say nothing. These two choose the preset, so none sets them.
+  if (isJsonObject(defaults)) return { type: "object", description: text, default: {} };
+  // Booleans are declared as strings too, because a boolean has no empty value. `preset` and `environment` get real
+  // defaults, because no preset sets them.
   return { type: "string", description: text, default: key === "preset" || key === "environment" ? defaults : "" };
 }
 
-/** Pulumi.yaml with every key of a stack file below `config`, which is its last key. */
-export function projectFile(): string {
+/**
+ * Returns the text of Pulumi.yaml, with every top-level setting declared under `config`, which must be the file's last
+ * key.
+ */
+export function generatePulumiYaml(): string {
   const [head = ""] = readFileSync(PROJECT_FILE, "utf8").split(/^config:$/m);
-  const config = Object.fromEntries(SECTIONS.map((one) => [one.key, declared(one)]));
+  const config = Object.fromEntries(SETTINGS_SECTIONS.map((section) => [section.key, projectConfigEntry(section)]));
   return head + stringify({ config }, { lineWidth: 0, aliasDuplicateObjects: false });
 }
 
 const PROJECT_FILE = fileURLToPath(new URL("../../Pulumi.yaml", import.meta.url));
-/** Path of the generated file. */
-export const SCHEMA_FILE = fileURLToPath(new URL("../stack.schema.json", import.meta.url));
+/** The path of the generated schema. */
+export const STACK_JSON_SCHEMA_PATH = fileURLToPath(new URL("../stack.schema.json", import.meta.url));
 
 if (argv[1] === fileURLToPath(import.meta.url)) {
-  writeFileSync(SCHEMA_FILE, `${JSON.stringify(stackFileSchema(), undefined, 2)}\n`);
-  writeFileSync(PROJECT_FILE, projectFile());
+  writeFileSync(STACK_JSON_SCHEMA_PATH, `${JSON.stringify(stackFileJsonSchema(), undefined, 2)}\n`);
+  writeFileSync(PROJECT_FILE, generatePulumiYaml());
 }

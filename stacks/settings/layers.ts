@@ -1,63 +1,82 @@
-/** Which layers a stack has: defaults ← preset ← the preset's environment ← stack file ← `--set` ← files of teams (teamLayers.ts). */
+/**
+ * Builds the layers of a stack's settings. From lowest to highest priority they are the defaults, the preset, the
+ * preset's environment, the stack file, `--set`, and the teams' files (stacks/settings/teams/layers.ts).
+ */
 
-import { DEFAULTS } from "../../components/defaults.ts";
-import { isTree, type Tree, valueAt, withValue } from "../../components/shared/settings/path.ts";
-import { type Environment, PRESETS, type PresetName, type PresetPart } from "../presets/index.ts";
-import { type Layer, mergeAll, mergeLayers } from "./merge.ts";
-import { parseSetPath } from "./setPath.ts";
-
-/** What `--set` says: path as written → value. In pairs a path may come again, and each builds on those before it. */
-export type SetValues = Readonly<Record<string, unknown>> | readonly (readonly [path: string, value: unknown])[];
-
-const LIST = Object.keys(PRESETS) as PresetName[];
-
-/** Whether somebody wrote the layer for this stack; the others are a part of the program. */
-export const isOwn = ({ name, ofTeam }: Layer): boolean => name === "stack file" || name === "--set" || ofTeam === true;
+import { DEFAULT_SETTINGS } from "../../components/defaults.ts";
+import { getAtPath, isJsonObject, type JsonObject, withValueAtPath } from "../../components/shared/settings/path.ts";
+import { PRESETS_BY_NAME, type PresetEnvironment, type PresetName, type PresetSettings } from "../presets/index.ts";
+import { mergeLayersKeepingNulls, mergeSettingsLayers, type SettingsLayer } from "./merge.ts";
+import { parseSetFlagPath } from "./setPath.ts";
 
 /**
- * The layers of a stack.
- * @param stackFile what the stack's own file says
+ * The values of `--set`, by path as typed. In the list form a path may appear more than once, and each pair builds on
+ * the earlier pairs.
  */
-export function layersOf(stackFile: Tree, set: SetValues = []): Layer[] {
-  const own: Layer[] = [{ name: "stack file", tree: said(stackFile) }];
-  const defaults: Layer = { name: "defaults", tree: DEFAULTS };
-  // A preset or a mode may itself come from --set, and neither has a name with dots in it.
-  const early = mergeAll([defaults, ...own, ...setLayers(set, {})]);
-  const name = LIST.find((preset) => preset === early["preset"]) ?? "none";
-  const preset = PRESETS[name];
-  const environment = (["dev", "staging", "prod"] as const).find((env) => env === early["environment"]) ?? "dev";
-  const parts = (mode?: unknown) =>
+export type SettingOverrides = Readonly<Record<string, unknown>> | readonly (readonly [path: string, value: unknown])[];
+
+const PRESET_NAMES = Object.keys(PRESETS_BY_NAME) as PresetName[];
+
+/** Whether a user wrote the layer for this stack. The other layers are built into the program. */
+export const isUserWrittenLayer = ({ name, isTeamFile: ofTeam }: SettingsLayer): boolean =>
+  name === "stack file" || name === "--set" || ofTeam === true;
+
+/**
+ * Returns the layers of a stack, lowest priority first.
+ * @param stackFile the contents of the stack's own file
+ */
+export function buildSettingsLayers(stackFile: JsonObject, set: SettingOverrides = []): SettingsLayer[] {
+  const stackLayers: SettingsLayer[] = [{ name: "stack file", tree: withoutEmptySections(stackFile) }];
+  const defaults: SettingsLayer = { name: "defaults", tree: DEFAULT_SETTINGS };
+  // The preset or the mode may itself come from --set. Their paths can be parsed without the other layers, because they
+  // contain no dotted names.
+  const withoutPreset = mergeLayersKeepingNulls([defaults, ...stackLayers, ...setLayers(set, {})]);
+  const name = PRESET_NAMES.find((preset) => preset === withoutPreset["preset"]) ?? "none";
+  const preset = PRESETS_BY_NAME[name];
+  const environment =
+    (["dev", "staging", "prod"] as const).find((env) => env === withoutPreset["environment"]) ?? "dev";
+  const presetLayersFor = (mode?: unknown) =>
     presetLayers(name, environment, preset.base, preset.environments[environment], mode);
-  const mode = valueAt(mergeAll([defaults, ...parts(), ...own, ...setLayers(set, {})]), ["coordination", "mode"]);
-  const below = [defaults, ...parts(mode), ...own];
-  return Object.keys(set).length === 0 ? below : [...below, ...setLayers(set, mergeLayers(below))];
+  const mode = getAtPath(
+    mergeLayersKeepingNulls([defaults, ...presetLayersFor(), ...stackLayers, ...setLayers(set, {})]),
+    ["coordination", "mode"],
+  );
+  const lowerLayers = [defaults, ...presetLayersFor(mode), ...stackLayers];
+  return Object.keys(set).length === 0
+    ? lowerLayers
+    : [...lowerLayers, ...setLayers(set, mergeSettingsLayers(lowerLayers))];
 }
 
 function presetLayers(
   name: PresetName,
-  environment: Environment,
-  base: PresetPart,
-  specific: PresetPart,
+  environment: PresetEnvironment,
+  base: PresetSettings,
+  specific: PresetSettings,
   mode: unknown,
-): Layer[] {
-  const layersOfPart = (label: string, part: PresetPart): Layer[] => {
-    const layers: Layer[] = [{ name: `preset ${label}`, tree: part.always }];
-    const more = mode === "kraft" ? part.kraft : mode === "zookeeper" ? part.zookeeper : undefined;
-    if (more) layers.push({ name: `preset ${label} (${String(mode)})`, tree: more });
+): SettingsLayer[] {
+  const layersOfPart = (label: string, part: PresetSettings): SettingsLayer[] => {
+    const layers: SettingsLayer[] = [{ name: `preset ${label}`, tree: part.always }];
+    const modeSettings = mode === "kraft" ? part.kraft : mode === "zookeeper" ? part.zookeeper : undefined;
+    if (modeSettings) layers.push({ name: `preset ${label} (${String(mode)})`, tree: modeSettings });
     return layers;
   };
   return [...layersOfPart(name, base), ...layersOfPart(`${name}/${environment}`, specific)];
 }
 
-/** What the file says: an empty top-level value is the project's default, which only stands for "not said". */
-function said(stackFile: Tree): Tree {
-  const empty = (value: unknown) =>
-    value === "" || (Array.isArray(value) && value.length === 0) || (isTree(value) && Object.keys(value).length === 0);
-  return Object.fromEntries(Object.entries(stackFile).filter(([, value]) => !empty(value)));
+/** Drops empty top-level values, because they are the placeholder defaults from Pulumi.yaml and mean "not set". */
+function withoutEmptySections(stackFile: JsonObject): JsonObject {
+  const isEmpty = (value: unknown) =>
+    value === "" ||
+    (Array.isArray(value) && value.length === 0) ||
+    (isJsonObject(value) && Object.keys(value).length === 0);
+  return Object.fromEntries(Object.entries(stackFile).filter(([, value]) => !isEmpty(value)));
 }
 
-/** One layer each, so that a mapping adds to what stands before it, as everywhere else. */
-function setLayers(set: SetValues, below: Tree): Layer[] {
+/** Creates one layer per `--set`, so that a mapping is merged into earlier values, as in all other layers. */
+function setLayers(set: SettingOverrides, lowerTree: JsonObject): SettingsLayer[] {
   const pairs = Array.isArray(set) ? (set as readonly (readonly [string, unknown])[]) : Object.entries(set);
-  return pairs.map(([path, value]) => ({ name: "--set", tree: withValue({}, parseSetPath(path, below), value) }));
+  return pairs.map(([path, value]) => ({
+    name: "--set",
+    tree: withValueAtPath({}, parseSetFlagPath(path, lowerTree), value),
+  }));
 }

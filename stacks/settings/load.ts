@@ -1,103 +1,122 @@
-/** The way from what a stack file says to settings that the program can use, or to every reason why it cannot. */
+/** Turns a stack file into settings that the program can use, or reports every reason why it cannot. */
 
 import type { SettingsInput } from "../../components/schema.ts";
-import { resolvedTree, type Settings } from "../../components/settings.ts";
-import { formatPath, leaves, type Tree, valueAt } from "../../components/shared/settings/path.ts";
-import { type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
-import { NOTHING_DECLARED } from "../../components/teams/resolve.ts";
-import { isOwn, layersOf, type SetValues } from "./layers.ts";
-import { type Layer, mergeLayers, provenanceOf } from "./merge.ts";
-import { type Parsed, parseLayers } from "./parse.ts";
-import { resolve } from "./resolve.ts";
-import { checkRules, type RuleContext } from "./rules/index.ts";
-import { asItRuns } from "./rules/running.ts";
-import type { TeamFiles } from "./teams/files.ts";
-import { type TeamLayers, teamLayers } from "./teams/layers.ts";
+import { type Settings, settingsToJsonObject } from "../../components/settings.ts";
+import {
+  formatSettingPath,
+  getAtPath,
+  type JsonObject,
+  listLeafValues,
+} from "../../components/shared/settings/path.ts";
+import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { NO_TEAM_DECLARATIONS } from "../../components/teams/resolve.ts";
+import { buildSettingsLayers, isUserWrittenLayer, type SettingOverrides } from "./layers.ts";
+import { layerNamesByPath, mergeSettingsLayers, type SettingsLayer } from "./merge.ts";
+import { type ParsedLayers, parseSettingsLayers } from "./parse.ts";
+import { resolveSettings } from "./resolve.ts";
+import { downgradeExistingErrors } from "./rules/existingErrors.ts";
+import { checkSettingsRules, type SettingsRuleContext } from "./rules/index.ts";
+import type { TeamFileReader } from "./teams/files.ts";
+import { buildTeamLayers, type TeamLayers } from "./teams/layers.ts";
 
-export { formatProblem, type Problem, SettingsError } from "../../components/shared/settings/problem.ts";
+export { formatProblem, SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 
-export interface LoadOptions {
-  /** The last layers. See setPath.ts for the paths. */
-  readonly set?: SetValues;
-  /** The day of the run, `YYYY-MM-DD`; overrides of rules end by it. */
+export interface LoadSettingsOptions {
+  /** The values of `--set`, which override the stack file. See stacks/settings/setPath.ts for the path syntax. */
+  readonly set?: SettingOverrides;
+  /** The date of the run as `YYYY-MM-DD`, against which rule overrides expire. */
   readonly today: string;
-  /** What the last `up` applied, as far as that can be told; default nothing. */
+  /** Returns the settings of the previous deployment, if they are known. By default there are none. */
   readonly running?: (next: Settings) => Settings | undefined;
-  /** Finds what teams have typed; default nothing. */
-  readonly teamFiles?: TeamFiles | undefined;
+  /** Reads the teams' files. By default there are none. */
+  readonly teamFiles?: TeamFileReader | undefined;
 }
 
 export interface LoadedSettings {
-  /** Frozen through and through. */
+  /** The resolved settings, deeply frozen. */
   readonly settings: Settings;
-  readonly warnings: readonly Problem[];
-  /** Path of each resolved value → the layer that it came from, `derived` where it follows from others; worked out when asked for. */
+  readonly warnings: readonly SettingsProblem[];
+  /**
+   * The layer that each resolved value came from, by path, or `derived` if it follows from other values. The map is
+   * computed on access.
+   */
   readonly provenance: ReadonlyMap<string, string>;
 }
 
 /**
- * Merges, parses, resolves and checks.
- * @param stackFile plain data; nothing about it is taken for granted
- * @throws SettingsError with every problem at once; ObjectsError if a component throws although no rule refuses the settings
+ * Merges, parses, resolves and checks the settings of a stack.
+ * @param stackFile plain data that has not been validated yet
+ * @throws SettingsError that lists all problems
+ * @throws ObjectGenerationError if a component throws although no rule refuses the settings
  */
-export function loadSettings(stackFile: SettingsInput | Tree, options: LoadOptions): LoadedSettings {
-  const { parsed, layers, tree, problems, declared, located, refused } = withTeams(
-    parseLayers(layersOf(stackFile, options.set)),
+export function loadSettings(stackFile: SettingsInput | JsonObject, options: LoadSettingsOptions): LoadedSettings {
+  const { parsed, layers, tree, problems, declared, located, refused } = withTeamLayers(
+    parseSettingsLayers(buildSettingsLayers(stackFile, options.set)),
     options.teamFiles,
   );
-  const settings = freeze(resolve(parsed, declared));
+  const settings = deepFreeze(resolveSettings(parsed, declared));
   let applied: Settings | undefined;
   const running = () => (applied ??= options.running?.(settings));
-  const context = { parsed, today: options.today, running, ...lookUps(layers) };
+  const context = { parsed, today: options.today, running, ...layerLookups(layers) };
   const failures: Error[] = [];
-  // A topic that was refused has said why: it is not unknown to others.
-  const found = checkRules(settings, context, (error) => failures.push(error)).filter(
+  // A refused topic has already been reported, so don't also report references to it as unknown.
+  const ruleProblems = checkSettingsRules(settings, context, (error) => failures.push(error)).filter(
     (problem) => !(/unknown/.test(problem.rule) && refused.has(problem.found.replace(/^"|"$/g, ""))),
   );
-  const isRefused = found.some(({ severity }) => severity === "error");
-  const all = [...problems, ...(isRefused ? asItRuns(found, settings, running(), context) : found).map(located)];
-  if (all.some(({ severity }) => severity === "error")) throw new SettingsError(all);
-  // A component may throw on settings that a rule refuses, and then the rule explains more. Otherwise some rules have not run.
+  const isRefused = ruleProblems.some(({ severity }) => severity === "error");
+  const allProblems = [
+    ...problems,
+    ...(isRefused ? downgradeExistingErrors(ruleProblems, settings, running(), context) : ruleProblems).map(located),
+  ];
+  if (allProblems.some(({ severity }) => severity === "error")) throw new SettingsError(allProblems);
+  // A component may throw on settings that a rule refuses, in which case the rule's message is more useful. If no rule
+  // refused them, rethrow, because some rules have not run.
   if (failures[0]) throw failures[0];
   return {
     settings,
-    warnings: all,
+    warnings: allProblems,
     get provenance() {
-      return provenance(settings, provenanceOf(tree, layers));
+      return resolvedProvenance(settings, layerNamesByPath(tree, layers));
     },
   };
 }
 
-/** The settings with what teams declare on top, which is judged by all that stands below. */
-function withTeams(
-  own: Parsed,
-  read: TeamFiles = () => [],
-): Parsed & Pick<TeamLayers, "declared" | "located" | "refused"> {
-  const files = read(own.parsed.teams.folder);
+/** Adds the teams' declarations on top of the settings. They are validated against all lower layers. */
+function withTeamLayers(
+  base: ParsedLayers,
+  read: TeamFileReader = () => [],
+): ParsedLayers & Pick<TeamLayers, "declared" | "located" | "refused"> {
+  const files = read(base.parsed.teams.folder);
   if (files.length === 0)
-    return { ...own, declared: NOTHING_DECLARED, located: (problem) => problem, refused: new Set() };
-  const { layers, problems, declared, located, refused } = teamLayers(own.parsed, files);
-  const whole = parseLayers([...own.layers, ...layers]);
+    return { ...base, declared: NO_TEAM_DECLARATIONS, located: (problem) => problem, refused: new Set() };
+  const { layers, problems, declared, located, refused } = buildTeamLayers(base.parsed, files);
+  const combined = parseSettingsLayers([...base.layers, ...layers]);
   return {
-    ...whole,
+    ...combined,
     declared,
     located,
     refused,
-    problems: [...own.problems, ...problems, ...whole.problems.map(located)],
+    problems: [...base.problems, ...problems, ...combined.problems.map(located)],
   };
 }
 
-/** What others say, and what the stack itself does; merged once a rule asks. */
-function lookUps(layers: readonly Layer[]): Pick<RuleContext, "preset" | "own"> {
-  const at = (wanted: boolean) => {
-    let merged: Tree | undefined;
+/**
+ * Returns lookups into the built-in layers and into the user-written layers. The layers are merged only when a rule
+ * first needs them.
+ */
+function layerLookups(layers: readonly SettingsLayer[]): Pick<SettingsRuleContext, "preset" | "own"> {
+  const lookupIn = (isUserWritten: boolean) => {
+    let merged: JsonObject | undefined;
     return (path: readonly string[]) =>
-      valueAt((merged ??= mergeLayers(layers.filter((layer) => isOwn(layer) === wanted))), path);
+      getAtPath(
+        (merged ??= mergeSettingsLayers(layers.filter((layer) => isUserWrittenLayer(layer) === isUserWritten))),
+        path,
+      );
   };
-  return { preset: at(false), own: at(true) };
+  return { preset: lookupIn(false), own: lookupIn(true) };
 }
 
-/** Topic configs by their Kafka names → the topic's setting that they come from. */
+/** The topic setting that each Kafka topic config is derived from. */
 const TOPIC_SETTINGS: Readonly<Record<string, string>> = {
   "cleanup.policy": "cleanupPolicy",
   "compression.type": "compression",
@@ -106,21 +125,21 @@ const TOPIC_SETTINGS: Readonly<Record<string, string>> = {
   "retention.ms": "retention",
 };
 
-function provenance(settings: Settings, written: ReadonlyMap<string, string>): Map<string, string> {
+function resolvedProvenance(settings: Settings, written: ReadonlyMap<string, string>): Map<string, string> {
   const layers = new Map<string, string>();
-  for (const [path] of leaves(resolvedTree(settings))) {
-    const text = formatPath(path);
+  for (const [path] of listLeafValues(settingsToJsonObject(settings))) {
+    const text = formatSettingPath(path);
     const setting = path[0] === "topics" && path[3] === "config" ? TOPIC_SETTINGS[path[4] ?? ""] : undefined;
-    const source = setting === undefined ? text : formatPath([...path.slice(0, 3), setting]);
+    const source = setting === undefined ? text : formatSettingPath([...path.slice(0, 3), setting]);
     layers.set(text, written.get(text) ?? written.get(source) ?? "derived");
   }
   return layers;
 }
 
-function freeze<T>(value: T): T {
+function deepFreeze<T>(value: T): T {
   if (typeof value === "object" && value !== null && !Object.isFrozen(value)) {
     Object.freeze(value);
-    Object.values(value).forEach(freeze);
+    Object.values(value).forEach(deepFreeze);
   }
   return value;
 }

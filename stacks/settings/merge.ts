@@ -1,67 +1,83 @@
 /**
- * Layers of settings become one tree, and every value remembers its layer. Mappings merge key by key, lists replace as a
- * whole, and `null` takes back what an earlier layer said: an entry of a map, such as a topic, a client namespace or a
- * broker property, or a value that may be left out, such as a heap. An entry that no earlier layer has stays null, for the
- * schema to refuse: somebody wrote its name and nothing below it.
+ * Merges layers of settings into one tree, and tracks which layer each value came from. Mappings are merged key by key,
+ * and lists are replaced as a whole. `null` unsets what an earlier layer set, which can be a map entry (a topic, a
+ * client namespace, a broker property) or an optional value such as a heap size. A null entry that no earlier layer has
+ * is kept so that the schema rejects it, because somebody wrote its name and nothing under it.
  */
-import { formatPath, isTree, leaves, type Tree, valueAt, without } from "../../components/shared/settings/path.ts";
-import { canBeTakenBack, isEntry } from "./schemaKeys.ts";
+import {
+  formatSettingPath,
+  getAtPath,
+  isJsonObject,
+  type JsonObject,
+  listLeafValues,
+  omitAtPath,
+} from "../../components/shared/settings/path.ts";
+import { canBeUnsetWithNull, isMapEntryPath } from "./schemaKeys.ts";
 
-export interface Layer {
-  /** `defaults`, `preset <name>`, `preset <name>/<environment>`, `stack file`, `--set` or the path of a team's file. */
+export interface SettingsLayer {
+  /**
+   * The layer's name: `defaults`, `preset <name>`, `preset <name>/<environment>`, `stack file`, `--set` or the path of
+   * a team's file.
+   */
   readonly name: string;
-  /** Whether a team has typed it. */
-  readonly ofTeam?: true;
-  readonly tree: Tree;
+  /** Set if the layer comes from a team's file. */
+  readonly isTeamFile?: true;
+  readonly tree: JsonObject;
 }
 
-/** Merges two trees; the second wins. Neither is changed. */
-export function mergeTrees(below: Tree, above: Tree): Tree {
-  const merged = new Map(Object.entries(below));
-  for (const [key, value] of Object.entries(above)) {
+/** Merges two trees without modifying them. The second tree wins. */
+export function deepMergeSettings(base: JsonObject, overlay: JsonObject): JsonObject {
+  const merged = new Map(Object.entries(base));
+  for (const [key, value] of Object.entries(overlay)) {
     if (value === undefined) continue;
-    const other = merged.get(key);
-    merged.set(key, isTree(value) ? mergedInto(other, value) : value);
+    const existing = merged.get(key);
+    merged.set(key, isJsonObject(value) ? mergeValue(existing, value) : value);
   }
   return Object.fromEntries(merged);
 }
 
-/** A mapping of positions, as the path `allowUnsafe[0].until` makes it, changes the list that is there. */
-function mergedInto(other: unknown, value: Tree): unknown {
-  if (isTree(other)) return mergeTrees(other, value);
+/**
+ * Merges a mapping into an existing value. A mapping of indexes, as the path `allowUnsafe[0].until` produces, updates
+ * the existing list.
+ */
+function mergeValue(existing: unknown, value: JsonObject): unknown {
+  if (isJsonObject(existing)) return deepMergeSettings(existing, value);
   const positions = Object.keys(value);
-  if (!Array.isArray(other) || positions.length === 0) return value;
-  const isInList = positions.every((position) => /^\d+$/.test(position) && Number(position) <= other.length);
-  return isInList ? Object.values(mergeTrees(Object.fromEntries(Object.entries(other)), value)) : value;
+  if (!Array.isArray(existing) || positions.length === 0) return value;
+  const isInList = positions.every((position) => /^\d+$/.test(position) && Number(position) <= existing.length);
+  return isInList ? Object.values(deepMergeSettings(Object.fromEntries(Object.entries(existing)), value)) : value;
 }
 
-/** Merges the layers in their order; what one of them takes back is still there, as null. */
-export const mergeAll = (layers: readonly Layer[]): Tree =>
-  layers.reduce<Tree>((below, layer) => mergeTrees(below, layer.tree), {});
+/** Merges the layers in order. Values that a layer unsets stay in the result as null. */
+export const mergeLayersKeepingNulls = (layers: readonly SettingsLayer[]): JsonObject =>
+  layers.reduce<JsonObject>((merged, layer) => deepMergeSettings(merged, layer.tree), {});
 
-/** Merges the layers in their order. */
-export function mergeLayers(layers: readonly Layer[]): Tree {
-  const merged = mergeAll(layers);
-  const said = (path: readonly string[]) => layers.some(({ tree }) => (valueAt(tree, path) ?? null) !== null);
-  const taken = leaves(merged).filter(
-    ([path, value]) => value === null && canBeTakenBack(path) && (!isEntry(path) || said(path)),
+/** Merges the layers in order, and removes the values that a layer unsets. */
+export function mergeSettingsLayers(layers: readonly SettingsLayer[]): JsonObject {
+  const merged = mergeLayersKeepingNulls(layers);
+  const isSetInAnyLayer = (path: readonly string[]) =>
+    layers.some(({ tree }) => (getAtPath(tree, path) ?? null) !== null);
+  const unset = listLeafValues(merged).filter(
+    ([path, value]) => value === null && canBeUnsetWithNull(path) && (!isMapEntryPath(path) || isSetInAnyLayer(path)),
   );
-  return taken.reduce((kept, [path]) => without(kept, path), merged);
+  return unset.reduce((result, [path]) => omitAtPath(result, path), merged);
 }
 
-/** Path of each value of the merged tree → name of the layer that it came from. */
-export function provenanceOf(tree: Tree, layers: readonly Layer[]): Map<string, string> {
-  return new Map(leaves(tree).map(([path]) => [formatPath(path), origin(layers, path)]));
+/** Returns the name of the layer that each value of the merged tree came from, by path. */
+export function layerNamesByPath(tree: JsonObject, layers: readonly SettingsLayer[]): Map<string, string> {
+  return new Map(listLeafValues(tree).map(([path]) => [formatSettingPath(path), sourceLayerName(layers, path)]));
 }
 
-/** The last layer that says anything at the path. */
-function origin(layers: readonly Layer[], path: readonly string[]): string {
-  return layers.findLast(({ tree }) => has(tree, path))?.name ?? "defaults";
+/** Returns the name of the last layer that sets anything at the path. */
+function sourceLayerName(layers: readonly SettingsLayer[], path: readonly string[]): string {
+  return layers.findLast(({ tree }) => hasSettingPath(tree, path))?.name ?? "defaults";
 }
 
-/** Whether the layer itself holds the path; a `{}` at the end of it counts only where nothing below filled it. */
-export function has(tree: unknown, path: readonly string[]): boolean {
+/**
+ * Whether the tree itself contains the path. A `{}` at the end of the path matters only if no lower layer filled it.
+ */
+export function hasSettingPath(tree: unknown, path: readonly string[]): boolean {
   const [head, ...rest] = path;
   if (head === undefined) return tree !== undefined;
-  return isTree(tree) && Object.hasOwn(tree, head) && has(tree[head], rest);
+  return isJsonObject(tree) && Object.hasOwn(tree, head) && hasSettingPath(tree[head], rest);
 }

@@ -1,109 +1,122 @@
 /**
- * Layers → parsed settings, with every problem at once. A value that the schema refuses is taken out of its layer, or gives way to
- * the value that was meant by it, and the rest is read again, so that the rules still see what the stack would be.
+ * Parses the layers into settings, and collects all problems. A value that the schema rejects is removed from its
+ * layer, or replaced with the value that was probably meant. The rest is then parsed again, so that the rules can still
+ * check the stack.
  */
 
 import { type ParsedSettings, SettingsSchema } from "../../components/schema.ts";
 import {
-  formatPath,
-  leaves,
-  type Segment,
-  type Tree,
-  valueAt,
-  without,
-  withValue,
+  formatSettingPath,
+  getAtPath,
+  type JsonObject,
+  listLeafValues,
+  omitAtPath,
+  type SettingPathSegment,
+  withValueAtPath,
 } from "../../components/shared/settings/path.ts";
-import type { Problem } from "../../components/shared/settings/problem.ts";
-import { isOwn } from "./layers.ts";
-import { has, type Layer, mergeLayers } from "./merge.ts";
-import { type Issue, issueProblem, meantBy } from "./mistakes/issue.ts";
-import { canBeTakenBack, isEntry } from "./schemaKeys.ts";
+import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { isUserWrittenLayer } from "./layers.ts";
+import { hasSettingPath, mergeSettingsLayers, type SettingsLayer } from "./merge.ts";
+import { guessValueForIssue, type SchemaIssue, schemaIssueToProblem } from "./mistakes/issue.ts";
+import { canBeUnsetWithNull, isMapEntryPath } from "./schemaKeys.ts";
 
-export interface Parsed {
+export interface ParsedLayers {
   readonly parsed: ParsedSettings;
-  /** The layers without what was taken out. */
-  readonly layers: readonly Layer[];
-  /** Those layers merged. */
-  readonly tree: Tree;
-  readonly problems: readonly Problem[];
+  /** The layers without the rejected values. */
+  readonly layers: readonly SettingsLayer[];
+  /** The result of merging `layers`. */
+  readonly tree: JsonObject;
+  readonly problems: readonly SettingsProblem[];
 }
 
-/** Reads the layers; never throws for what a stack file says. */
-export function parseLayers(layers: readonly Layer[]): Parsed {
-  const { current: stated, problems } = withoutText(layers);
-  const { current: whole, warnings } = withoutEmpty(stated);
+/** Parses the layers. Mistakes in a stack file are returned as problems, never thrown. */
+export function parseSettingsLayers(layers: readonly SettingsLayer[]): ParsedLayers {
+  const { current: withMappings, problems } = withoutMisplacedScalars(layers);
+  const { current: nonEmpty, warnings } = withoutEmptyValues(withMappings);
   problems.push(...warnings);
-  let current = whole;
+  let current = nonEmpty;
   for (;;) {
-    const round = current;
-    const tree = mergeLayers(round);
+    const attempt = current;
+    const tree = mergeSettingsLayers(attempt);
     const result = SettingsSchema.safeParse(tree);
-    if (result.success) return { parsed: result.data, layers: round, tree, problems: [...problems, ...dropped(tree)] };
+    if (result.success)
+      return { parsed: result.data, layers: attempt, tree, problems: [...problems, ...protoKeyProblems(tree)] };
     for (const issue of result.error.issues) {
-      for (const path of offenders(issue)) {
-        const value = valueAt(tree, path);
-        const problem = issueProblem(issue, path, tree);
-        // What is missing since it was taken out has been told.
-        if (value !== undefined || !problems.some((one) => one.path === problem.path)) problems.push(problem);
-        const { index, keys } = holder(round, path);
-        const meant = keys.length === path.length ? meantBy(issue, path, value) : undefined;
-        const mended = (own: Tree) => (meant === undefined ? without(own, keys) : withValue(own, keys, meant));
-        current = current.map((layer, i) => (i === index ? { ...layer, tree: mended(layer.tree) } : layer));
+      for (const path of issuePaths(issue)) {
+        const value = getAtPath(tree, path);
+        const problem = schemaIssueToProblem(issue, path, tree);
+        // Don't report a value again if it is missing only because an earlier round removed it.
+        if (value !== undefined || !problems.some((reported) => reported.path === problem.path)) problems.push(problem);
+        const { index, keys } = findDefiningLayer(attempt, path);
+        const intended = keys.length === path.length ? guessValueForIssue(issue, path, value) : undefined;
+        const repair = (layerTree: JsonObject) =>
+          intended === undefined ? omitAtPath(layerTree, keys) : withValueAtPath(layerTree, keys, intended);
+        current = current.map((layer, i) => (i === index ? { ...layer, tree: repair(layer.tree) } : layer));
       }
     }
   }
 }
 
 /**
- * Takes out text and the like where a mapping belongs. Merged, a mapping of another layer would take its place without a word, and
- * without what the layers below it say.
+ * Removes and reports scalars that appear where a mapping belongs. Otherwise a mapping from a higher layer would
+ * silently replace the scalar, and the values of the lower layers would be lost.
  */
-function withoutText(layers: readonly Layer[]): { current: readonly Layer[]; problems: Problem[] } {
-  const problems: Problem[] = [];
+function withoutMisplacedScalars(layers: readonly SettingsLayer[]): {
+  current: readonly SettingsLayer[];
+  problems: SettingsProblem[];
+} {
+  const problems: SettingsProblem[] = [];
   const current = layers.map((layer) => {
-    if (!isOwn(layer)) return layer;
+    if (!isUserWrittenLayer(layer)) return layer;
     const wrong = (SettingsSchema.safeParse(layer.tree).error?.issues ?? []).filter(
       (issue) =>
         issue.code === "invalid_type" &&
         (issue.expected === "object" || issue.expected === "record") &&
         issue.path.every((segment) => typeof segment === "string") &&
-        (valueAt(layer.tree, issue.path) ?? null) !== null,
+        (getAtPath(layer.tree, issue.path) ?? null) !== null,
     );
-    return wrong.reduce((kept, issue) => {
+    return wrong.reduce((result, issue) => {
       const path = issue.path.map(String);
-      problems.push(issueProblem(issue, path, layer.tree));
-      return { ...kept, tree: without(kept.tree, path) };
+      problems.push(schemaIssueToProblem(issue, path, layer.tree));
+      return { ...result, tree: omitAtPath(result.tree, path) };
     }, layer);
   });
   return { current, problems };
 }
 
-/** Takes out values that are left empty, as by a template whose variable has none: null is for what a layer below says. */
-function withoutEmpty(layers: readonly Layer[]): { current: readonly Layer[]; warnings: Problem[] } {
-  const warnings: Problem[] = [];
+/**
+ * Removes and reports empty values, such as those from a template with an unset variable. Null is only meant to unset a
+ * value from a lower layer.
+ */
+function withoutEmptyValues(layers: readonly SettingsLayer[]): {
+  current: readonly SettingsLayer[];
+  warnings: SettingsProblem[];
+} {
+  const warnings: SettingsProblem[] = [];
   const current = layers.map((layer, index) => {
-    if (!isOwn(layer)) return layer;
-    const isSaid = (path: readonly string[]) => layers.slice(0, index).some(({ tree }) => has(tree, path));
-    const empty = leaves(layer.tree).filter(
-      ([path, value]) => value === null && !isEntry(path) && canBeTakenBack(path) && !isSaid(path),
+    if (!isUserWrittenLayer(layer)) return layer;
+    const isSetEarlier = (path: readonly string[]) =>
+      layers.slice(0, index).some(({ tree }) => hasSettingPath(tree, path));
+    const empty = listLeafValues(layer.tree).filter(
+      ([path, value]) => value === null && !isMapEntryPath(path) && canBeUnsetWithNull(path) && !isSetEarlier(path),
     );
-    return empty.reduce((kept, [path]) => {
-      const name = formatPath(path);
+    return empty.reduce((result, [path]) => {
+      const name = formatSettingPath(path);
       const remedy = `write one, or leave ${name} out for the default`;
       const expected = "a value, as no preset has one to take back";
       warnings.push({ severity: "warning", rule: "invalid-value", path: name, found: "nothing", expected, remedy });
-      return { ...kept, tree: without(kept.tree, path) };
+      return { ...result, tree: omitAtPath(result.tree, path) };
     }, layer);
   });
   return { current, warnings };
 }
 
-/** Entries of maps that the schema's library leaves out without a word, as no object can safely hold them. */
-function dropped(tree: Tree): Problem[] {
+/** Reports map entries named `__proto__`, which zod drops silently because no object can safely hold them. */
+function protoKeyProblems(tree: JsonObject): SettingsProblem[] {
   const name = "__proto__";
-  const paths = leaves(tree).flatMap(([path]) => {
-    const at = path.indexOf(name);
-    return at === -1 ? [] : [formatPath(path.slice(0, at + 1))];
+  const paths = listLeafValues(tree).flatMap(([path]) => {
+    const index = path.indexOf(name);
+    return index === -1 ? [] : [formatSettingPath(path.slice(0, index + 1))];
   });
   return [...new Set(paths)].map((path) => ({
     severity: "error",
@@ -115,27 +128,34 @@ function dropped(tree: Tree): Problem[] {
   }));
 }
 
-/** Paths that an issue is about: a strict object reports all its unknown keys at once. */
-function offenders(issue: Issue): Segment[][] {
+/**
+ * Returns the paths that an issue refers to. There may be several, because a strict object reports all its unknown keys
+ * at once.
+ */
+function issuePaths(issue: SchemaIssue): SettingPathSegment[][] {
   const path = issue.path.map((segment) => (typeof segment === "number" ? segment : String(segment)));
   return issue.code === "unrecognized_keys" ? issue.keys.map((key) => [...path, key]) : [path];
 }
 
 /**
- * Where a value is said last, to take it out there; a list goes as a whole, a missing value takes its mapping along.
- * @throws Error for a key of the schema whose default was forgotten
+ * Finds the last layer that sets a value, so that the value can be removed from it. A list is removed as a whole, and a
+ * missing value causes its whole mapping to be removed.
+ * @throws Error if a key of the schema has no default
  */
-function holder(layers: readonly Layer[], path: readonly Segment[]): { index: number; keys: string[] } {
-  const list = path.findIndex((segment) => typeof segment === "number");
+function findDefiningLayer(
+  layers: readonly SettingsLayer[],
+  path: readonly SettingPathSegment[],
+): { index: number; keys: string[] } {
+  const listIndex = path.findIndex((segment) => typeof segment === "number");
   for (
-    let keys = path.slice(0, list === -1 ? path.length : list).map(String);
+    let keys = path.slice(0, listIndex === -1 ? path.length : listIndex).map(String);
     keys.length > 0;
     keys = keys.slice(0, -1)
   ) {
-    const index = layers.findLastIndex(({ tree }) => has(tree, keys));
-    const isMissing = list === -1 && keys.length < path.length;
+    const index = layers.findLastIndex(({ tree }) => hasSettingPath(tree, keys));
+    const isMissing = listIndex === -1 && keys.length < path.length;
     if (isMissing && layers[index]?.name === "defaults") break;
     if (index >= 0) return { index, keys };
   }
-  throw new Error(`${formatPath(path)} has no default: add one to the defaults in its settings.ts`);
+  throw new Error(`${formatSettingPath(path)} has no default: add one to the defaults in its settings.ts`);
 }

@@ -1,34 +1,40 @@
-/** Fills in what follows from other settings. Never throws: what makes no sense is left for the rules to name. */
+/**
+ * Fills in the values that follow from other settings. It never throws, because the rules report settings that make no
+ * sense.
+ */
 
-import { resolveClients } from "../../components/clients/resolve.ts";
-import { type ParsedSettings, resolveSections } from "../../components/schema.ts";
+import { resolveClientSettings } from "../../components/clients/resolve.ts";
+import { type ParsedSettings, resolveSettingsSections } from "../../components/schema.ts";
 import type { Settings, TopicSettings } from "../../components/settings.ts";
-import { ownersOf } from "../../components/teams/request/owner.ts";
-import { type Declared, NOTHING_DECLARED, resolveTeams } from "../../components/teams/resolve.ts";
-import { withTieredStorage } from "../../components/tieredStorage/properties.ts";
+import { createTeamOwnerLookup } from "../../components/teams/request/owner.ts";
+import { NO_TEAM_DECLARATIONS, resolveTeams, type TeamDeclarations } from "../../components/teams/resolve.ts";
+import { addTieredStorageProperties } from "../../components/tieredStorage/properties.ts";
 import { resolveUsers } from "../../components/users/resolve.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
-import { defaultHeap } from "../../kafka/sizing.ts";
-import { defaultMinInSync, resolveTopic } from "../../kafka/topicSettings.ts";
-import { quantityBytes } from "../../kafka/values/units.ts";
-import { defaultImage, defaultVersion, versionFacts } from "../../kafka/versions.ts";
-import { schemaText } from "./files/schemaFiles.ts";
+import { defaultHeapSize } from "../../kafka/sizing.ts";
+import { defaultMinInSyncReplicas, resolveTopicSettings } from "../../kafka/topicSettings.ts";
+import { parseQuantityBytes } from "../../kafka/values/units.ts";
+import { defaultKafkaImage, defaultKafkaVersion, findKafkaVersionInfo } from "../../kafka/versions.ts";
+import { loadSchemaText } from "./files/schemaFiles.ts";
 
-/** The settings as the program uses them. @param declared what of them teams have declared */
-export function resolve(parsed: ParsedSettings, declared: Declared = NOTHING_DECLARED): Settings {
+/**
+ * Returns the settings in the form that the program uses.
+ * @param declared the topics and users that teams have declared
+ */
+export function resolveSettings(parsed: ParsedSettings, declared: TeamDeclarations = NO_TEAM_DECLARATIONS): Settings {
   const kafka = resolveKafka(parsed);
-  const { teams: stated, ...others } = resolveSections(parsed);
+  const { teams: teamSettings, ...others } = resolveSettingsSections(parsed);
   const { clients, security, topics } = parsed;
-  const teams = resolveTeams(stated, declared);
-  const owners = ownersOf(Object.values(teams?.items ?? {}));
+  const teams = resolveTeams(teamSettings, declared);
+  const owners = createTeamOwnerLookup(Object.values(teams?.items ?? {}));
   const ownerOf = (topic: string) => teams?.items[owners(topic)?.name ?? ""];
-  const theirs = Object.values(teams?.items ?? {}).flatMap(({ namespaces }) => namespaces);
+  const teamNamespaces = Object.values(teams?.items ?? {}).flatMap(({ namespaces }) => namespaces);
   return {
     ...others,
     ...(teams ? { teams } : {}),
     clients: {
-      ...resolveClients(clients),
-      namespaces: { ...Object.fromEntries(theirs.map((name) => [name, {}])), ...clients.namespaces },
+      ...resolveClientSettings(clients),
+      namespaces: { ...Object.fromEntries(teamNamespaces.map((name) => [name, {}])), ...clients.namespaces },
     },
     kafka,
     schemaRegistry: { ...others.schemaRegistry, schemas: resolveSchemas(parsed.schemaRegistry.schemas) },
@@ -38,7 +44,7 @@ export function resolve(parsed: ParsedSettings, declared: Declared = NOTHING_DEC
   };
 }
 
-/** No other stack of the cluster takes tokens with that audience. */
+/** Fills in the default token audience, which no other stack in the cluster accepts. */
 function resolveSecurity(
   { names, namespace }: ParsedSettings,
   { tokens, ...others }: ParsedSettings["security"],
@@ -53,32 +59,38 @@ function resolveSecurity(
 }
 
 const resolveSchemas = (schemas: Readonly<Record<string, string>>): Record<string, string> =>
-  Object.fromEntries(Object.entries(schemas).map(([subject, said]) => [subject, schemaText(said)]));
+  Object.fromEntries(Object.entries(schemas).map(([subject, schemaOrPath]) => [subject, loadSchemaText(schemaOrPath)]));
 
-/** Since 4.0 brokers refuse records that are dated over an hour ahead: a copy would stand still at the first one that its source took. */
-const AHEAD = "log.message.timestamp.after.max.ms";
-const ANY_TIME = String(2n ** 63n - 1n);
+/**
+ * Since Kafka 4.0, brokers reject records that are dated more than an hour ahead. A mirror would get stuck at the first
+ * such record that its source accepted.
+ */
+const MAX_FUTURE_TIMESTAMP_KEY = "log.message.timestamp.after.max.ms";
+const UNLIMITED_MS = String(2n ** 63n - 1n);
 
-function withCopies(config: Settings["kafka"]["config"], { mirrorMaker }: ParsedSettings): Settings["kafka"]["config"] {
+function withMirrorConfig(
+  config: Settings["kafka"]["config"],
+  { mirrorMaker }: ParsedSettings,
+): Settings["kafka"]["config"] {
   const isTarget = Object.values(mirrorMaker.clusters).some(({ direction = "to" }) => direction !== "to");
-  return mirrorMaker.enabled && isTarget ? { [AHEAD]: ANY_TIME, ...config } : config;
+  return mirrorMaker.enabled && isTarget ? { [MAX_FUTURE_TIMESTAMP_KEY]: UNLIMITED_MS, ...config } : config;
 }
 
 function resolveKafka(parsed: ParsedSettings): Settings["kafka"] {
   const { kafka, coordination } = parsed;
-  const version = kafka.version ?? defaultVersion(coordination.mode);
-  const known = versionFacts(version) ? version : defaultVersion(coordination.mode);
+  const version = kafka.version ?? defaultKafkaVersion(coordination.mode);
+  const knownVersion = findKafkaVersionInfo(version) ? version : defaultKafkaVersion(coordination.mode);
   const replicationFactor = kafka.replicationFactor ?? Math.min(3, kafka.replicas);
   return {
     ...kafka,
     version,
-    config: withTieredStorage(withCopies(kafka.config, parsed), parsed),
-    metadataVersion: kafka.metadataVersion ?? defaultMetadataVersion(known),
-    image: kafka.image ?? defaultImage(kafka.distribution, known),
-    // Follows the request, the memory that the pod is sure of.
-    heap: kafka.heap ?? defaultHeap(quantityBytes(kafka.resources.requests.memory) ?? 0),
+    config: addTieredStorageProperties(withMirrorConfig(kafka.config, parsed), parsed),
+    metadataVersion: kafka.metadataVersion ?? defaultMetadataVersion(knownVersion),
+    image: kafka.image ?? defaultKafkaImage(kafka.distribution, knownVersion),
+    // The default heap is based on the memory request, because that is the memory that the pod is guaranteed.
+    heap: kafka.heap ?? defaultHeapSize(parseQuantityBytes(kafka.resources.requests.memory) ?? 0),
     replicationFactor,
-    minInSyncReplicas: kafka.minInSyncReplicas ?? defaultMinInSync(replicationFactor),
+    minInSyncReplicas: kafka.minInSyncReplicas ?? defaultMinInSyncReplicas(replicationFactor),
   };
 }
 
@@ -88,5 +100,5 @@ function resolveTopics({ topics, tieredStorage }: ParsedSettings, kafka: Setting
   const missing = deadLetter !== null && !declared.some(({ name }) => name === deadLetter);
   const all = missing ? [...declared, { name: deadLetter, topic: {} }] : declared;
   const { localRetention } = tieredStorage;
-  return all.map(({ name, topic }) => resolveTopic(name, { localRetention, ...topic }, kafka));
+  return all.map(({ name, topic }) => resolveTopicSettings(name, { localRetention, ...topic }, kafka));
 }

@@ -1,14 +1,18 @@
 /**
- * Paths as `--set` takes them: `kafka.heap`, `topics.items["user.events"].partitions`. The brackets may be left out:
+ * Parses the paths that `--set` accepts, such as `kafka.heap` and `topics.items["user.events"].partitions`. The
+ * brackets are optional:
  *
- * - below a map of properties everything left is one key: `kafka.config.log.segment.bytes`;
- * - a topic or namespace that exists is taken by the longest name that fits: `topics.items.user.events.partitions`;
- * - of a new one the last word is the setting and all before it is the name.
+ * - In a map of properties, the rest of the path is one key: `kafka.config.log.segment.bytes`.
+ * - For an existing topic or namespace, the longest matching name wins: `topics.items.user.events.partitions`.
+ * - For a new topic or namespace, the last word is the setting and everything before it is the name.
  */
-import { isTree, type Tree, valueAt } from "../../components/shared/settings/path.ts";
+import { getAtPath, isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
 
-/** Maps whose keys people choose, by path; `*` is any one name. The keys are names of entries or whole property names. */
-const NAMED: readonly { readonly path: readonly string[]; readonly entries: boolean }[] = [
+/**
+ * The paths of the maps whose keys users choose, where `*` matches any one name. The keys are names of entries if
+ * `entries` is true, and otherwise whole property names.
+ */
+const FREE_FORM_MAPS: readonly { readonly path: readonly string[]; readonly entries: boolean }[] = [
   { path: ["labels"], entries: false },
   { path: ["kafka", "config"], entries: false },
   { path: ["topics", "items"], entries: true },
@@ -25,18 +29,19 @@ const NAMED: readonly { readonly path: readonly string[]; readonly entries: bool
   { path: ["scheduling", "nodeSelector"], entries: false },
 ];
 
-/** Splits a path; `below` is the tree of the other layers, where names with dots are looked up. */
-export function parseSetPath(text: string, below: Tree): string[] {
-  let rest = tokens(text);
+/** Splits a path into its keys. Names that contain dots are looked up in `lowerTree`, the merged lower layers. */
+export function parseSetFlagPath(text: string, lowerTree: JsonObject): string[] {
+  let rest = tokenize(text);
   const path: string[] = [];
   while (rest.length > 0) {
     const [first] = rest;
     if (first === undefined) break;
-    const map = NAMED.find((named) => matches(named.path, path));
-    const taken = map === undefined || first.quoted ? 1 : map.entries ? entryLength(rest, path, below) : rest.length;
-    const words = rest.slice(0, taken).map(({ word }) => word);
+    const map = FREE_FORM_MAPS.find((candidate) => matches(candidate.path, path));
+    const wordCount =
+      map === undefined || first.quoted ? 1 : map.entries ? entryNameLength(rest, path, lowerTree) : rest.length;
+    const words = rest.slice(0, wordCount).map(({ word }) => word);
     path.push(words.join("."));
-    rest = rest.slice(taken);
+    rest = rest.slice(wordCount);
   }
   return path;
 }
@@ -46,7 +51,7 @@ interface Token {
   readonly quoted: boolean;
 }
 
-function tokens(text: string): Token[] {
+function tokenize(text: string): Token[] {
   const found: Token[] = [];
   for (const match of text.matchAll(/\[\s*(?:"([^"]*)"|'([^']*)'|([^\]]*))\s*\]|([^.[\]]+)/g)) {
     const [, double, single, bare, plain] = match;
@@ -60,17 +65,17 @@ function matches(pattern: readonly string[], path: readonly string[]): boolean {
   return pattern.length === path.length && pattern.every((word, i) => word === "*" || word === path[i]);
 }
 
-function entryLength(rest: readonly Token[], path: readonly string[], below: Tree): number {
-  const names = valueAt(below, path);
+function entryNameLength(rest: readonly Token[], path: readonly string[], lowerTree: JsonObject): number {
+  const names = getAtPath(lowerTree, path);
   const stop = rest.findIndex(({ quoted }) => quoted);
-  const most = stop === -1 ? rest.length : stop;
-  for (let length = most; length > 0 && isTree(names); length--) {
+  const maxLength = stop === -1 ? rest.length : stop;
+  for (let length = maxLength; length > 0 && isJsonObject(names); length--) {
     const name = rest.slice(0, length).map(({ word }) => word);
     if (Object.hasOwn(names, name.join("."))) return length;
   }
-  const config = rest.findIndex(({ word }, i) => i > 0 && i < rest.length - 1 && MAPS_OF_ENTRIES.has(word));
-  return config > 0 ? config : Math.max(1, most - 1);
+  const nestedMapIndex = rest.findIndex(({ word }, i) => i > 0 && i < rest.length - 1 && NESTED_MAP_KEYS.has(word));
+  return nestedMapIndex > 0 ? nestedMapIndex : Math.max(1, maxLength - 1);
 }
 
-/** Settings of an entry that are maps themselves: the name of a new entry ends before them. */
-const MAPS_OF_ENTRIES = new Set(["config", "labels", "env"]);
+/** The settings of an entry that are maps themselves. The name of a new entry ends before any of them. */
+const NESTED_MAP_KEYS = new Set(["config", "labels", "env"]);

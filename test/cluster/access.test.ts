@@ -1,14 +1,24 @@
 /** The agent's bundle, as its Job runs it, against a real broker that authenticates and authorises. */
 import assert from "node:assert/strict";
 import type { ReconcileReport } from "../../components/topics/job/reconcile.ts";
-import { aclsByPrincipal } from "../../components/users/job/observe.ts";
-import { ANY_CLIENT, type QuotaKey } from "../../kafka/access/userFile.ts";
-import type { Cluster } from "../../kafka/client/connection.ts";
-import { operationsOn } from "../support/attempts.ts";
-import { GuardedBroker, passwordOf, passwordsOf, type Reconciled, user } from "../support/guardedBroker.ts";
+import { readAclsByPrincipal } from "../../components/users/job/observe.ts";
+import { ANY_CLIENT_ID, type QuotaKey } from "../../kafka/access/userFile.ts";
+import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
+import {
+  type ReconcileOutcome,
+  SecuredBroker,
+  testPassword,
+  testPasswords,
+  userWithRole,
+} from "../support/processes/securedBroker.ts";
+import { authorizedTopicOperations } from "../support/security/aclProbes.ts";
 
-const WRITER = user("writer", { topics: ["orders"] }, { quotas: { [ANY_CLIENT]: { producer_byte_rate: 1_048_576 } } });
-const READER = user("reader", { role: "consumer", topics: ["orders"], groups: ["billing"] });
+const WRITER = userWithRole(
+  "writer",
+  { topics: ["orders"] },
+  { quotas: { [ANY_CLIENT_ID]: { producer_byte_rate: 1_048_576 } } },
+);
+const READER = userWithRole("reader", { role: "consumer", topics: ["orders"], groups: ["billing"] });
 
 /** Role → topic → what its user may do there; written out, as the yardstick for what is derived. */
 const ALLOWED = {
@@ -32,15 +42,16 @@ const ALLOWED = {
 
 describe("users, rights and limits on a real broker", function () {
   this.timeout(180_000);
-  let broker: GuardedBroker;
-  let admin: Cluster;
+  let broker: SecuredBroker;
+  let admin: KafkaClusterClient;
   const opens = (username: string, password: string) => broker.opens(username, password);
-  const reconcile = (...of: Parameters<GuardedBroker["reconcile"]>): Promise<Reconciled> => broker.reconcile(...of);
+  const reconcile = (...of: Parameters<SecuredBroker["reconcile"]>): Promise<ReconcileOutcome> =>
+    broker.reconcile(...of);
   const kinds = ({ plan }: ReconcileReport) =>
     plan.actions.map((action) => ("login" in action ? `${action.kind} ${action.login}` : action.kind));
 
   before(async () => {
-    broker = await GuardedBroker.start();
+    broker = await SecuredBroker.start();
     ({ admin } = broker);
   });
   after(() => broker.stop());
@@ -57,17 +68,20 @@ describe("users, rights and limits on a real broker", function () {
       "credential writer",
     ]);
     assert.match(lines, /^~ ACLs of user writer {2}\+ allow Write on topic "orders" from "\*"$/m);
-    assert.equal(await opens("writer", passwordOf("writer")), true);
+    assert.equal(await opens("writer", testPassword("writer")), true);
     assert.equal(await opens("writer", "another"), false);
     const again = await reconcile([WRITER, READER]);
     assert.deepEqual([again.code, again.report.outcome, again.report.plan.actions], [0, "unchanged", []]);
   });
 
   it("R-USR-11 a new password works, and the old one no more", async () => {
-    const passwords = { ...passwordsOf([WRITER, READER]), writer: "a new one" };
+    const passwords = { ...testPasswords([WRITER, READER]), writer: "a new one" };
     const { report } = await reconcile([WRITER, READER], passwords);
     assert.deepEqual(kinds(report), ["credential writer"]);
-    assert.deepEqual([await opens("writer", "a new one"), await opens("writer", passwordOf("writer"))], [true, false]);
+    assert.deepEqual(
+      [await opens("writer", "a new one"), await opens("writer", testPassword("writer"))],
+      [true, false],
+    );
     await reconcile([WRITER, READER]);
   });
 
@@ -75,14 +89,14 @@ describe("users, rights and limits on a real broker", function () {
     const both = { ...WRITER, logins: ["writer.2", "writer"] };
     await reconcile([both, READER]);
     assert.deepEqual(
-      [await opens("writer", passwordOf("writer")), await opens("writer.2", passwordOf("writer.2"))],
+      [await opens("writer", testPassword("writer")), await opens("writer.2", testPassword("writer.2"))],
       [true, true],
     );
     const later = { ...WRITER, logins: ["writer.2"] };
     const { report } = await reconcile([later, READER]);
     assert.deepEqual(kinds(report), ["rights writer", "quotas writer", "credential writer"]);
     assert.deepEqual(
-      [await opens("writer", passwordOf("writer")), await opens("writer.2", passwordOf("writer.2"))],
+      [await opens("writer", testPassword("writer")), await opens("writer.2", testPassword("writer.2"))],
       [false, true],
     );
     await reconcile([WRITER, READER]);
@@ -148,21 +162,21 @@ describe("users, rights and limits on a real broker", function () {
     const topic = (name: string) => ({ name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] });
     await admin.call("controller", "CreateTopics", Object.keys(ALLOWED.producer).slice(1).map(topic), 30_000, false);
     const users = {
-      producer: user("producer", { topics: ["orders"], prefixes: ["team."] }),
-      consumer: user("consumer", { role: "consumer", topics: ["orders"], prefixes: ["team."] }),
-      streamProcessor: user("streams", {
+      producer: userWithRole("producer", { topics: ["orders"], prefixes: ["team."] }),
+      consumer: userWithRole("consumer", { role: "consumer", topics: ["orders"], prefixes: ["team."] }),
+      streamProcessor: userWithRole("streams", {
         role: "streamProcessor",
         topics: ["orders"],
         outputs: ["totals"],
         applicationId: "app",
       }),
-      admin: user("manager", { role: "admin", topics: ["orders"], prefixes: ["team."] }),
+      admin: userWithRole("manager", { role: "admin", topics: ["orders"], prefixes: ["team."] }),
     };
     await reconcile([WRITER, READER, ...Object.values(users)]);
     const found: Record<string, Record<string, string>> = {};
     for (const [role, { name }] of Object.entries(users)) {
       const client = broker.open(name);
-      found[role] = await operationsOn(client, Object.keys(ALLOWED.producer));
+      found[role] = await authorizedTopicOperations(client, Object.keys(ALLOWED.producer));
       await client.close();
     }
     assert.deepEqual(found, ALLOWED);
@@ -171,7 +185,7 @@ describe("users, rights and limits on a real broker", function () {
   it("gives an account what its user has, and clears accounts that no user has any more", async () => {
     const [first, second] = ["system:serviceaccount:shop:writer", "system:serviceaccount:shop:reader"] as const;
     const owned = { owned: ["system:serviceaccount:"] };
-    const rights = async () => [...(await aclsByPrincipal(admin)).keys()].filter((name) => name.includes("shop"));
+    const rights = async () => [...(await readAclsByPrincipal(admin)).keys()].filter((name) => name.includes("shop"));
     const both = { ...WRITER, accounts: [first, second] };
     const { report } = await reconcile([both, READER], undefined, owned);
     assert.deepEqual(
@@ -189,15 +203,15 @@ describe("users, rights and limits on a real broker", function () {
 
   it("takes away what is declared absent, and nobody else, also after the broker's next start", async () => {
     // By its hash a broker that reads its log anew comes to this name first; see lock.ts.
-    const app = user("app", { topics: ["orders"] });
+    const app = userWithRole("app", { topics: ["orders"] });
     await reconcile([WRITER, READER, app]);
     const left = [WRITER, app].map((one) => ({ ...one, state: "absent" as const }));
     const { report } = await reconcile([...left, READER]);
     assert.deepEqual(kinds(report).slice(-2), ["credential app", "credential writer"]);
     const who = async () => [
-      await opens("writer", passwordOf("writer")),
-      await opens("app", passwordOf("app")),
-      await opens("reader", passwordOf("reader")),
+      await opens("writer", testPassword("writer")),
+      await opens("app", testPassword("app")),
+      await opens("reader", testPassword("reader")),
     ];
     assert.deepEqual(await who(), [false, false, true]);
     await broker.restart();

@@ -11,15 +11,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { bundleAgent } from "../../agent/bundle.ts";
-import { type Brokers, startBrokers } from "../../bench/brokers.ts";
-import { kafkaHome } from "../../bench/tools.ts";
-import { renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
-import { type ReconcileOrder, reconcileRole } from "../../components/topics/job.ts";
-import { CHECKS } from "../../components/verify/job/checks.ts";
-import { verifyRole } from "../../components/verify/job.ts";
+import { type LocalBrokers, startLocalBrokers } from "../../bench/brokers.ts";
+import { ensureKafkaHome } from "../../bench/tools.ts";
+import { renderBrokerConfigFile } from "../../components/topics/brokerConfigFile.ts";
+import { type ReconcileInput, reconcileCommand } from "../../components/topics/job/index.ts";
+import { VERIFY_CHECKS } from "../../components/verify/job/checks.ts";
+import { verifyCommand } from "../../components/verify/job/index.ts";
 import { renderVerifySpec } from "../../components/verify/spec.ts";
 import { renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
-import { argv } from "../support/orders.ts";
+import { agentArgv } from "../support/agent/commandInputs.ts";
 
 const PREFIX = `agent-test-${process.pid}-${Date.now()}`;
 
@@ -33,7 +33,7 @@ describe("agent against real brokers", function () {
   this.timeout(120_000);
   let folder: string;
   let brokers: string;
-  let own: Brokers | undefined;
+  let own: LocalBrokers | undefined;
 
   const declare = (...specs: (Partial<TopicSpec> & { name: string })[]): string => {
     const topics = join(folder, "topics");
@@ -64,8 +64,8 @@ describe("agent against real brokers", function () {
     return { code: child.exitCode, stdout, lines: stdout.trimEnd().split("\n") };
   };
   const ownLines = ({ lines }: Run) => lines.filter((line) => line.includes(PREFIX) && !line.includes("unmanaged"));
-  const reconcile = (topics: string, order: Partial<ReconcileOrder> = {}, ...flags: string[]) =>
-    agent(...argv(reconcileRole.order({ topics, ...order })), ...flags);
+  const reconcile = (topics: string, order: Partial<ReconcileInput> = {}, ...flags: string[]) =>
+    agent(...agentArgv(reconcileCommand.withInput({ topics, ...order })), ...flags);
 
   const BOTH = [{ name: "a", partitions: 2 }, { name: "b" }];
   /** Asserts that the cluster passes every check, and gives what it was held to. */
@@ -85,11 +85,14 @@ describe("agent against real brokers", function () {
     } as const;
     writeFileSync(spec, renderVerifySpec(expected));
     const trip = ["--round-trip", `${PREFIX}.a`, "--records", "10"];
-    const good = await agent(...argv(verifyRole.order({ spec, topics, roundTrip: `${PREFIX}.b` })), ...trip);
+    const good = await agent(
+      ...agentArgv(verifyCommand.withInput({ spec, topics, roundTrip: `${PREFIX}.b` })),
+      ...trip,
+    );
     assert.equal(good.code, 0, good.stdout);
     assert.match(good.stdout, new RegExp(`^ok .*wrote 10, read 10 on ${PREFIX}\\.a`, "m"));
     const ids = ["R-VAL-02", "R-VAL-03", "R-VAL-06", "R-VAL-07", "R-VAL-08", "R-VAL-12", "R-VAL-13", "R-VAL-15"];
-    for (const { title } of CHECKS.filter((check) => ids.includes(check.id))) {
+    for (const { title } of VERIFY_CHECKS.filter((check) => ids.includes(check.id))) {
       assert.match(good.stdout, new RegExp(`^ok    ${title}: `, "m"));
     }
     return { spec, expected };
@@ -99,8 +102,13 @@ describe("agent against real brokers", function () {
     folder = mkdtempSync(join(tmpdir(), "agent-cluster-"));
     brokers = process.env["KAFKA_BROKERS"] ?? "";
     if (brokers === "") {
-      const libs = join(await kafkaHome(join(folder, "kafka"), console.log), "libs");
-      own = await startBrokers({ folder: join(folder, "brokers"), libs, heap: "320m", metadataVersion: "3.9-IV0" });
+      const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
+      own = await startLocalBrokers({
+        folder: join(folder, "brokers"),
+        libs,
+        heap: "320m",
+        metadataVersion: "3.9-IV0",
+      });
       brokers = own.addresses.join(",");
     }
     writeFileSync(join(folder, "agent.mjs"), (await bundleAgent()).code);
@@ -189,8 +197,8 @@ describe("agent against real brokers", function () {
     if (own === undefined) this.skip();
     const topics = declare({ name: "a", partitions: 2 });
     const file = join(folder, "broker-config.json");
-    const configure = (config: Record<string, string>, order: Partial<ReconcileOrder> = {}) => {
-      writeFileSync(file, renderBrokerConfig(config));
+    const configure = (config: Record<string, string>, order: Partial<ReconcileInput> = {}) => {
+      writeFileSync(file, renderBrokerConfigFile(config));
       return reconcile(topics, { brokerConfig: file, ...order });
     };
     const wanted = {
@@ -225,7 +233,7 @@ describe("agent against real brokers", function () {
   it("finalises the metadata version upwards, and only once", async function () {
     if (own === undefined) this.skip();
     const topics = declare({ name: "a", partitions: 2 });
-    const at = (metadataVersion: string, order: Partial<ReconcileOrder> = {}) =>
+    const at = (metadataVersion: string, order: Partial<ReconcileInput> = {}) =>
       reconcile(topics, { metadataVersion, ...order });
     assert.equal((await at("4.2-IV0", { check: true })).code, 2);
     const raised = await at("4.2-IV0");
@@ -245,7 +253,7 @@ describe("agent against real brokers", function () {
     const { spec, expected } = await verified();
     writeFileSync(spec, renderVerifySpec({ ...expected, controllers: [9_999] }));
     const bad = await agent(
-      ...argv(verifyRole.order({ spec, topics: declare({ name: "a", partitions: 5 }) })),
+      ...agentArgv(verifyCommand.withInput({ spec, topics: declare({ name: "a", partitions: 5 }) })),
       "--json",
     );
     assert.equal(bad.code, 1);

@@ -1,16 +1,16 @@
 /** Records of topics in a bucket and back, by the agent's bundle as its Jobs run it: a real broker, S3 server, and Kafka's own clients. */
 import assert from "node:assert/strict";
-import type { ArchiveReport } from "../../components/backup/archive/archive.ts";
-import type { RestoreRecordsReport } from "../../components/backup/archive/restore.ts";
-import type { DrillReport } from "../../components/backup/drill/drill.ts";
-import { openBucket } from "../../components/backup/metadata/bucket.ts";
-import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
-import { type Moment, type Relay, startRelay } from "../support/httpRelay.ts";
-import { javaRecords } from "../support/javaRecords.ts";
-import { setTopicConfig, topicFacts, topicNames, withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { type S3Server, startS3Server } from "../support/s3Server.ts";
-import { readTopic } from "../support/topicReader.ts";
+import type { ArchiveReport } from "../../components/backup/job/archive/archive.ts";
+import type { RestoreRecordsReport } from "../../components/backup/job/archive/restore.ts";
+import type { RestoreDrillReport } from "../../components/backup/job/drill/drill.ts";
+import { openS3Bucket } from "../../components/backup/job/metadata/bucket.ts";
+import { javaRecords } from "../support/clients/javaRecords.ts";
+import { setTopicConfig, topicFacts, topicNames, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { readTopic } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { type HttpRelay, type RelayPhase, startHttpRelay } from "../support/fakes/httpRelay.ts";
+import { type AgentCluster, startAgentCluster } from "../support/processes/agentCluster.ts";
+import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 
 const TOPIC = "user.events";
 const RESTORED = "user.events.restored";
@@ -22,7 +22,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
   this.timeout(300_000);
   let kafka: AgentCluster;
   let s3: S3Server;
-  let relay: Relay;
+  let relay: HttpRelay;
 
   const java = (...args: readonly string[]) => {
     const [command = "", ...rest] = args;
@@ -35,7 +35,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
 
   before(async () => {
     s3 = await startS3Server("kafka-backups");
-    relay = await startRelay(s3.endpoint);
+    relay = await startHttpRelay(s3.endpoint);
     kafka = await startAgentCluster(1);
     await kafka.create(TOPIC, [[0], [0], [0]]);
     await setTopicConfig(kafka.client, TOPIC, "retention.ms", "-1");
@@ -48,7 +48,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
   });
 
   it("R-DR-04 brings every committed record of a day back once and in order, though the archiver was killed three times", async () => {
-    for (const moment of ["before", "half", "after"] as const satisfies readonly Moment[]) {
+    for (const moment of ["before", "half", "after"] as const satisfies readonly RelayPhase[]) {
       let uploads = 0;
       const killed = await kafka.killed(
         (kill) => {
@@ -99,7 +99,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
     await setTopicConfig(kafka.client, to, "retention.ms", "-1");
     await kafka.killed(
       (kill) => {
-        void until(
+        void pollUntil(
           "the first records of the restore",
           60,
           async () => (await readTopic(kafka.client, to, "read_committed")).length > 0,
@@ -116,7 +116,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
   });
 
   it("R-DR-05 is restored by a drill, which names an object with a flipped bit, one that was cut off and one that is gone", async () => {
-    const drill = () => kafka.agent<DrillReport>("drill", ...place(), "--topic", TOPIC);
+    const drill = () => kafka.agent<RestoreDrillReport>("drill", ...place(), "--topic", TOPIC);
     const well = await drill();
     const [restored] = well.report.topics;
     assert.equal(well.code, 0, well.lines.join("\n"));
@@ -125,7 +125,11 @@ describe("the archive of a topic on a real broker and S3 server", function () {
     const { AWS_ACCESS_KEY_ID: accessKeyId = "", AWS_SECRET_ACCESS_KEY: secretAccessKey = "" } = s3.secret;
     const { bucket: name, endpoint } = s3;
     const retry = () => ({ deadline: Date.now() + 10_000, say: console.log });
-    const bucket = openBucket({ bucket: name, region: "us-east-1", endpoint }, { accessKeyId, secretAccessKey }, retry);
+    const bucket = openS3Bucket(
+      { bucket: name, region: "us-east-1", endpoint },
+      { accessKeyId, secretAccessKey },
+      retry,
+    );
     // Turns begin with the first object again: without its note no drill was before.
     await bucket.remove(`dev/drills/v1/${TOPIC}.json`);
     const [flipped = "", cut = "", gone = ""] = await bucket.list(`dev/records/v1/${TOPIC}/`);

@@ -1,15 +1,15 @@
 /** Backups and restores by the agent's bundle, as its Jobs run it: a real broker and a real S3 server, both on loopback. */
 import assert from "node:assert/strict";
 import { ClientQuotaEntityTypes, ClientQuotaKeys, Producer } from "@platformatic/kafka";
-import type { Manifest, Snapshot } from "../../components/backup/metadata/format.ts";
-import type { RestoreReport } from "../../components/backup/metadata/restore.ts";
-import { credential } from "../../components/users/job/apply.ts";
-import { encode } from "../../components/users/job/codes.ts";
+import type { BackupManifest, MetadataSnapshot } from "../../components/backup/job/metadata/format.ts";
+import type { MetadataRestoreReport } from "../../components/backup/job/metadata/restore.ts";
+import { createScramCredential } from "../../components/users/job/apply.ts";
+import { encodeAcl } from "../../components/users/job/codes.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
-import { openCluster } from "../../kafka/client/connection.ts";
-import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
-import { setTopicConfig, topicFacts, withAdmin } from "../support/kafkaFacts.ts";
-import { type S3Server, startS3Server } from "../support/s3Server.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
+import { setTopicConfig, topicFacts, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { type AgentCluster, startAgentCluster } from "../support/processes/agentCluster.ts";
+import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 
 const READ: Acl = {
   permission: "allow",
@@ -19,7 +19,7 @@ const READ: Acl = {
   name: "orders",
   host: "*",
 };
-const acl = { ...encode(READ), principal: "User:billing" };
+const acl = { ...encodeAcl(READ), principal: "User:billing" };
 
 describe("backup and restore on a real broker and S3 server", function () {
   this.timeout(300_000);
@@ -70,8 +70,8 @@ describe("backup and restore on a real broker and S3 server", function () {
     await producer.send({ messages: Array.from({ length: 10 }, () => ({ topic: "orders", value: Buffer.from("1") })) });
     await producer.close();
     await commit("billing", 7);
-    const direct = openCluster({ brokers: kafka.client.brokers, security: { protocol: "PLAINTEXT" } });
-    await direct.call("controller", "AlterUserScramCredentials", [], [await credential("clerk", "secret")]);
+    const direct = createKafkaClusterClient({ brokers: kafka.client.brokers, security: { protocol: "PLAINTEXT" } });
+    await direct.call("controller", "AlterUserScramCredentials", [], [await createScramCredential("clerk", "secret")]);
     await direct.close();
     await withAdmin(kafka.client, async (admin) => {
       await admin.createAcls({ creations: [acl] });
@@ -91,17 +91,17 @@ describe("backup and restore on a real broker and S3 server", function () {
   });
 
   it("R-BKP-01 R-BKP-04 writes a backup that is listed, and from which nothing differs", async () => {
-    const { code, report, lines } = await agent<{ manifest: Manifest }>("backup");
+    const { code, report, lines } = await agent<{ manifest: BackupManifest }>("backup");
     assert.equal(code, 0, lines.join("\n"));
     const entries = Object.values(report.manifest.files).map((file) => file.entries);
     assert.deepEqual(entries, [2, 1, 1, 1, 1]);
-    const { report: all } = await agent<Manifest[]>("backup-list");
+    const { report: all } = await agent<BackupManifest[]>("backup-list");
     assert.deepEqual(all, [report.manifest]);
     assert.deepEqual(await differences(), []);
   });
 
   it("R-BKP-07 holds who can log in, and nothing by which somebody could", async () => {
-    const { report } = await agent<{ snapshot: Snapshot }>("backup-show", "--only", "users");
+    const { report } = await agent<{ snapshot: MetadataSnapshot }>("backup-show", "--only", "users");
     assert.deepEqual(report.snapshot.users, [{ name: "clerk", mechanisms: ["SCRAM-SHA-512"] }]);
   });
 
@@ -118,11 +118,11 @@ describe("backup and restore on a real broker and S3 server", function () {
       "~ group billing in orders  0 7 → 0",
     ]);
 
-    const planned = await agent<RestoreReport>("restore");
+    const planned = await agent<MetadataRestoreReport>("restore");
     assert.deepEqual([planned.code, planned.report.outcome, planned.report.plan.left], [0, "planned", []]);
     assert.deepEqual(await differences(), lost);
 
-    const { code, report, lines } = await agent<RestoreReport>("restore", "--yes");
+    const { code, report, lines } = await agent<MetadataRestoreReport>("restore", "--yes");
     assert.deepEqual([code, report.outcome], [0, "restored"], lines.join("\n"));
     assert.deepEqual(await differences(), []);
     assert.deepEqual(await positions("billing"), [7]);
@@ -131,7 +131,7 @@ describe("backup and restore on a real broker and S3 server", function () {
 
   it("reports a position past the end of its partition instead of setting it", async () => {
     await withAdmin(kafka.client, (admin) => admin.deleteTopics({ topics: ["orders"] }));
-    const { code, report, lines } = await agent<RestoreReport>("restore", "--yes");
+    const { code, report, lines } = await agent<MetadataRestoreReport>("restore", "--yes");
     assert.equal(code, 0, lines.join("\n"));
     assert.match(
       report.plan.left.join("\n"),

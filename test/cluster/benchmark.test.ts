@@ -4,22 +4,23 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Report } from "../../components/benchmark/job/benchmark.ts";
-import { observeAccess } from "../../components/users/job/observe.ts";
-import { openCluster } from "../../kafka/client/connection.ts";
-import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
-import { ADMIN, GuardedBroker } from "../support/guardedBroker.ts";
-import { withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
+import type { BenchmarkReport } from "../../components/benchmark/job/benchmark.ts";
+import { readActualAccess } from "../../components/users/job/observe.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
+import { withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { type AgentCluster, startAgentCluster } from "../support/processes/agentCluster.ts";
+import { ADMIN_CREDENTIALS, SecuredBroker } from "../support/processes/securedBroker.ts";
 
 describe("benchmark on a real broker", function () {
   this.timeout(240_000);
   let kafka: AgentCluster;
-  const run = (...args: string[]) => kafka.agent<{ runs: readonly Report[] }>("benchmark", "--like", "orders", ...args);
+  const run = (...args: string[]) =>
+    kafka.agent<{ runs: readonly BenchmarkReport[] }>("benchmark", "--like", "orders", ...args);
 
   /** Records of the benchmark that runs. */
   const written = async (): Promise<number> => {
-    const cluster = openCluster({ brokers: kafka.client.brokers, security: { protocol: "PLAINTEXT" } });
+    const cluster = createKafkaClusterClient({ brokers: kafka.client.brokers, security: { protocol: "PLAINTEXT" } });
     try {
       const { topics } = await cluster.call("any", "Metadata", null, false, false);
       const name = topics.find((topic) => topic.name?.startsWith("_kafka-platform-benchmark-"))?.name;
@@ -62,7 +63,7 @@ describe("benchmark on a real broker", function () {
     assert.ok(broker);
     const running = run("--rate", "100", "--records", "1500", "--target-p99", "1s");
     // Past the warm-up, of which 300 are.
-    await until("records of the benchmark", 120, async () => (await written()) > 500);
+    await pollUntil("records of the benchmark", 120, async () => (await written()) > 500);
     broker.kill("SIGSTOP");
     await sleep(2_000);
     broker.kill("SIGCONT");
@@ -83,7 +84,7 @@ describe("benchmark on a real broker", function () {
       cwd: kafka.folder,
       stdio: ["ignore", "ignore", "pipe"],
     });
-    await until("records of the benchmark", 120, async () => (await written()) > 0);
+    await pollUntil("records of the benchmark", 120, async () => (await written()) > 0);
     child.kill("SIGTERM");
     const [said] = await Promise.all([text(child.stderr), once(child, "exit")]);
     assert.equal(child.exitCode, 1, said);
@@ -93,21 +94,21 @@ describe("benchmark on a real broker", function () {
 
 describe("benchmark where clients log in", function () {
   this.timeout(240_000);
-  let broker: GuardedBroker;
+  let broker: SecuredBroker;
   before(async () => {
-    broker = await GuardedBroker.start();
+    broker = await SecuredBroker.start();
     const { code, lines } = await broker.reconcile([]);
     assert.equal(code, 0, lines);
   });
   after(() => broker.stop());
 
   it("R-PRF-06 runs by a user of its own, which is gone afterwards with its rights", async () => {
-    const { report, lines } = await broker.agent<{ runs: readonly Report[] }>(
+    const { report, lines } = await broker.agent<{ runs: readonly BenchmarkReport[] }>(
       "benchmark",
       ...["--like", "orders", "--rate", "50", "--records", "100", "--target-p99", "30s"],
     );
     assert.equal(report.runs[0]?.answer, "met", lines);
-    const { acls, credentials } = await observeAccess(broker.admin, [], () => Promise.resolve(false));
-    assert.deepEqual([[...acls], [...credentials.keys()]], [[], [ADMIN.username]]);
+    const { acls, credentials } = await readActualAccess(broker.admin, [], () => Promise.resolve(false));
+    assert.deepEqual([[...acls], [...credentials.keys()]], [[], [ADMIN_CREDENTIALS.username]]);
   });
 });

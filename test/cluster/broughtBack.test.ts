@@ -1,24 +1,24 @@
 /** A stack that was taken down while its volumes stayed, and comes back with an empty state. */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { mergeTrees } from "../../stacks/settings/merge.ts";
-import { kafkaTool } from "../support/kafkaTool.ts";
-import { LOGIN_MODES } from "../support/loginModes.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { readTopic } from "../support/topicReader.ts";
+import { deepMergeSettings } from "../../stacks/settings/merge.ts";
+import { readTopic } from "../support/clients/topicReader.ts";
+import { kafkaTool } from "../support/cluster/kafkaTool.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { AUTH_MODES } from "../support/settings/authModes.ts";
 
 const TOPIC = "orders.placed";
 const GROUP = "load-before";
 
 describe("a stack that is brought back", function () {
   this.timeout(900_000);
-  const [, mode] = LOGIN_MODES;
+  const [, mode] = AUTH_MODES;
   assert.ok(mode);
   let platform: PlatformUnderTest;
 
   before(async () => {
     const own = { namespace: { create: false }, topics: { items: { [TOPIC]: { partitions: 2 } } } };
-    platform = await PlatformUnderTest.open("brought-back", mergeTrees(own, mode.settings(TOPIC)));
+    platform = await PlatformUnderTest.open("brought-back", deepMergeSettings(own, mode.settings(TOPIC)));
     await platform.stack.makeNamespace();
     await platform.up();
   });

@@ -5,18 +5,18 @@ import { randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ProduceAcks, Producer } from "@platformatic/kafka";
-import { observeCluster } from "../../components/rollout/reassign/state.ts";
-import { renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
+import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
+import { renderBrokerConfigFile } from "../../components/topics/brokerConfigFile.ts";
+import { type ReconcileInput, reconcileCommand } from "../../components/topics/job/index.ts";
 import type { ReconcileReport } from "../../components/topics/job/reconcile.ts";
-import { type ReconcileOrder, reconcileRole } from "../../components/topics/job.ts";
-import { openCluster } from "../../kafka/client/connection.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { renderTopicFile } from "../../kafka/topicFile.ts";
-import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { brokerSettings, topicFacts } from "../support/kafkaFacts.ts";
-import { type Load, startLoad } from "../support/load.ts";
-import { argv, settleArgs } from "../support/orders.ts";
-import { runTransactions } from "../support/transactions.ts";
+import { agentArgv, settleArgs } from "../support/agent/commandInputs.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { brokerSettings, topicFacts } from "../support/clients/kafkaAdmin.ts";
+import { type RunningLoad, startLoad } from "../support/clients/load.ts";
+import { runTransactions } from "../support/clients/transactions.ts";
+import { type AgentCluster, startAgentCluster } from "../support/processes/agentCluster.ts";
 
 const MIN_ISR = "min.insync.replicas";
 const PARTITIONS = 6;
@@ -25,18 +25,18 @@ const TOPICS = ["orders", "__consumer_offsets", "__transaction_state"];
 describe("copies on three real brokers", function () {
   this.timeout(180_000);
   let kafka: AgentCluster;
-  let load: Load;
+  let load: RunningLoad;
 
   /** Declares `orders` with so many copies and has the agent see to it. */
-  const reconcile = (copies: number, minInSync: number, order: Partial<ReconcileOrder> = {}, timeout?: number) => {
+  const reconcile = (copies: number, minInSync: number, order: Partial<ReconcileInput> = {}, timeout?: number) => {
     const [topics, config] = ["topics", "brokers.json"].map((name) => join(kafka.folder, name)) as [string, string];
     mkdirSync(topics, { recursive: true });
     const spec = { name: "orders", partitions: PARTITIONS, replicationFactor: copies, recreate: false } as const;
     const text = renderTopicFile({ ...spec, state: "present", config: { [MIN_ISR]: String(minInSync) } });
     writeFileSync(join(topics, "orders"), text);
-    writeFileSync(config, renderBrokerConfig({ [MIN_ISR]: String(minInSync) }));
+    writeFileSync(config, renderBrokerConfigFile({ [MIN_ISR]: String(minInSync) }));
     return kafka.agent<ReconcileReport>(
-      ...argv(reconcileRole.order({ topics, brokerConfig: config, ...order }, timeout)),
+      ...agentArgv(reconcileCommand.withInput({ topics, brokerConfig: config, ...order }, timeout)),
     );
   };
   const moving = (internal: number, throttle: number | null = null) => ({
@@ -44,9 +44,9 @@ describe("copies on three real brokers", function () {
   });
   /** The numbers of copies that each topic's partitions have, with what it asks for in sync itself; at last what brokers ask for. */
   const state = async () => {
-    const cluster = openCluster({ ...kafka.client, security: { protocol: "PLAINTEXT" } });
+    const cluster = createKafkaClusterClient({ ...kafka.client, security: { protocol: "PLAINTEXT" } });
     try {
-      const { partitions } = await observeCluster(cluster);
+      const { partitions } = await readClusterState(cluster);
       const facts = await topicFacts(kafka.client, TOPICS);
       const rows = TOPICS.map((name) => {
         const own = partitions.filter(({ topic }) => topic === name);
@@ -127,7 +127,7 @@ describe("copies on three real brokers", function () {
     assert.deepEqual(await state(), [[[2], "1"], [[2], undefined], [[2], "1"], "1"]);
     await load.more(300);
     const report = await load.stop();
-    assertUnharmed(report, 1_200);
+    assertIntactDelivery(report, 1_200);
     // Producers try again for a while where a partition takes nothing, as it would until its new copies are in sync.
     assert.ok(report.longestGapMs < 4_000, `a partition took no records for ${report.longestGapMs} ms`);
   });

@@ -4,28 +4,31 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Brokers, startBrokers } from "../../bench/brokers.ts";
-import { kafkaHome, SMALL_LOGS } from "../../bench/tools.ts";
-import { openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
-import { watchFormerControllers } from "../../components/brokers/sidecar/formerControllers.ts";
-import { readNode } from "../../components/brokers/sidecar/node.ts";
-import { features, registerController } from "../../components/brokers/sidecar/protocol/featureRequests.ts";
-import { changesOfFeatures, raiseFeatures } from "../../components/topics/job/features.ts";
-import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
-import { finalisedFeatures, METADATA_VERSION } from "../../kafka/features.ts";
+import { type LocalBrokers, startLocalBrokers } from "../../bench/brokers.ts";
+import { ensureKafkaHome, SMALL_LOG_BROKER_CONFIG } from "../../bench/tools.ts";
+import { createClusterView } from "../../components/brokers/job/sidecar/clusterView.ts";
+import { parseLocalKafkaNode } from "../../components/brokers/job/sidecar/node.ts";
+import {
+  featureLevelsRequest,
+  registerControllerRequest,
+} from "../../components/brokers/job/sidecar/protocol/featureRequests.ts";
+import { watchRemovedControllers } from "../../components/brokers/job/sidecar/removedControllers.ts";
+import { applyFeatureUpgrades, findFeatureUpgrades } from "../../components/topics/job/features.ts";
+import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
+import { finalisedFeatureLevels, METADATA_VERSION_FEATURE } from "../../kafka/features.ts";
 
 describe("a controller that has left the quorum", function () {
   this.timeout(120_000);
   const folder = mkdtempSync(join(tmpdir(), "former-controllers-"));
   const FORMER = 103;
-  let brokers: Brokers;
-  let cluster: Cluster;
+  let brokers: LocalBrokers;
+  let cluster: KafkaClusterClient;
 
   before(async () => {
-    const libs = join(await kafkaHome(join(folder, "kafka"), console.log), "libs");
-    const options = { folder: join(folder, "brokers"), libs, heap: "256m", properties: SMALL_LOGS };
-    brokers = await startBrokers({ ...options, metadataVersion: "4.2-IV1" });
-    cluster = openCluster({ brokers: brokers.addresses, security: { protocol: "PLAINTEXT" } });
+    const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
+    const options = { folder: join(folder, "brokers"), libs, heap: "256m", properties: SMALL_LOG_BROKER_CONFIG };
+    brokers = await startLocalBrokers({ ...options, metadataVersion: "4.2-IV1" });
+    cluster = createKafkaClusterClient({ brokers: brokers.addresses, security: { protocol: "PLAINTEXT" } });
   });
   after(async () => {
     await cluster.close();
@@ -35,22 +38,22 @@ describe("a controller that has left the quorum", function () {
 
   it("keeps the metadata version down until the sidecar of the leader has registered it anew", async () => {
     const file = join(folder, "brokers", "0", "server.properties");
-    const clusterView = openClusterView(readNode(file, readFileSync(file, "utf8")));
+    const clusterView = createClusterView(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
     await clusterView.quorum();
     // As a node of Kafka 4.2 registers.
-    const former = finalisedFeatures("4.2-IV1")[METADATA_VERSION] ?? 0;
-    await clusterView.askLeader(registerController(FORMER, new Map([[METADATA_VERSION, [7, former]]])));
+    const former = finalisedFeatureLevels("4.2-IV1")[METADATA_VERSION_FEATURE] ?? 0;
+    await clusterView.askLeader(registerControllerRequest(FORMER, new Map([[METADATA_VERSION_FEATURE, [7, former]]])));
     const raise = async (timeout: number) => {
       const retry = { deadline: Date.now() + timeout, say: () => undefined };
-      return raiseFeatures(cluster, await changesOfFeatures(cluster, "4.3-IV0"), retry);
+      return applyFeatureUpgrades(cluster, await findFeatureUpgrades(cluster, "4.3-IV0"), retry);
     };
     const [refusal] = (await raise(0)).failures;
     assert.match(refusal?.message ?? "", /Controller 103 only supports versions 7-29/);
 
     const log: string[] = [];
-    await watchFormerControllers(
+    await watchRemovedControllers(
       clusterView,
-      () => clusterView.askLeader(features()),
+      () => clusterView.askLeader(featureLevelsRequest()),
       (line) => log.push(line),
       () => sleep(100),
     );
@@ -59,6 +62,6 @@ describe("a controller that has left the quorum", function () {
       [`controller ${FORMER} is gone`],
     );
     assert.deepEqual((await raise(10_000)).failures, []);
-    assert.deepEqual(await changesOfFeatures(cluster, "4.3-IV0"), []);
+    assert.deepEqual(await findFeatureUpgrades(cluster, "4.3-IV0"), []);
   });
 });

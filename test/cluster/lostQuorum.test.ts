@@ -1,22 +1,22 @@
 /** Real controllers of a dynamic quorum that have all lost their volumes, prepared by the scripts of their pods. */
 import assert from "node:assert/strict";
-import { openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
-import { readNode } from "../../components/brokers/sidecar/node.ts";
-import { addVoter } from "../../components/brokers/sidecar/protocol/quorumRequests.ts";
-import { defaultVersion } from "../../kafka/versions.ts";
-import { until } from "../support/kube.ts";
-import { type Files, Loopback, renderedFiles } from "../support/loopback.ts";
+import { createClusterView } from "../../components/brokers/job/sidecar/clusterView.ts";
+import { parseLocalKafkaNode } from "../../components/brokers/job/sidecar/node.ts";
+import { addVoterRequest } from "../../components/brokers/job/sidecar/protocol/quorumRequests.ts";
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { LoopbackCluster, type RenderedFiles, renderedFiles } from "../support/processes/loopback.ts";
 
 const SET = "kafka-controller";
 
 describe("a dynamic quorum that has lost all volumes", function () {
   this.timeout(240_000);
   const pods = [0, 1, 2].map((ordinal) => `${SET}-${ordinal}`);
-  let loopback: Loopback;
-  let files: Files;
+  let loopback: LoopbackCluster;
+  let files: RenderedFiles;
 
   before(async () => {
-    loopback = await Loopback.of(defaultVersion("kraft"), "kafka");
+    loopback = await LoopbackCluster.of(defaultKafkaVersion("kraft"), "kafka");
     files = await renderedFiles({
       kafka: { replicas: 3 },
       controllers: { mode: "dedicated", replicas: 3 },
@@ -32,7 +32,7 @@ describe("a dynamic quorum that has lost all volumes", function () {
   };
   const view = () => {
     const { file, text } = loopback.properties(SET, 0);
-    return openClusterView(readNode(file, text));
+    return createClusterView(parseLocalKafkaNode(file, text));
   };
 
   it("has no leader, and says what to do", async () => {
@@ -44,12 +44,12 @@ describe("a dynamic quorum that has lost all volumes", function () {
   it("begins anew with the first of its voters once all may be empty, and the others join it", async () => {
     await start(pods.map((pod) => `${pod} may-be-empty`));
     const quorum = view();
-    await until("the first one leads", 60, async () => (await quorum.quorum())?.leader === 100);
+    await pollUntil("the first one leads", 60, async () => (await quorum.quorum())?.leader === 100);
     for (const id of [101, 102]) {
       const endpoint = { name: "CONTROLLER", host: loopback.host(SET, id - 100), port: 9093 };
-      await until(`${id} votes once it has the log`, 60, async () => {
+      await pollUntil(`${id} votes once it has the log`, 60, async () => {
         const replica = (await quorum.quorum())?.replicas.find((one) => one.id === id);
-        if (replica) await quorum.askLeader(addVoter(replica, [endpoint]));
+        if (replica) await quorum.askLeader(addVoterRequest(replica, [endpoint]));
         return replica !== undefined;
       });
     }

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { SchemaRegistry, SchemaType } from "@kafkajs/confluent-schema-registry";
 import type { V1Namespace, V1Secret } from "@kubernetes/client-node";
 import { Consumer, Producer } from "@platformatic/kafka";
-import { net } from "../../local/layout.ts";
-import { backup } from "../support/backupCommand.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { type S3Server, startS3Server } from "../support/s3Server.ts";
+import { EMBEDDED_NETWORK } from "../../local/layout.ts";
+import { runBackupCli } from "../support/cluster/backupCommand.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 
 const TOPIC = "orders";
 const SUBJECT = `${TOPIC}-value`;
@@ -52,7 +52,7 @@ describe("schemas of a cluster that was lost", function () {
   };
 
   before(async () => {
-    s3 = await startS3Server("kafka-backups", net.node);
+    s3 = await startS3Server("kafka-backups", EMBEDDED_NETWORK.node);
     platform = await open();
   });
   after(async () => {
@@ -75,14 +75,17 @@ describe("schemas of a cluster that was lost", function () {
     const producer = new Producer({ clientId: "app", bootstrapBrokers: [...platform.client.brokers] });
     await producer.send({ messages: records.map((value) => ({ topic: TOPIC, value })) });
     await producer.close();
-    assert.match(await backup(platform, "now"), /2 schemas/);
+    assert.match(await runBackupCli(platform, "now"), /2 schemas/);
 
     await platform.close();
     platform = await open();
     await up(SECOND);
     const { log } = await platform.pods.jobLog("schema-registry-schemas");
     assert.match(log, /begins with 2 subjects of backup/);
-    assert.match(await backup(platform, "restore", "--topic", TOPIC, "--to", TOPIC, "--yes"), /restored: 2 records/);
+    assert.match(
+      await runBackupCli(platform, "restore", "--topic", TOPIC, "--to", TOPIC, "--yes"),
+      /restored: 2 records/,
+    );
 
     const brokers = [...platform.client.brokers];
     const consumer = new Consumer({ clientId: "reader", groupId: "reader", bootstrapBrokers: brokers });

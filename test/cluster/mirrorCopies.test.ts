@@ -3,16 +3,16 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { KAFKA_VERSION, kafkaOfImage } from "../../bench/tools.ts";
-import { leftOut } from "../../components/mirrorMaker/filters.ts";
-import { requireVersion } from "../../kafka/versions.ts";
-import { platform } from "../../stacks/platform.ts";
-import { providers } from "../../stacks/provider.ts";
+import { BENCH_KAFKA_VERSION, extractKafkaFromImage } from "../../bench/tools.ts";
+import { findTopicExclusion } from "../../components/mirrorMaker/filters.ts";
+import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { registerPlatform } from "../../stacks/platform.ts";
+import { createProviders } from "../../stacks/provider.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
-import { newAuthority } from "../support/issuing.ts";
-import { type CopyRead, readCopy } from "../support/mirrorCopies.ts";
-import { PROGRAMS } from "../support/stacks.ts";
-import { at, world } from "../support/world.ts";
+import { type ParsedMirrorConfig, parseMirrorConfigInJava } from "../support/clients/javaMirrorConfig.ts";
+import { STUB_PROGRAMS } from "../support/mocks/stacks.ts";
+import { inputAt, runWithMocks } from "../support/mocks/world.ts";
+import { createTestCa } from "../support/security/certificates.ts";
 
 const TOPICS = [
   ...["orders", "billing.internal", "price-internal", "price-replica", "kafka-connect-clicks", "_confluent-orders"],
@@ -22,11 +22,11 @@ const TOPICS = [
 ];
 const JAAS = 'org.apache.kafka.common.security.scram.ScramLoginModule required username="a" password="b";';
 
-for (const version of [KAFKA_VERSION, "3.9.2"]) {
+for (const version of [BENCH_KAFKA_VERSION, "3.9.2"]) {
   describe(`copies by Kafka ${version}`, function () {
     this.timeout(300_000);
     const folder = mkdtempSync(join(tmpdir(), "mirror-copies-"));
-    const reads: Record<string, CopyRead> = {};
+    const reads: Record<string, ParsedMirrorConfig> = {};
 
     before(async () => {
       const input = {
@@ -41,16 +41,16 @@ for (const version of [KAFKA_VERSION, "3.9.2"]) {
         },
       } as const;
       const { settings } = loadSettings(input, { today: "2026-12-20" });
-      const { one } = await world(() => platform(settings, providers(settings), PROGRAMS));
+      const { one } = await runWithMocks(() => registerPlatform(settings, createProviders(settings), STUB_PROGRAMS));
       const text = (name: string, file: string) =>
-        (at(one("ConfigMap", name), "data") as Record<string, string>)[file] ?? "";
-      const libs = join(await kafkaOfImage(folder, version, console.log), "libs");
+        (inputAt(one("ConfigMap", name), "data") as Record<string, string>)[file] ?? "";
+      const libs = join(await extractKafkaFromImage(folder, version, console.log), "libs");
       const login = { "sasl.jaas.config": JAAS };
-      const own = { ...login, "ca.crt": newAuthority("own").cert };
+      const own = { ...login, "ca.crt": createTestCa("own").cert };
       for (const alias of ["hub", "dr"]) {
         const file = text("mirror-maker-connectors", `source-to-${alias}.Source.json`);
         const { config } = JSON.parse(file) as { config: Record<string, string> };
-        reads[alias] = readCopy(libs, folder, {
+        reads[alias] = parseMirrorConfigInJava(libs, folder, {
           worker: text("mirror-maker-connect-config", "worker.properties"),
           connector: { ...config, name: alias },
           logins: { own, hub: login, dr: own },
@@ -71,7 +71,9 @@ for (const version of [KAFKA_VERSION, "3.9.2"]) {
     });
 
     it("R-DR-02 the topics are copied of which no rule says that they are not", () => {
-      const expected = TOPICS.filter((topic) => leftOut(topic, requireVersion(version)) === undefined);
+      const expected = TOPICS.filter(
+        (topic) => findTopicExclusion(topic, requireKafkaVersionInfo(version)) === undefined,
+      );
       assert.deepEqual(reads["dr"]?.copied, expected);
       assert.ok(expected.includes("orders") && expected.length < 7);
     });

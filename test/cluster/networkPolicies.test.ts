@@ -3,20 +3,26 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { buildGoTools } from "../../local/build/go.ts";
+import { buildGoBinaries } from "../../local/build/go.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { run } from "../../local/run.ts";
-import { CASES } from "../support/flowCases.ts";
-import { type Evaluator, expectedReach, flowSettings, flowWorld, reachOf } from "../support/flowMatrix.ts";
-import type { Endpoint } from "../support/networkPolicy.ts";
+import { runHostCommand } from "../../local/run.ts";
+import { FLOW_CASES } from "../support/security/flowCases.ts";
+import {
+  actualReachability,
+  expectedReachability,
+  flowSettings,
+  flowWorld,
+  type PolicyEvaluator,
+} from "../support/security/flowMatrix.ts";
+import type { ConnectionEndpoint } from "../support/security/networkPolicy.ts";
 
 describe("network policies of a rendered stack, read by Cyclonus", function () {
   this.timeout(600_000);
   let folder: string;
-  let cyclonus: Evaluator;
+  let cyclonus: PolicyEvaluator;
 
   before(async () => {
-    const program = join(await buildGoTools(cacheFolder(), "cyclonus", console.log), "cyclonus");
+    const program = join(await buildGoBinaries(cacheFolder(), "cyclonus", console.log), "cyclonus");
     folder = mkdtempSync(join(tmpdir(), "cyclonus-"));
     cyclonus = async (policies, connections) => {
       const traffic = connections.map(({ from, to, port }) => ({
@@ -27,7 +33,7 @@ describe("network policies of a rendered stack, read by Cyclonus", function () {
       }));
       const file = join(folder, "question.json");
       writeFileSync(file, JSON.stringify({ policies, traffic }));
-      return JSON.parse(await run(program, [file])) as boolean[];
+      return JSON.parse(await runHostCommand(program, [file])) as boolean[];
     };
   });
 
@@ -35,15 +41,15 @@ describe("network policies of a rendered stack, read by Cyclonus", function () {
     rmSync(folder, { recursive: true });
   });
 
-  for (const one of CASES) {
+  for (const one of FLOW_CASES) {
     it(`${one.rows ?? ""} lets through what is needed and nothing else: ${one.title}`.trim(), async () => {
       const world = await flowWorld(flowSettings(one));
-      assert.deepEqual(await reachOf(world, cyclonus), expectedReach(one, world));
+      assert.deepEqual(await actualReachability(world, cyclonus), expectedReachability(one, world));
     });
   }
 });
 
-function peer(endpoint: Endpoint) {
+function peer(endpoint: ConnectionEndpoint) {
   const { ip } = endpoint;
   if (!("namespace" in endpoint)) return { ip };
   const { namespace, namespaceLabels, labels: podLabels } = endpoint;

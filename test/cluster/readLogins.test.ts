@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
-import { kafkaHome } from "../../bench/tools.ts";
-import { jaasLine } from "../../kafka/access/jaas.ts";
-import { propertyLine, renderProperties } from "../../kafka/properties.ts";
-import { type ReadFile, readLogins } from "../support/readLogins.ts";
+import { ensureKafkaHome } from "../../bench/tools.ts";
+import { formatJaasConfig } from "../../kafka/access/jaas.ts";
+import { formatPropertyLine, renderProperties } from "../../kafka/properties.ts";
+import { type JavaParsedFile, parseLoginsInJava } from "../support/clients/javaLogins.ts";
 
 const RUNS = 400;
 const SEED = 20261130;
@@ -36,14 +36,16 @@ describe("properties and logins as Java reads them", function () {
       { maxLength: 5 },
     ),
   ).map((pairs) => new Map(pairs));
-  let read: ReadFile[];
+  let read: JavaParsedFile[];
 
   before(async () => {
     const folder = mkdtempSync(join(tmpdir(), "read-logins-"));
     try {
-      const libs = join(await kafkaHome(folder, console.log), "libs");
-      read = readLogins(libs, [
-        ...logins.map((login) => `${propertyLine(["sasl.jaas.config", jaasLine("SCRAM-SHA-512", login)])}\n`),
+      const libs = join(await ensureKafkaHome(folder, console.log), "libs");
+      read = parseLoginsInJava(libs, [
+        ...logins.map(
+          (login) => `${formatPropertyLine(["sasl.jaas.config", formatJaasConfig("SCRAM-SHA-512", login)])}\n`,
+        ),
         ...entries.map((pairs) => renderProperties([{ why: "odd\nones=#!", entries: [...pairs] }])),
       ]);
     } finally {

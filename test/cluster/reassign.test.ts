@@ -5,16 +5,16 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import type { Brokers } from "../../bench/brokers.ts";
-import type { PreflightReport } from "../../components/rollout/preflight/preflight.ts";
-import type { SettleReport } from "../../components/rollout/settle/settle.ts";
-import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { brokerSettings, topicFacts, withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { preflightArgs, settleArgs } from "../support/orders.ts";
-import type { Client } from "../support/topicReader.ts";
+import type { LocalBrokers } from "../../bench/brokers.ts";
+import type { PreflightReport } from "../../components/rollout/job/preflight/preflight.ts";
+import type { SettleReport } from "../../components/rollout/job/settle/settle.ts";
+import { preflightArgs, settleArgs } from "../support/agent/commandInputs.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { brokerSettings, topicFacts, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { type AgentCluster, startAgentCluster } from "../support/processes/agentCluster.ts";
 
 const RATES = ["leader.replication.throttled.rate", "follower.replication.throttled.rate"];
 const UNLIMITED = "9223372036854775807";
@@ -22,8 +22,8 @@ const UNLIMITED = "9223372036854775807";
 describe("reassignment on two real brokers", function () {
   this.timeout(180_000);
   let kafka: AgentCluster;
-  let brokers: Brokers;
-  let client: Client;
+  let brokers: LocalBrokers;
+  let client: KafkaTestClient;
   const agent = <T>(role: string, ...args: string[]) => kafka.agent<T>(role, ...args);
   const create = (topic: string, replicas: number[][]) => kafka.create(topic, replicas);
   const replicasOf = (topic: string) => kafka.replicasOf(topic);
@@ -58,7 +58,7 @@ describe("reassignment on two real brokers", function () {
     const leaders = (await replicasOf("one")).map(({ leader }) => leader);
     for (const id of [0, 1]) assert.ok(leaders.filter((leader) => leader === id).length >= 4, leaders.join());
     await load.more(300);
-    assertUnharmed(await load.stop(), 600);
+    assertIntactDelivery(await load.stop(), 600);
     assert.ok(
       lines.some((line) => /^removed replication throttles/.test(line)),
       lines.join("\n"),
@@ -92,7 +92,7 @@ describe("reassignment on two real brokers", function () {
     await withAdmin(client, (admin) => admin.createTopics({ topics: ["later"], partitions: 8, replicas: 1 }));
     for (const { replicas } of await replicasOf("later")) assert.deepEqual(replicas, [0], "made after the drain");
     await load.more(300);
-    assertUnharmed(await load.stop(), 600);
+    assertIntactDelivery(await load.stop(), 600);
   });
 
   it("settle forgets the broker that is gone, and only then", async () => {
@@ -108,7 +108,7 @@ describe("reassignment on two real brokers", function () {
 
   it("R-OPS-02 a broker that joins again with its old data gets its share", async () => {
     await brokers.start(1);
-    await until("two brokers", 30, () =>
+    await pollUntil("two brokers", 30, () =>
       withAdmin(client, async (admin) => (await admin.metadata({ topics: [], forceUpdate: true })).brokers.size === 2),
     );
     const { code, report, lines } = await agent<SettleReport>(...settleArgs(2));
@@ -122,7 +122,7 @@ describe("reassignment on two real brokers", function () {
     const ended = once(gone, "exit");
     gone.kill("SIGKILL");
     await ended;
-    await until("the broker is found to be down", 30, () =>
+    await pollUntil("the broker is found to be down", 30, () =>
       withAdmin(client, async (admin) => (await admin.metadata({ topics: [], forceUpdate: true })).brokers.size === 1),
     );
     // Of three: the last one may be down, as a roll begins with it.

@@ -4,13 +4,13 @@
  */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Phase } from "../../kafka/coordination.ts";
-import { topicNames, untilBrokersKnown, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
-import { startLoad } from "../support/load.ts";
-import { type Files, Loopback, renderedFiles } from "../support/loopback.ts";
+import type { MigrationPhase } from "../../kafka/coordination.ts";
+import { topicNames, untilBrokersKnown, untilInSync, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { LoopbackCluster, type RenderedFiles, renderedFiles } from "../support/processes/loopback.ts";
 
 const VERSION = "3.9.2";
-const filesOf = (at: Phase | "done"): Promise<Files> =>
+const filesOf = (at: MigrationPhase | "done"): Promise<RenderedFiles> =>
   renderedFiles({
     kafka: { version: VERSION, replicas: 1 },
     controllers: { mode: "dedicated", replicas: 1 },
@@ -20,11 +20,11 @@ const filesOf = (at: Phase | "done"): Promise<Files> =>
 
 describe("rendered files of a cluster on its way from ZooKeeper to KRaft", function () {
   this.timeout(600_000);
-  let pods: Loopback;
+  let pods: LoopbackCluster;
   const client = () => ({ brokers: pods.brokers(1) });
 
   before(async () => {
-    pods = await Loopback.of(VERSION, "kafka");
+    pods = await LoopbackCluster.of(VERSION, "kafka");
     await pods.start("zookeeper", 0, await filesOf("zookeeper"), "128m");
     await pods.start("kafka", 0, await filesOf("zookeeper"));
     await untilBrokersKnown(client(), 1);
@@ -32,7 +32,7 @@ describe("rendered files of a cluster on its way from ZooKeeper to KRaft", funct
   });
   after(() => pods.close());
 
-  const restart = async (set: "kafka" | "kafka-controller", at: Phase | "done"): Promise<string> => {
+  const restart = async (set: "kafka" | "kafka-controller", at: MigrationPhase | "done"): Promise<string> => {
     await pods.stop(set, 0);
     const prepared = await pods.start(set, 0, await filesOf(at));
     await untilInSync(client(), ["events"]);

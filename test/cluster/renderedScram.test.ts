@@ -1,15 +1,15 @@
 /** Real servers take what is rendered where everybody logs in: a controller and a broker as processes on loopback. */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
-import { readNode } from "../../components/brokers/sidecar/node.ts";
-import { credential } from "../../components/users/job/apply.ts";
-import { openCluster } from "../../kafka/client/connection.ts";
-import { defaultVersion } from "../../kafka/versions.ts";
-import { decisionsIn } from "../support/decisions.ts";
-import { setTopicConfig, untilBrokersKnown, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
-import { Loopback, renderedFiles } from "../support/loopback.ts";
-import { type Client, readTopic } from "../support/topicReader.ts";
+import { createClusterView } from "../../components/brokers/job/sidecar/clusterView.ts";
+import { parseLocalKafkaNode } from "../../components/brokers/job/sidecar/node.ts";
+import { createScramCredential } from "../../components/users/job/apply.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { setTopicConfig, untilBrokersKnown, untilInSync, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { type KafkaTestClient, readTopic } from "../support/clients/topicReader.ts";
+import { LoopbackCluster, renderedFiles } from "../support/processes/loopback.ts";
+import { parseAuthorizerDecisions } from "../support/security/authorizerLog.ts";
 
 const SECRET = {
   "broker-password": "among-brokers-only",
@@ -33,7 +33,7 @@ const CLUSTERS = [
   },
   { version: "3.9.2", mode: "kraft", voters: "kafka-controller", leader: 100, deleted: CLUSTER, escapes: false },
   {
-    version: defaultVersion("kraft"),
+    version: defaultKafkaVersion("kraft"),
     mode: "kraft",
     voters: "kafka-controller",
     leader: 100,
@@ -45,7 +45,7 @@ const CLUSTERS = [
 for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
   describe(`rendered files of a cluster in which everybody logs in: Kafka ${version} on ${mode}`, function () {
     this.timeout(300_000);
-    let pods: Loopback;
+    let pods: LoopbackCluster;
     const client = (username: string, password: string) => ({
       brokers: pods.brokers(1),
       sasl: { mechanism: "SCRAM-SHA-512", username, password } as const,
@@ -59,10 +59,12 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
     });
     // Controllers have no volume for logs, so theirs are on the console.
     const decisions = () =>
-      decisionsIn(`${pods.logFile("kafka", 0, "audit.log")}${voters === "zookeeper" ? "" : pods.log(voters, 0)}`);
+      parseAuthorizerDecisions(
+        `${pods.logFile("kafka", 0, "audit.log")}${voters === "zookeeper" ? "" : pods.log(voters, 0)}`,
+      );
 
     before(async () => {
-      pods = await Loopback.of(version, "kafka", { secret: SECRET });
+      pods = await LoopbackCluster.of(version, "kafka", { secret: SECRET });
       const files = await renderedFiles({
         kafka: { version, replicas: 1, storage: { logs: "5Gi" } },
         controllers: { mode: "dedicated", replicas: 1 },
@@ -95,7 +97,7 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
         },
       ] as const;
       for (const security of attempts) {
-        const client = openCluster({ brokers, security });
+        const client = createKafkaClusterClient({ brokers, security });
         await assert.rejects(client.call("any", "Metadata", null, false, false), JSON.stringify(security.protocol));
         await client.close();
       }
@@ -103,7 +105,7 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
 
     it("the sidecar logs in at its broker, and at the controller", async () => {
       const { file, text } = pods.properties("kafka", 0);
-      const clusterView = openClusterView(readNode(file, text));
+      const clusterView = createClusterView(parseLocalKafkaNode(file, text));
       const { held, brokers } = await clusterView.metadata();
       assert.deepEqual([...(await clusterView.countedOn(brokers))], [[0, true]], "as at any other broker");
       assert.equal(held.filter(({ topic }) => topic === "events").length, 2);
@@ -112,8 +114,8 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
     });
 
     it("R-USR-12 what changes something and what is denied is kept, once", async () => {
-      const platform = openCluster(access(admin()));
-      const made = await credential(STRANGER.username, STRANGER.password);
+      const platform = createKafkaClusterClient(access(admin()));
+      const made = await createScramCredential(STRANGER.username, STRANGER.password);
       await platform.call("controller", "AlterUserScramCredentials", [], [made]);
       await platform.close();
       await withAdmin(admin(), (client) => client.createTopics({ topics: ["audited"], partitions: 1, replicas: 1 }));
@@ -181,7 +183,7 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
   });
 
 /** Writes one record to partition 0. */
-async function write({ brokers, ...access }: Client, topic: string): Promise<void> {
+async function write({ brokers, ...access }: KafkaTestClient, topic: string): Promise<void> {
   const options = { clientId: "test", bootstrapBrokers: [...brokers], retries: 0, serializers: stringSerializers };
   const producer = new Producer({ ...options, ...access });
   try {

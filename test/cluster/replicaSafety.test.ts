@@ -6,22 +6,22 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { IncrementalAlterConfigOperationTypes, Producer } from "@platformatic/kafka";
-import type { SettleOrder } from "../../components/rollout/job.ts";
-import { alterBroker, configsOf } from "../../components/rollout/reassign/configs.ts";
-import { cordon, cordonedBrokers } from "../../components/rollout/reassign/cordon.ts";
-import { executeMoves } from "../../components/rollout/reassign/reassign.ts";
-import { type BrokerNode, observeCluster } from "../../components/rollout/reassign/state.ts";
-import { throttleRunning } from "../../components/rollout/reassign/throttle.ts";
-import { renderBrokerConfig } from "../../components/topics/brokerConfigFile.ts";
-import { type ReconcileOrder, reconcileRole } from "../../components/topics/job.ts";
-import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
+import type { SettleInput } from "../../components/rollout/job/index.ts";
+import { alterBrokerConfigs, readBrokerConfigs } from "../../components/rollout/job/reassign/configs.ts";
+import { cordonBrokers, findCordonedBrokers } from "../../components/rollout/job/reassign/cordon.ts";
+import { reassignAndWait } from "../../components/rollout/job/reassign/reassign.ts";
+import { type LiveBroker, readClusterState } from "../../components/rollout/job/reassign/state.ts";
+import { throttleRunningMoves } from "../../components/rollout/job/reassign/throttle.ts";
+import { renderBrokerConfigFile } from "../../components/topics/brokerConfigFile.ts";
+import { type ReconcileInput, reconcileCommand } from "../../components/topics/job/index.ts";
+import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { renderTopicFile } from "../../kafka/topicFile.ts";
-import { type AgentCluster, startAgentCluster } from "../support/agentCluster.ts";
-import { topicFacts, withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { argv, settleArgs } from "../support/orders.ts";
-import { pluginFile } from "../support/pluginServer.ts";
-import { MIB, retryFor } from "../support/replicaRoles.ts";
+import { agentArgv, settleArgs } from "../support/agent/commandInputs.ts";
+import { MIB, testRetryOptions } from "../support/agent/replicaCommands.ts";
+import { topicFacts, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { type AgentCluster, startAgentCluster } from "../support/processes/agentCluster.ts";
+import { pluginFile } from "../support/processes/pluginServer.ts";
 
 const INDEX = "__remote_log_metadata";
 const CORDON = "cordoned.log.dirs";
@@ -31,11 +31,11 @@ describe("replicas on three real brokers with tiered storage", function () {
   this.timeout(180_000);
   let folder: string;
   let kafka: AgentCluster;
-  let cluster: Cluster;
-  let brokers: readonly BrokerNode[];
+  let cluster: KafkaClusterClient;
+  let brokers: readonly LiveBroker[];
 
   const configOf = async (topic: string) => (await topicFacts(kafka.client, [topic]))[topic]?.config ?? {};
-  const partitionsOf = async (topic: string) => (await observeCluster(cluster, [topic])).partitions;
+  const partitionsOf = async (topic: string) => (await readClusterState(cluster, [topic])).partitions;
   const write = async (topic: string, partition: number, mebibytes: number) => {
     const producer = new Producer({ clientId: "fill", bootstrapBrokers: [...kafka.client.brokers] as string[] });
     try {
@@ -64,9 +64,9 @@ describe("replicas on three real brokers with tiered storage", function () {
       "rlmm.config.remote.log.metadata.topic.replication.factor": "1",
       "rlmm.config.remote.log.metadata.topic.num.partitions": "3",
     });
-    cluster = openCluster({ ...kafka.client, security: { protocol: "PLAINTEXT" } });
-    await until("three brokers and the index of tiered storage", 90, async () => {
-      const state = await observeCluster(cluster).catch(() => undefined);
+    cluster = createKafkaClusterClient({ ...kafka.client, security: { protocol: "PLAINTEXT" } });
+    await pollUntil("three brokers and the index of tiered storage", 90, async () => {
+      const state = await readClusterState(cluster).catch(() => undefined);
       brokers = state?.brokers.toSorted((a, b) => a.id - b.id) ?? [];
       return brokers.length === 3 && state?.partitions.some(({ topic }) => topic === INDEX) === true;
     });
@@ -88,20 +88,20 @@ describe("replicas on three real brokers with tiered storage", function () {
       bytes: 0,
     }));
     // Partition 0 is empty. The other one takes minutes at this rate.
-    const moved = executeMoves(cluster, moves, { retry: retryFor(90_000), throttle: 64 * 1024 });
+    const moved = reassignAndWait(cluster, moves, { retry: testRetryOptions(90_000), throttle: 64 * 1024 });
     moved.catch(() => undefined);
-    await until("only partition 1 is throttled", 60, async () => {
+    await pollUntil("only partition 1 is throttled", 60, async () => {
       const config = await configOf("moved");
       const lists = ["leader", "follower"].map((side) => config[`${side}.replication.throttled.replicas`]);
       return lists.join(" ") === "1:0 1:2";
     });
-    await throttleRunning(cluster, await observeCluster(cluster), 100 * MIB);
+    await throttleRunningMoves(cluster, await readClusterState(cluster), 100 * MIB);
     await moved;
-    await until("no list is left", 10, async () => Object.keys(await configOf("moved")).length === 0);
+    await pollUntil("no list is left", 10, async () => Object.keys(await configOf("moved")).length === 0);
   });
 
   describe("cordons", () => {
-    const settle = async (change: Partial<SettleOrder> = {}) => {
+    const settle = async (change: Partial<SettleInput> = {}) => {
       const { code, lines } = await kafka.agent(...settleArgs(3, { spread: false, ...change }));
       assert.equal(code, 0, lines.join("\n"));
       return lines.join("\n");
@@ -110,14 +110,16 @@ describe("replicas on three real brokers with tiered storage", function () {
       const [broker] = brokers.slice(2);
       assert.ok(broker);
       const configOperation = IncrementalAlterConfigOperationTypes.SET;
-      await alterBroker(cluster, broker, [{ name: CORDON, configOperation, value: "*" }]);
-      await until("the cordon is set", 10, async () => (await configsOf(cluster, broker, [CORDON])).set.has(CORDON));
+      await alterBrokerConfigs(cluster, broker, [{ name: CORDON, configOperation, value: "*" }]);
+      await pollUntil("the cordon is set", 10, async () =>
+        (await readBrokerConfigs(cluster, broker, [CORDON])).set.has(CORDON),
+      );
     };
 
     it("keep new topics off a broker by the path of its directory, and are removed by the next deployment", async () => {
-      assert.equal(await cordon(cluster, brokers.slice(2)), 1);
+      assert.equal(await cordonBrokers(cluster, brokers.slice(2)), 1);
       let attempt = 0;
-      await until("a new topic avoids broker 2", 20, async () => {
+      await pollUntil("a new topic avoids broker 2", 20, async () => {
         attempt += 1;
         const topic = `later-${attempt}`;
         const [created] = await withAdmin(kafka.client, (admin) =>
@@ -127,7 +129,7 @@ describe("replicas on three real brokers with tiered storage", function () {
         return partitions.length === 3 && partitions.every(({ replicas }) => !replicas.includes(2));
       });
       assert.match(await settle(), /broker 2 accepts replicas again: removed cordoned\.log\.dirs=\//);
-      assert.deepEqual(await cordonedBrokers(cluster, brokers), []);
+      assert.deepEqual(await findCordonedBrokers(cluster, brokers), []);
     });
 
     it("stay if an administrator has set them, except once on a broker that joins", async () => {
@@ -140,15 +142,19 @@ describe("replicas on three real brokers with tiered storage", function () {
 
     after(async () => {
       for (const broker of brokers.slice(2))
-        await alterBroker(cluster, broker, [
+        await alterBrokerConfigs(cluster, broker, [
           { name: CORDON, configOperation: IncrementalAlterConfigOperationTypes.DELETE },
         ]);
-      await until("no broker is cordoned", 10, async () => (await cordonedBrokers(cluster, brokers)).length === 0);
+      await pollUntil(
+        "no broker is cordoned",
+        10,
+        async () => (await findCordonedBrokers(cluster, brokers)).length === 0,
+      );
     });
   });
 
   describe(INDEX, () => {
-    const reconcile = async (replicationFactor: number, order: Partial<ReconcileOrder> = {}) => {
+    const reconcile = async (replicationFactor: number, order: Partial<ReconcileInput> = {}) => {
       const config = { "remote.storage.enable": "true", "segment.bytes": String(MIB) };
       const spec = {
         name: "history",
@@ -163,9 +169,11 @@ describe("replicas on three real brokers with tiered storage", function () {
       const minInSync = String(Math.max(1, replicationFactor - 1));
       writeFileSync(
         brokerConfig,
-        renderBrokerConfig({ "min.insync.replicas": minInSync, "log.retention.bytes": String(1024 * MIB) }),
+        renderBrokerConfigFile({ "min.insync.replicas": minInSync, "log.retention.bytes": String(1024 * MIB) }),
       );
-      const { code, lines } = await kafka.agent(...argv(reconcileRole.order({ topics, brokerConfig, ...order })));
+      const { code, lines } = await kafka.agent(
+        ...agentArgv(reconcileCommand.withInput({ topics, brokerConfig, ...order })),
+      );
       assert.equal(code, 0, lines.join("\n"));
     };
     /** Brokers upload a segment only after they have recorded it in the index. */
@@ -176,13 +184,13 @@ describe("replicas on three real brokers with tiered storage", function () {
         );
       const before = segments().length;
       await write("history", 0, 2);
-      await until("another segment is in the store", 60, () => Promise.resolve(segments().length > before));
+      await pollUntil("another segment is in the store", 60, () => Promise.resolve(segments().length > before));
     };
 
     it("is exempted from the brokers' size limit", async () => {
       assert.equal((await configOf(INDEX))["retention.bytes"], undefined);
       await reconcile(1);
-      await until("the limit is lifted", 10, async () => (await configOf(INDEX))["retention.bytes"] === "-1");
+      await pollUntil("the limit is lifted", 10, async () => (await configOf(INDEX))["retention.bytes"] === "-1");
       await uploadsContinue();
     });
 

@@ -1,69 +1,74 @@
 /** What roles may do beside topics, what limits do, and names of every kind, by a real broker's own word. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { readQuotas, setRate } from "../../components/balance/guard/guard.ts";
-import { GUARD_RATES, guardRate } from "../../components/balance/guard/quotas.ts";
-import { openOutput } from "../../components/shared/runtime/output.ts";
-import { observeAccess } from "../../components/users/job/observe.ts";
-import { platformAcls } from "../../components/users/platformAcls.ts";
-import type { Check } from "../../components/verify/job/checks.ts";
-import { healthChecks } from "../../components/verify/job/healthChecks.ts";
-import { verify } from "../../components/verify/job/verify.ts";
+import { readClientQuotas, setGuardProducerRate } from "../../components/balance/job/guard/guard.ts";
+import { currentGuardRate, LEGACY_GUARD_RATES } from "../../components/balance/job/guard/quotas.ts";
+import { createReporter } from "../../components/shared/runtime/reporter.ts";
+import { readActualAccess } from "../../components/users/job/observe.ts";
+import { platformUserAcls } from "../../components/users/platformAcls.ts";
+import type { VerifyCheck } from "../../components/verify/job/checks.ts";
+import { createHealthChecks } from "../../components/verify/job/healthChecks.ts";
+import { runVerifyChecks } from "../../components/verify/job/verify.ts";
 import { type VerifySpec } from "../../components/verify/spec.ts";
-import { type Acl, aclText } from "../../kafka/access/acl.ts";
-import { PLATFORM_USERS, ROUND_TRIP_TOPIC, VERIFY_GROUP } from "../../kafka/access/platformUsers.ts";
-import type { Grant } from "../../kafka/access/roles.ts";
-import { ANY_CLIENT } from "../../kafka/access/userFile.ts";
-import type { Cluster } from "../../kafka/client/connection.ts";
-import { verification } from "../../stacks/verification.ts";
-import { runRole } from "../support/agentRole.ts";
-import { ATTEMPTS, type Call, mayDo, operationsOn } from "../support/attempts.ts";
-import { topic } from "../support/fixtures.ts";
-import { ADMIN, GuardedBroker, user } from "../support/guardedBroker.ts";
-import { until } from "../support/kube.ts";
-import { load } from "../support/settings.ts";
+import { type Acl, formatAcl } from "../../kafka/access/acl.ts";
+import { PLATFORM_USERS, VERIFY_CONSUMER_GROUP, VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
+import type { RoleGrant } from "../../kafka/access/roles.ts";
+import { ANY_CLIENT_ID } from "../../kafka/access/userFile.ts";
+import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
+import { verifyJobExpectations } from "../../stacks/verification.ts";
+import { runAgentCommand } from "../support/agent/runCommand.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { testTopic } from "../support/mocks/fixtures.ts";
+import { ADMIN_CREDENTIALS, SecuredBroker, userWithRole } from "../support/processes/securedBroker.ts";
+import {
+  ACL_PROBES,
+  authorizedTopicOperations,
+  isProbeAllowed,
+  type RawKafkaCall,
+} from "../support/security/aclProbes.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
 const USERS = {
-  producer: user("writer", {
+  producer: userWithRole("writer", {
     topics: ["orders"],
     transactionalIds: ["pay-1"],
     transactionalIdPrefixes: ["tx-"],
   }),
-  consumer: user("reader", {
+  consumer: userWithRole("reader", {
     role: "consumer",
     topics: ["orders"],
     groups: ["billing"],
     groupPrefixes: ["team."],
   }),
-  streams: user("streams", { role: "streamProcessor", topics: ["orders"], applicationId: "app" }),
-  admin: user("manager", {
+  streams: userWithRole("streams", { role: "streamProcessor", topics: ["orders"], applicationId: "app" }),
+  admin: userWithRole("manager", {
     role: "admin",
     topics: ["orders"],
     prefixes: ["team."],
     groups: ["billing"],
     groupPrefixes: ["team."],
   }),
-  verification: user(PLATFORM_USERS.verify, {}, { acls: platformAcls(PLATFORM_USERS.verify) }),
+  verification: userWithRole(PLATFORM_USERS.verify, {}, { acls: platformUserAcls(PLATFORM_USERS.verify) }),
 };
 type Who = keyof typeof USERS;
 
 /** What is tried, on what, and who may; written out, as the yardstick for what is derived. The super user may do it all. */
-const ALLOWED: readonly (readonly [attempt: keyof typeof ATTEMPTS, name: string, who: readonly Who[]])[] = [
+const ALLOWED: readonly (readonly [attempt: keyof typeof ACL_PROBES, name: string, who: readonly Who[]])[] = [
   ["commit", "billing", ["consumer", "admin"]],
   ["commit", "team.a", ["consumer", "admin"]],
   ["commit", "app", ["streams"]],
-  ["commit", VERIFY_GROUP, []],
+  ["commit", VERIFY_CONSUMER_GROUP, []],
   ["commit", "foreign", []],
   ["deleteGroup", "billing", ["admin"]],
   ["deleteGroup", "team.a", ["admin"]],
   ["deleteGroup", "app", ["streams"]],
-  ["deleteGroup", VERIFY_GROUP, []],
+  ["deleteGroup", VERIFY_CONSUMER_GROUP, []],
   ["deleteGroup", "foreign", []],
   ["transaction", "pay-1", ["producer"]],
   ["transaction", "pay-2", []],
   ["transaction", "tx-7", ["producer"]],
   ["transaction", "app-3", ["streams"]],
-  ["transaction", `${VERIFY_GROUP}-1`, ["verification"]],
+  ["transaction", `${VERIFY_CONSUMER_GROUP}-1`, ["verification"]],
   ["createTopic", "team.new", ["admin"]],
   ["createTopic", "app-new", ["streams"]],
   ["createTopic", "elsewhere", []],
@@ -84,8 +89,12 @@ const ODD = fc.oneof(
 
 describe("rights and limits on a real broker", function () {
   this.timeout(180_000);
-  let broker: GuardedBroker;
-  const as = async <T>(name: string, work: (client: Cluster) => Promise<T>, password?: string): Promise<T> => {
+  let broker: SecuredBroker;
+  const as = async <T>(
+    name: string,
+    work: (client: KafkaClusterClient) => Promise<T>,
+    password?: string,
+  ): Promise<T> => {
     const client = broker.open(name, password);
     try {
       return await work(client);
@@ -95,15 +104,15 @@ describe("rights and limits on a real broker", function () {
   };
 
   before(async () => {
-    broker = await GuardedBroker.start();
+    broker = await SecuredBroker.start();
     const { code, lines } = await broker.reconcile(Object.values(USERS));
     assert.equal(code, 0, lines);
     const topic = { name: "app-store", numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
     await broker.admin.call("controller", "CreateTopics", [topic], 30_000, false);
     // Groups and transactions are kept in topics that the first question for them makes: on a new platform the verification's.
     await as(PLATFORM_USERS.verify, async (client) => {
-      await client.call("any", "FindCoordinator", 0, [VERIFY_GROUP]);
-      await client.call("any", "FindCoordinator", 1, [`${VERIFY_GROUP}-0`]);
+      await client.call("any", "FindCoordinator", 0, [VERIFY_CONSUMER_GROUP]);
+      await client.call("any", "FindCoordinator", 1, [`${VERIFY_CONSUMER_GROUP}-0`]);
     });
   });
   after(() => broker.stop());
@@ -113,14 +122,18 @@ describe("rights and limits on a real broker", function () {
       ALLOWED.map(async ([attempt, name]) => {
         const may: string[] = [];
         for (const [who, { name: login }] of Object.entries(USERS)) {
-          if (await as(login, (client) => mayDo(ATTEMPTS[attempt], client, name))) may.push(who);
+          if (await as(login, (client) => isProbeAllowed(ACL_PROBES[attempt], client, name))) may.push(who);
         }
         return [attempt, name, may];
       }),
     );
     assert.deepEqual(found, ALLOWED);
     for (const [attempt, name] of ALLOWED) {
-      const may = await as(ADMIN.username, (client) => mayDo(ATTEMPTS[attempt], client, name), ADMIN.password);
+      const may = await as(
+        ADMIN_CREDENTIALS.username,
+        (client) => isProbeAllowed(ACL_PROBES[attempt], client, name),
+        ADMIN_CREDENTIALS.password,
+      );
       assert.ok(may, `the super user: ${attempt} ${name}`);
     }
   });
@@ -132,23 +145,26 @@ describe("rights and limits on a real broker", function () {
       mode: "kraft",
       brokers: 1,
       controllers: [0],
-      roundTripTopic: ROUND_TRIP_TOPIC,
+      roundTripTopic: VERIFY_TOPIC,
       services: [{ name: "kafka", host, port: Number(port) }],
       criticalTopics: [{ name: "orders", replicationFactor: 1, minInSyncReplicas: 1 }],
     };
-    const topics = [topic("orders", { partitions: 1, config: {} })];
+    const topics = [testTopic("orders", { partitions: 1, config: {} })];
     let said = "";
     const streams = { out: { write: () => "" }, err: { write: (text: string) => (said += text) } };
     await as(PLATFORM_USERS.verify, async (cluster) => {
       const context = { cluster, options, spec, topics, retry: { deadline: Date.now() + 30_000, say: () => "" } };
-      const records = { topic: ROUND_TRIP_TOPIC, records: 10 };
-      assert.equal(await verify(context, records, openOutput(true, streams)), 0, said);
-      assert.deepEqual(await operationsOn(cluster, ["orders", "app-store", "__consumer_offsets", ROUND_TRIP_TOPIC]), {
-        orders: SEEN,
-        "app-store": SEEN,
-        __consumer_offsets: SEEN,
-        [ROUND_TRIP_TOPIC]: `Read Write Create ${SEEN}`,
-      });
+      const records = { topic: VERIFY_TOPIC, records: 10 };
+      assert.equal(await runVerifyChecks(context, records, createReporter(true, streams)), 0, said);
+      assert.deepEqual(
+        await authorizedTopicOperations(cluster, ["orders", "app-store", "__consumer_offsets", VERIFY_TOPIC]),
+        {
+          orders: SEEN,
+          "app-store": SEEN,
+          __consumer_offsets: SEEN,
+          [VERIFY_TOPIC]: `Read Write Create ${SEEN}`,
+        },
+      );
     });
     // What is left out is none of this cluster's; see CHECKS.
     assert.equal(said.match(/^skip/gm)?.length, 6, said);
@@ -156,34 +172,41 @@ describe("rights and limits on a real broker", function () {
 
   it("the verification's own login sees the disk guard's throttle, and still writes its records without waiting", async () => {
     const options = broker.options(PLATFORM_USERS.verify);
-    const { spec, health } = verification(
-      load({ preset: "none", environment: "dev", kafka: { replicas: 1 } }).settings,
+    const { spec, health } = verifyJobExpectations(
+      loadTestSettings({ preset: "none", environment: "dev", kafka: { replicas: 1 } }).settings,
     );
     assert.ok(health);
-    const run = (checks: readonly Check[]) =>
+    const run = (checks: readonly VerifyCheck[]) =>
       as(PLATFORM_USERS.verify, (cluster) => {
         const retry = { deadline: Date.now() + 30_000, say: () => "" };
-        const records = { topic: ROUND_TRIP_TOPIC, records: 10 };
-        return runRole((out) => verify({ cluster, options, spec, topics: undefined, retry }, records, out, checks));
+        const records = { topic: VERIFY_TOPIC, records: 10 };
+        return runAgentCommand((out) =>
+          runVerifyChecks({ cluster, options, spec, topics: undefined, retry }, records, out, checks),
+        );
       });
-    const healthy = await run(healthChecks(health));
+    const healthy = await run(createHealthChecks(health));
     assert.equal(healthy.code, 0, healthy.lines.join("\n"));
 
     const throttle = async (rate: number | undefined) => {
-      await setRate(broker.admin, await readQuotas(broker.admin), rate);
-      await until("the guard's quotas", 20, async () => guardRate(await readQuotas(broker.admin)) === rate);
+      await setGuardProducerRate(broker.admin, await readClientQuotas(broker.admin), rate);
+      await pollUntil(
+        "the guard's quotas",
+        20,
+        async () => currentGuardRate(await readClientQuotas(broker.admin)) === rate,
+      );
     };
-    await throttle(Math.min(...GUARD_RATES));
+    await throttle(Math.min(...LEGACY_GUARD_RATES));
     try {
       // Another Job of the same user has written far more than the guard allows, as happens in a cluster without logins.
-      const messages = [{ topic: ROUND_TRIP_TOPIC, partition: 0, value: Buffer.alloc(900_000) }];
-      await until("a throttled write", 20, async () => {
-        const write = (client: Cluster) => (client.call as Call)("any", "Produce", -1, 10_000, messages, {});
+      const messages = [{ topic: VERIFY_TOPIC, partition: 0, value: Buffer.alloc(900_000) }];
+      await pollUntil("a throttled write", 20, async () => {
+        const write = (client: KafkaClusterClient) =>
+          (client.call as RawKafkaCall)("any", "Produce", -1, 10_000, messages, {});
         const answer = await as(PLATFORM_USERS.verify, write);
         return (answer as { readonly throttleTimeMs: number }).throttleTimeMs > 30_000;
       });
       const start = Date.now();
-      const { lines } = await run(healthChecks(health));
+      const { lines } = await run(createHealthChecks(health));
       assert.match(
         lines.join("\n"),
         /^FAIL +producers are not throttled: .*\nok .*\nok +records written and read back/m,
@@ -195,39 +218,39 @@ describe("rights and limits on a real broker", function () {
   });
 
   it("R-USR-13 a limit holds up whoever writes more, and nobody else", async () => {
-    const [slow, free] = ["slow", "free"].map((name) => user(name, { topics: ["orders"] }));
+    const [slow, free] = ["slow", "free"].map((name) => userWithRole(name, { topics: ["orders"] }));
     assert.ok(slow && free);
-    const limited = { ...slow, quotas: { [ANY_CLIENT]: { producer_byte_rate: 1024 } } };
+    const limited = { ...slow, quotas: { [ANY_CLIENT_ID]: { producer_byte_rate: 1024 } } };
     await broker.reconcile([...Object.values(USERS), limited, free]);
     const throttled = (name: string) =>
       as(name, async (client) => {
         const messages = [{ topic: "orders", partition: 0, value: Buffer.alloc(32_768) }];
-        const answer = await (client.call as Call)("any", "Produce", -1, 10_000, messages, {});
+        const answer = await (client.call as RawKafkaCall)("any", "Produce", -1, 10_000, messages, {});
         return (answer as { readonly throttleTimeMs: number }).throttleTimeMs;
       });
     // Brokers learn of a limit a moment after it was taken.
-    await until("a throttled write", 20, async () => (await throttled("slow")) > 0);
+    await pollUntil("a throttled write", 20, async () => (await throttled("slow")) > 0);
     assert.equal(await throttled("free"), 0);
   });
 
   it("R-USR-04 takes names of every kind to the broker as they are, and changes nothing a second time", async () => {
     const [odd = []] = fc.sample(fc.uniqueArray(ODD, { minLength: 60, maxLength: 60 }), { numRuns: 1, seed: 20261130 });
     const part = (from: number) => odd.slice(from, from + 15);
-    const grants: Partial<Grant>[] = [
+    const grants: Partial<RoleGrant>[] = [
       { topics: part(0), transactionalIds: part(15), transactionalIdPrefixes: part(30) },
       { role: "consumer", topics: ["orders"], prefixes: part(15), groups: part(30), groupPrefixes: part(45) },
     ];
-    const named = grants.map((grant, index) => user(`odd-${index}`, grant));
+    const named = grants.map((grant, index) => userWithRole(`odd-${index}`, grant));
     const all = [...Object.values(USERS), ...named];
     const first = await broker.reconcile(all);
     assert.equal(first.code, 0, first.lines);
-    const { acls } = await observeAccess(broker.admin, [], () => Promise.resolve(false));
-    const lines = (entries: readonly Acl[] = []) => entries.map(aclText).sort();
+    const { acls } = await readActualAccess(broker.admin, [], () => Promise.resolve(false));
+    const lines = (entries: readonly Acl[] = []) => entries.map(formatAcl).sort();
     for (const one of named) assert.deepEqual(lines(acls.get(one.name)), lines(one.acls));
     const again = await broker.reconcile(all);
     assert.deepEqual([again.code, again.report.outcome, again.report.plan.actions], [0, "unchanged", []], again.lines);
-    const may = (name: string, attempt: keyof typeof ATTEMPTS, of: string) =>
-      as(name, (client) => mayDo(ATTEMPTS[attempt], client, of));
+    const may = (name: string, attempt: keyof typeof ACL_PROBES, of: string) =>
+      as(name, (client) => isProbeAllowed(ACL_PROBES[attempt], client, of));
     for (const id of part(15)) assert.equal(await may("odd-0", "transaction", id), true, JSON.stringify(id));
     for (const group of part(30)) assert.equal(await may("odd-1", "commit", group), true, JSON.stringify(group));
     assert.deepEqual(

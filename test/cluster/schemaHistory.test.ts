@@ -6,32 +6,37 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePorts } from "../../bench/brokers.ts";
-import { connectorAcls, connectorOf, exactlyOnceAcls, ownTopics } from "../../components/connect/config/declared.ts";
-import { withSettings } from "../../components/connect/config/workerSettings.ts";
+import { findFreePorts } from "../../bench/brokers.ts";
 import {
-  WORKER_PATHS,
-  workerAcls,
-  workerProperties,
-  workerTopicSpecs,
+  buildConnectorSpec,
+  connectorAcls,
+  connectorInternalTopics,
+  exactlyOnceSourceAcls,
+} from "../../components/connect/config/declared.ts";
+import { applyConnectWorkerSettings } from "../../components/connect/config/workerSettings.ts";
+import {
+  CONNECT_WORKER_PATHS,
+  commonWorkerProperties,
+  connectWorkerAcls,
+  connectWorkerTopicSpecs,
 } from "../../components/connect/config/workers.ts";
 import { reconcileConnectors } from "../../components/connect/job/connectors.ts";
-import { ConnectApi } from "../../components/connect/job/rest.ts";
+import { ConnectRestClient } from "../../components/connect/job/rest.ts";
 import type { DeclaredConnector } from "../../components/connect/settings.ts";
-import { EXIT } from "../../components/shared/runtime/exit.ts";
-import { openOutput } from "../../components/shared/runtime/output.ts";
-import { reconcileRole } from "../../components/topics/job.ts";
-import { jaasLine } from "../../kafka/access/jaas.ts";
+import { AGENT_EXIT_CODES } from "../../components/shared/runtime/exit.ts";
+import { createReporter } from "../../components/shared/runtime/reporter.ts";
+import { reconcileCommand } from "../../components/topics/job/index.ts";
+import { formatJaasConfig } from "../../kafka/access/jaas.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { renderTopicFile } from "../../kafka/topicFile.ts";
-import { fetchJars } from "../../local/build/maven.ts";
+import { downloadMavenJars } from "../../local/build/maven.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { topic } from "../support/fixtures.ts";
-import { ADMIN, GuardedBroker, passwordOf, user } from "../support/guardedBroker.ts";
-import { until } from "../support/kube.ts";
-import { type Mariadb, startMariadb } from "../support/mariadb.ts";
-import { argv } from "../support/orders.ts";
-import { readTopic } from "../support/topicReader.ts";
+import { agentArgv } from "../support/agent/commandInputs.ts";
+import { readTopic } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { testTopic } from "../support/mocks/fixtures.ts";
+import { type Mariadb, startMariadb } from "../support/processes/mariadb.ts";
+import { ADMIN_CREDENTIALS, SecuredBroker, testPassword, userWithRole } from "../support/processes/securedBroker.ts";
 
 const GROUP = "kafka-connect";
 const USER = "kafka-platform-connect";
@@ -54,7 +59,7 @@ async function pluginFolder(): Promise<string> {
   const half = join(`${folder}.${process.pid}`, "debezium");
   mkdirSync(half, { recursive: true });
   const log = join(cacheFolder(), "test-packages.log");
-  await fetchJars([["io.debezium", "debezium-connector-mariadb", VERSION]], half, log);
+  await downloadMavenJars([["io.debezium", "debezium-connector-mariadb", VERSION]], half, log);
   for (const jar of readdirSync(half).filter((name) => OF_WORKERS.test(name))) rmSync(join(half, jar));
   renameSync(join(half, ".."), folder);
   return folder;
@@ -63,10 +68,10 @@ async function pluginFolder(): Promise<string> {
 describe("the schema history of a database", function () {
   this.timeout(600_000);
   let folder: string;
-  let broker: GuardedBroker;
+  let broker: SecuredBroker;
   let database: Mariadb;
   let worker: ChildProcess;
-  let api: ConnectApi;
+  let api: ConnectRestClient;
 
   const declared = (): DeclaredConnector => ({
     class: "io.debezium.connector.mariadb.MariaDbConnector",
@@ -85,51 +90,62 @@ describe("the schema history of a database", function () {
     },
   });
   /** Logins lie in the test's folder, not where pods have them. */
-  const here = (text: string): string => text.replaceAll(WORKER_PATHS.logins, join(folder, "logins"));
+  const here = (text: string): string => text.replaceAll(CONNECT_WORKER_PATHS.logins, join(folder, "logins"));
   const access = () => ({
     brokers: broker.options(USER).brokers.join(","),
     protocol: "SASL_PLAINTEXT" as const,
     login: "own",
   });
   const reconcile = () => {
-    const { config } = connectorOf("ledger", declared(), { own: access(), home: HOME });
+    const { config } = buildConnectorSpec("ledger", declared(), { own: access(), home: HOME });
     const connector = {
       name: "ledger",
       state: "running" as const,
       config: JSON.parse(here(JSON.stringify(config))) as typeof config,
     };
     let said = "";
-    const out = openOutput(false, { out: { write: (text) => (said += text) }, err: { write: () => undefined } });
+    const out = createReporter(false, { out: { write: (text) => (said += text) }, err: { write: () => undefined } });
     return reconcileConnectors(api, [connector], Date.now() + 120_000, out).then((code) => {
-      assert.equal(code, EXIT.ok, said);
+      assert.equal(code, AGENT_EXIT_CODES.ok, said);
     });
   };
   const records = (name: string) => {
-    const { brokers, security } = broker.options(ADMIN.username, ADMIN.password);
+    const { brokers, security } = broker.options(ADMIN_CREDENTIALS.username, ADMIN_CREDENTIALS.password);
     return readTopic({ brokers, ...(security.sasl ? { sasl: security.sasl } : {}) }, name, "read_committed");
   };
 
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "history-"));
     const plugins = await pluginFolder();
-    [broker, database] = await Promise.all([GuardedBroker.start(), startMariadb()]);
+    [broker, database] = await Promise.all([SecuredBroker.start(), startMariadb()]);
     await database.sql("create database shop; create table shop.orders (id int primary key, amount int)");
     await database.sql("insert into shop.orders values (1, 10)");
 
     const making = { ...COPIES, logsIn: true, defaultPartitions: 3 };
-    const topics = [...workerTopicSpecs(GROUP, COPIES), ...ownTopics("ledger", declared(), HOME, making), topic(ROWS)];
+    const topics = [
+      ...connectWorkerTopicSpecs(GROUP, COPIES),
+      ...connectorInternalTopics("ledger", declared(), HOME, making),
+      testTopic(ROWS),
+    ];
     mkdirSync(join(folder, "topics"));
     for (const one of topics) {
       writeFileSync(join(folder, "topics", one.name), renderTopicFile({ ...one, replicationFactor: 1 }));
     }
-    const acls = [...workerAcls(GROUP), ...exactlyOnceAcls(GROUP), ...connectorAcls("ledger", declared(), HOME)];
-    assert.equal((await broker.reconcile([user(USER, {}, { acls })])).code, EXIT.ok);
-    assert.equal((await broker.agent(...argv(reconcileRole.order({ topics: join(folder, "topics") })))).code, EXIT.ok);
+    const acls = [
+      ...connectWorkerAcls(GROUP),
+      ...exactlyOnceSourceAcls(GROUP),
+      ...connectorAcls("ledger", declared(), HOME),
+    ];
+    assert.equal((await broker.reconcile([userWithRole(USER, {}, { acls })])).code, AGENT_EXIT_CODES.ok);
+    assert.equal(
+      (await broker.agent(...agentArgv(reconcileCommand.withInput({ topics: join(folder, "topics") })))).code,
+      AGENT_EXIT_CODES.ok,
+    );
 
     mkdirSync(join(folder, "logins/own"), { recursive: true });
-    const login = jaasLine("SCRAM-SHA-512", { username: USER, password: passwordOf(USER) });
+    const login = formatJaasConfig("SCRAM-SHA-512", { username: USER, password: testPassword(USER) });
     writeFileSync(join(folder, "logins/own/sasl.jaas.config"), login);
-    const [port = 0] = await freePorts(1);
+    const [port = 0] = await findFreePorts(1);
     const config = {
       "plugin.path": plugins,
       listeners: `http://127.0.0.1:${port}`,
@@ -137,7 +153,7 @@ describe("the schema history of a database", function () {
       "rest.advertised.port": String(port),
     };
     const settings = { plugins: {}, registry: false, namespace: HOME.namespace, config };
-    const properties = withSettings(workerProperties(GROUP, access(), COPIES), settings);
+    const properties = applyConnectWorkerSettings(commonWorkerProperties(GROUP, access(), COPIES), settings);
     writeFileSync(join(folder, "worker.properties"), here(renderProperties(properties)));
     const main = "org.apache.kafka.connect.cli.ConnectDistributed";
     const log = openSync(join(folder, "worker.log"), "w");
@@ -145,7 +161,7 @@ describe("the schema history of a database", function () {
       cwd: folder,
       stdio: ["ignore", log, log],
     });
-    api = new ConnectApi(`http://127.0.0.1:${port}`);
+    api = new ConnectRestClient(`http://127.0.0.1:${port}`);
   });
   after(async () => {
     worker.kill("SIGKILL");
@@ -156,9 +172,9 @@ describe("the schema history of a database", function () {
 
   it("is written by the workers' login, beside heartbeats and rows", async () => {
     await reconcile();
-    await until("the row arrives", 60, async () => (await records(ROWS)).length === 1);
+    await pollUntil("the row arrives", 60, async () => (await records(ROWS)).length === 1);
     assert.match((await records(HISTORY)).map(({ value }) => value).join("\n"), /CREATE TABLE `orders`/i);
-    await until("a heartbeat arrives", 60, async () => (await records("__debezium-heartbeat.books")).length > 0);
+    await pollUntil("a heartbeat arrives", 60, async () => (await records("__debezium-heartbeat.books")).length > 0);
   });
 
   it("is read again when the connector goes on", async () => {
@@ -166,6 +182,6 @@ describe("the schema history of a database", function () {
     await api.change("ledger", "stop");
     await database.sql("insert into shop.orders values (2, 20)");
     await reconcile();
-    await until("the second row arrives", 60, async () => (await records(ROWS)).length === 2);
+    await pollUntil("the second row arrives", 60, async () => (await records(ROWS)).length === 2);
   });
 });

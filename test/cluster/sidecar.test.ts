@@ -4,41 +4,53 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Brokers, startBrokers } from "../../bench/brokers.ts";
-import { kafkaHome } from "../../bench/tools.ts";
-import { ask } from "../../components/brokers/sidecar/ask.ts";
-import { type ClusterView, openClusterView } from "../../components/brokers/sidecar/clusterView.ts";
-import { createGate, type Gate } from "../../components/brokers/sidecar/gate.ts";
-import { readNode } from "../../components/brokers/sidecar/node.ts";
-import { addedTo, metadataOf, minIsrOf, type Request } from "../../components/brokers/sidecar/protocol/requests.ts";
-import { int32, list, TAGS, text } from "../../components/brokers/sidecar/protocol/wire.ts";
-import { unready } from "../../components/brokers/sidecar/readiness.ts";
-import type { PeerState } from "../../components/brokers/sidecar/rules.ts";
-import { openCluster } from "../../kafka/client/connection.ts";
-import { until } from "../support/kube.ts";
+import { type LocalBrokers, startLocalBrokers } from "../../bench/brokers.ts";
+import { ensureKafkaHome } from "../../bench/tools.ts";
+import { type ClusterView, createClusterView } from "../../components/brokers/job/sidecar/clusterView.ts";
+import { createStopGate, type StopGate } from "../../components/brokers/job/sidecar/gate.ts";
+import { parseLocalKafkaNode } from "../../components/brokers/job/sidecar/node.ts";
+import {
+  addingReplicasRequest,
+  brokerMetadataRequest,
+  minIsrRequest,
+  type SidecarRequest,
+} from "../../components/brokers/job/sidecar/protocol/requests.ts";
+import {
+  encodeCompactArray,
+  encodeCompactString,
+  encodeInt32,
+  NO_TAGGED_FIELDS,
+} from "../../components/brokers/job/sidecar/protocol/wire.ts";
+import { findUnreadyReasons } from "../../components/brokers/job/sidecar/readiness.ts";
+import type { SidecarPeerState } from "../../components/brokers/job/sidecar/rules.ts";
+import { sendSidecarRequest } from "../../components/brokers/job/sidecar/sendRequest.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
 
 /** Asks that partition 0 of a topic get these replicas. */
-function reassign(topic: string, replicas: readonly number[]): Request<void> {
-  const partition = Buffer.concat([int32(0), list(replicas.map(int32)), TAGS]);
-  const topics = list([Buffer.concat([text(topic), list([partition]), TAGS])]);
-  const body = Buffer.concat([int32(5_000), topics, TAGS]);
+function reassign(topic: string, replicas: readonly number[]): SidecarRequest<void> {
+  const partition = Buffer.concat([encodeInt32(0), encodeCompactArray(replicas.map(encodeInt32)), NO_TAGGED_FIELDS]);
+  const topics = encodeCompactArray([
+    Buffer.concat([encodeCompactString(topic), encodeCompactArray([partition]), NO_TAGGED_FIELDS]),
+  ]);
+  const body = Buffer.concat([encodeInt32(5_000), topics, NO_TAGGED_FIELDS]);
   return { name: "AlterPartitionReassignments", key: 45, version: 0, body, parse: () => undefined };
 }
 
 describe("sidecar beside real brokers", function () {
   this.timeout(120_000);
   let folder: string;
-  let brokers: Brokers;
+  let brokers: LocalBrokers;
   let outlooks: readonly ClusterView[];
-  let gates: readonly Gate[];
+  let gates: readonly StopGate[];
   const said: string[] = [];
 
   const clusterView = (id: number): ClusterView => {
     const file = join(folder, "brokers", String(id), "server.properties");
-    const own = openClusterView(readNode(file, readFileSync(file, "utf8")));
+    const own = createClusterView(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
     // Both on one host: they cannot have one port, so they ask each other in this process.
     const peers = async (hosts: ReadonlyMap<number, string>) => {
-      const states = [...hosts.keys()].map(async (peer): Promise<[number, PeerState] | undefined> => {
+      const states = [...hosts.keys()].map(async (peer): Promise<[number, SidecarPeerState] | undefined> => {
         const [gate, there] = [gates[peer], outlooks[peer]];
         return gate && there ? [peer, { ...gate.state(), serving: await there.serving() }] : undefined;
       });
@@ -48,10 +60,10 @@ describe("sidecar beside real brokers", function () {
   };
   const arm = (budget = 60_000) => {
     said.length = 0;
-    gates = outlooks.map((one) => createGate(one, { budget, log: (line) => said.push(line) }));
+    gates = outlooks.map((one) => createStopGate(one, { budget, log: (line) => said.push(line) }));
   };
   const at = (id: number): ClusterView => outlooks[id] as ClusterView;
-  const enter = (id: number) => (gates[id] as Gate).enter();
+  const enter = (id: number) => (gates[id] as StopGate).enter();
   const own = (id: number) => at(id).node.broker ?? { host: "", port: 0 };
   const kill = async () => {
     const child = brokers.processes[1];
@@ -59,7 +71,7 @@ describe("sidecar beside real brokers", function () {
     const gone = once(child, "exit");
     child.kill("SIGKILL");
     await gone;
-    await until("the other broker is out of the ISR", 30, async () => {
+    await pollUntil("the other broker is out of the ISR", 30, async () => {
       const { held } = await at(0).metadata();
       return held.every(({ isr }) => !isr.includes(1));
     });
@@ -67,8 +79,8 @@ describe("sidecar beside real brokers", function () {
 
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "sidecar-"));
-    const libs = join(await kafkaHome(join(folder, "kafka"), console.log), "libs");
-    brokers = await startBrokers({
+    const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
+    brokers = await startLocalBrokers({
       folder: join(folder, "brokers"),
       libs,
       count: 2,
@@ -77,7 +89,7 @@ describe("sidecar beside real brokers", function () {
     });
     outlooks = [0, 1].map(clusterView);
     arm();
-    const cluster = openCluster({ brokers: brokers.addresses, security: { protocol: "PLAINTEXT" } });
+    const cluster = createKafkaClusterClient({ brokers: brokers.addresses, security: { protocol: "PLAINTEXT" } });
     const topic = (name: string, replicas: number[]) => ({
       name,
       numPartitions: -1,
@@ -85,7 +97,7 @@ describe("sidecar beside real brokers", function () {
       assignments: [{ partitionIndex: 0, brokerIds: replicas }],
       configs: [{ name: "min.insync.replicas", value: "1" }],
     });
-    await until("both brokers are there", 30, async () => (await at(0).metadata()).brokers.size === 2);
+    await pollUntil("both brokers are there", 30, async () => (await at(0).metadata()).brokers.size === 2);
     await cluster.call("any", "CreateTopics", [topic("two", [0, 1]), topic("one", [0])], 10_000, false);
     await cluster.close();
   });
@@ -95,15 +107,16 @@ describe("sidecar beside real brokers", function () {
   });
 
   it("R-BRK-22 finds brokers and controller ready, each by what it holds itself", async () => {
-    await until(
+    await pollUntil(
       "both are ready",
       30,
-      async () => (await Promise.all(outlooks.map((clusterView) => unready(clusterView)))).flat().length === 0,
+      async () =>
+        (await Promise.all(outlooks.map((clusterView) => findUnreadyReasons(clusterView)))).flat().length === 0,
     );
-    const { brokers: known, held } = await ask(own(1), metadataOf(1));
+    const { brokers: known, held } = await sendSidecarRequest(own(1), brokerMetadataRequest(1));
     assert.deepEqual([...known.keys()].sort(), [0, 1]);
     assert.deepEqual(held, [{ topic: "two", partition: 0, leader: 0, replicas: [0, 1], isr: [0, 1] }]);
-    assert.deepEqual([...(await ask(own(0), minIsrOf(["two", "gone"])))], [["two", 1]]);
+    assert.deepEqual([...(await sendSidecarRequest(own(0), minIsrRequest(["two", "gone"])))], [["two", 1]]);
     const quorum = await at(1).quorum();
     assert.deepEqual([quorum?.leader, [...(quorum?.lag ?? [])]], [0, [[0, 0]]]);
     assert.ok((quorum?.observers.get(1) ?? 99_999) < 3_000, "the other broker fetches");
@@ -122,8 +135,8 @@ describe("sidecar beside real brokers", function () {
 
   it("stays ready when its peer dies, but holds its own stop up until time is up", async () => {
     await kill();
-    assert.deepEqual(await unready(at(0)), []);
-    await assert.rejects(unready(at(1)), /ECONNREFUSED/);
+    assert.deepEqual(await findUnreadyReasons(at(0)), []);
+    await assert.rejects(findUnreadyReasons(at(1)), /ECONNREFUSED/);
     const others = new Map([0, 1].map((id) => [id, own(id)]));
     assert.deepEqual([...(await at(1).countedOn(others))], [[0, false]], "it is fenced");
     const { all, active, hosts } = await at(0).members();
@@ -133,21 +146,21 @@ describe("sidecar beside real brokers", function () {
   });
 
   it("tells which replicas a broker is only being given", async () => {
-    await ask(own(0), reassign("one", [0, 1]));
-    await until("the reassignment waits for the dead broker", 20, async () =>
-      (await ask(own(0), addedTo(1))).has("one-0"),
+    await sendSidecarRequest(own(0), reassign("one", [0, 1]));
+    await pollUntil("the reassignment waits for the dead broker", 20, async () =>
+      (await sendSidecarRequest(own(0), addingReplicasRequest(1))).has("one-0"),
     );
-    assert.deepEqual([...(await ask(own(0), addedTo(0)))], []);
+    assert.deepEqual([...(await sendSidecarRequest(own(0), addingReplicasRequest(0)))], []);
   });
 
   it("R-BRK-28 lets a broker stop as soon as the other one is back in sync", async () => {
     arm();
     const stop = enter(0);
-    await until("the stop waits", 10, () => Promise.resolve(said.length > 0));
+    await pollUntil("the stop waits", 10, () => Promise.resolve(said.length > 0));
     await brokers.start(1);
     assert.equal(await stop, "this node may stop");
     const { held } = await at(0).metadata();
     assert.ok(held.find(({ topic }) => topic === "two")?.isr.includes(1));
-    await until("the returned broker is ready", 30, async () => (await unready(at(1))).length === 0);
+    await pollUntil("the returned broker is ready", 30, async () => (await findUnreadyReasons(at(1))).length === 0);
   });
 });

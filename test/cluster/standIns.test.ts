@@ -9,33 +9,37 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
-import { KSQLDB_PATHS, ksqldbProperties, ksqldbStart } from "../../components/ksqldb/config.ts";
+import { KSQLDB_PATHS, ksqldbProperties, ksqldbStartScript } from "../../components/ksqldb/config.ts";
 import { ksqldb } from "../../components/ksqldb/part.ts";
-import type { Part } from "../../components/shared/part.ts";
-import { uiSettings } from "../../components/ui/config.ts";
+import type { ComponentDefinition } from "../../components/shared/part.ts";
+import { buildUiProductConfig } from "../../components/ui/config.ts";
 import { ui } from "../../components/ui/part.ts";
-import { jaasLine } from "../../kafka/access/jaas.ts";
-import { partUser } from "../../kafka/access/platformLogins.ts";
-import { propertyLine, renderProperties } from "../../kafka/properties.ts";
-import { ATTEMPTS, mayDo, operationsOn } from "../support/attempts.ts";
-import { GuardedBroker, passwordOf, user } from "../support/guardedBroker.ts";
-import { load } from "../support/settings.ts";
+import { formatJaasConfig } from "../../kafka/access/jaas.ts";
+import { componentUsername } from "../../kafka/access/platformLogins.ts";
+import { formatPropertyLine, renderProperties } from "../../kafka/properties.ts";
+import { SecuredBroker, testPassword, userWithRole } from "../support/processes/securedBroker.ts";
+import { ACL_PROBES, authorizedTopicOperations, isProbeAllowed } from "../support/security/aclProbes.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
-const { settings } = load({ security: { mode: "scram" }, ui: { enabled: true }, ksqldb: { enabled: true } });
+const { settings } = loadTestSettings({
+  security: { mode: "scram" },
+  ui: { enabled: true },
+  ksqldb: { enabled: true },
+});
 const NOTHING = { schemaRegistry: undefined, connect: undefined, ksqldb: undefined };
 
 /** A part's user with its rights, as the reconcile Job makes it. */
-function userOf(part: Part<never>) {
+function userOf(part: ComponentDefinition<never>) {
   const [[name, acls] = ["", []]] = Object.entries(part.users?.(settings as never) ?? {});
-  return user(partUser(name), {}, { acls });
+  return userWithRole(componentUsername(name), {}, { acls });
 }
-const loginOf = (username: string) => jaasLine("SCRAM-SHA-512", { username, password: passwordOf(username) });
+const loginOf = (username: string) => formatJaasConfig("SCRAM-SHA-512", { username, password: testPassword(username) });
 
 describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
   this.timeout(240_000);
   const [viewer, streams] = [userOf(ui), userOf(ksqldb)];
   const folder = mkdtempSync(join(tmpdir(), "stand-ins-"));
-  let broker: GuardedBroker;
+  let broker: SecuredBroker;
   const write = (file: string, content: string): string => {
     const path = join(folder, file);
     mkdirSync(dirname(path), { recursive: true });
@@ -49,7 +53,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
   };
 
   before(async () => {
-    broker = await GuardedBroker.start();
+    broker = await SecuredBroker.start();
     const { code, lines } = await broker.reconcile([viewer, streams]);
     assert.equal(code, 0, lines);
     // Groups and transactions are kept in topics that the first question for them makes.
@@ -61,7 +65,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
   });
 
   it("R-UI-03 the UI's variables open the brokers, and show topics", async () => {
-    const { variables } = uiSettings("kafbat", {
+    const { variables } = buildUiProductConfig("kafbat", {
       cluster: "kafka",
       brokers: broker.options(viewer.name).brokers.join(","),
       protocol: "SASL_PLAINTEXT",
@@ -75,7 +79,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
       name.startsWith(prefix) ? [[name.slice(prefix.length).toLowerCase().replaceAll("_", "."), value] as const] : [],
     );
     const lines = properties.map(([key, value]) =>
-      propertyLine([key, typeof value === "string" ? value : loginOf(viewer.name)]),
+      formatPropertyLine([key, typeof value === "string" ? value : loginOf(viewer.name)]),
     );
     const file = write("ui.properties", `${lines.join("\n")}\n`);
     const server = variables["KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"] as string;
@@ -88,7 +92,9 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
   it("R-UI-01 brokers refuse whatever the UI would change", async () => {
     const client = broker.open(viewer.name);
     try {
-      assert.deepEqual(await operationsOn(client, ["orders"]), { orders: "Read Describe DescribeConfigs" });
+      assert.deepEqual(await authorizedTopicOperations(client, ["orders"]), {
+        orders: "Read Describe DescribeConfigs",
+      });
       for (const [attempt, name] of [
         ["createTopic", "new"],
         ["alterTopic", "orders"],
@@ -97,7 +103,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
         ["deleteGroup", "billing"],
         ["allow", "User:friend"],
       ] as const) {
-        assert.equal(await mayDo(ATTEMPTS[attempt], client, name), false, attempt);
+        assert.equal(await isProbeAllowed(ACL_PROBES[attempt], client, name), false, attempt);
       }
     } finally {
       await client.close();
@@ -122,7 +128,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
     chmodSync(write("bin/ksql-server-start", server), 0o755);
     const script = Object.values(KSQLDB_PATHS)
       .filter((path) => path.startsWith("/"))
-      .reduce((all, path) => all.replaceAll(path, at(path)), ksqldbStart("$HOSTNAME.ksqldb-nodes"));
+      .reduce((all, path) => all.replaceAll(path, at(path)), ksqldbStartScript("$HOSTNAME.ksqldb-nodes"));
     const env = { ...process.env, HOSTNAME: "ksqldb-0", PATH: `${join(folder, "bin")}:${process.env["PATH"]}` };
     const { code, output } = await run("bash", ["-c", script], env);
     assert.equal(code, 0, output);
@@ -144,9 +150,11 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
         ["commit", "_confluent-ksql-ksql_query_1", true],
         ["commit", "billing", false],
       ] as const) {
-        assert.equal(await mayDo(ATTEMPTS[attempt], client, name), may, `${attempt} ${name}`);
+        assert.equal(await isProbeAllowed(ACL_PROBES[attempt], client, name), may, `${attempt} ${name}`);
       }
-      assert.deepEqual(await operationsOn(client, ["orders"]), { orders: "Read Describe DescribeConfigs" });
+      assert.deepEqual(await authorizedTopicOperations(client, ["orders"]), {
+        orders: "Read Describe DescribeConfigs",
+      });
     } finally {
       await client.close();
     }

@@ -9,19 +9,19 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { keepTokenKeys } from "../../components/brokers/sidecar/tokenKeys.ts";
-import { encode } from "../../components/users/job/codes.ts";
+import { watchTokenKeys } from "../../components/brokers/job/sidecar/tokenKeys.ts";
+import { encodeAcl } from "../../components/users/job/codes.ts";
 import { deriveAcls } from "../../kafka/access/roles.ts";
-import { openCluster } from "../../kafka/client/connection.ts";
-import { defaultVersion } from "../../kafka/versions.ts";
-import { NO_GRANT } from "../support/grants.ts";
-import { javaExample } from "../support/javaExample.ts";
-import { claimsOf, keySet, type SigningKey, signingKey, token } from "../support/jwt.ts";
-import { untilBrokersKnown, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { Loopback, renderedFiles } from "../support/loopback.ts";
-import { startTlsApi, type TlsApi } from "../support/tlsApi.ts";
-import type { Client } from "../support/topicReader.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { javaExample } from "../support/clients/javaExample.ts";
+import { untilBrokersKnown, untilInSync, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { startTlsApi, type TlsApi } from "../support/fakes/tlsApiServer.ts";
+import { LoopbackCluster, renderedFiles } from "../support/processes/loopback.ts";
+import { jwtClaims, jwtKeySet, type SigningKey, signingKey, signJwt } from "../support/security/jwt.ts";
+import { NO_GRANT } from "../support/settings/grants.ts";
 
 const SECRET = { "broker-password": "among-brokers", "controller-password": "controllers", "admin-password": "admins" };
 const KUBERNETES = "https://kubernetes.default.svc.cluster.local";
@@ -32,37 +32,38 @@ const OUTSIDE = 9094;
 describe("a broker that takes tokens of two issuers", function () {
   this.timeout(300_000);
   const [first, second, outside] = [signingKey("first"), signingKey("second"), signingKey("outside")];
-  let pods: Loopback;
+  let pods: LoopbackCluster;
   let api: TlsApi;
   let published: readonly SigningKey[] = [];
   let login: Server | undefined;
 
-  const access = (sasl: NonNullable<Client["sasl"]>, port = 9092) => ({
+  const access = (sasl: NonNullable<KafkaTestClient["sasl"]>, port = 9092) => ({
     brokers: pods.brokers(1).map((one) => one.replace(/\d+$/, String(port))),
     sasl,
   });
   const admin = () => access({ mechanism: "SCRAM-SHA-512", username: "kafka-admin", password: "admins" });
-  const topics = (client: Client) => withAdmin({ ...client, retries: 0 } as Client, (one) => one.listTopics());
+  const topics = (client: KafkaTestClient) =>
+    withAdmin({ ...client, retries: 0 } as KafkaTestClient, (one) => one.listTopics());
   const byToken = (made: string, port?: number) => topics(access({ mechanism: "OAUTHBEARER", token: made }, port));
   const ofPod = (key: SigningKey, claims: object = {}) =>
-    token(key, { iss: KUBERNETES, aud: ["kafka.kafka"], sub: "system:serviceaccount:shop:orders", ...claims });
+    signJwt(key, { iss: KUBERNETES, aud: ["kafka.kafka"], sub: "system:serviceaccount:shop:orders", ...claims });
   const fromOutside = (sub: string, claims: object = {}) =>
-    token(outside, { iss: ISSUER, aud: AUDIENCE, sub, ...claims });
+    signJwt(outside, { iss: ISSUER, aud: AUDIENCE, sub, ...claims });
 
   before(async () => {
     api = await startTlsApi(({ url }) => {
       const keys = url === "/keys" ? [outside] : published;
       return keys.length === 0
         ? { status: 403, body: { message: "forbidden" } }
-        : { status: 200, body: keySet(...keys) };
+        : { status: 200, body: jwtKeySet(...keys) };
     });
-    writeFileSync(join(api.access, "token"), token(first, { iss: KUBERNETES }));
+    writeFileSync(join(api.access, "token"), signJwt(first, { iss: KUBERNETES }));
     const keys = {
       url: `https://127.0.0.1:${api.env["KUBERNETES_SERVICE_PORT"]}/keys`,
       ca: readFileSync(join(api.access, "ca.crt"), "utf8"),
     };
-    const version = defaultVersion("kraft");
-    pods = await Loopback.of(version, "kafka", { secret: SECRET });
+    const version = defaultKafkaVersion("kraft");
+    pods = await LoopbackCluster.of(version, "kafka", { secret: SECRET });
     const files = await renderedFiles({
       kafka: { version, replicas: 1 },
       controllers: { mode: "dedicated", replicas: 1 },
@@ -79,10 +80,10 @@ describe("a broker that takes tokens of two issuers", function () {
     const folder = pods.tokenKeys("kafka", 0);
     const { env } = process;
     process.env = { ...env, ...api.env };
-    keepTokenKeys({ client: "kubernetes", external: keys }, folder, api.access, () => undefined, 0);
+    watchTokenKeys({ client: "kubernetes", external: keys }, folder, api.access, () => undefined, 0);
     process.env = env;
     const kept = ["client.json", "external.json"].map((name) => join(folder, name));
-    await until("a key set, empty or not", 20, () => Promise.resolve(kept.every((file) => existsSync(file))));
+    await pollUntil("a key set, empty or not", 20, () => Promise.resolve(kept.every((file) => existsSync(file))));
     await pods.start("kafka-controller", 0, files);
     // What the pod's command says beside what every pod on loopback runs with.
     process.env["JAVA_TOOL_OPTIONS"] = [
@@ -96,13 +97,13 @@ describe("a broker that takes tokens of two issuers", function () {
     await withAdmin(admin(), (client) => client.createTopics({ topics: ["events"], partitions: 1, replicas: 1 }));
     await untilInSync(admin(), ["events"]);
     const login = { mechanism: "SCRAM-SHA-512", username: "kafka-admin", password: "admins" } as const;
-    const cluster = openCluster({ ...admin(), security: { protocol: "SASL_PLAINTEXT", sasl: login } });
+    const cluster = createKafkaClusterClient({ ...admin(), security: { protocol: "SASL_PLAINTEXT", sasl: login } });
     const acls = deriveAcls([
       { ...NO_GRANT, role: "producer", topics: ["events"] },
       { ...NO_GRANT, role: "consumer", topics: ["events"], groups: ["any"] },
     ]);
     const entries = ["system:serviceaccount:shop:orders", "oidc:shop"].flatMap((name) =>
-      acls.map((acl) => ({ ...encode(acl), principal: `User:${name}` })),
+      acls.map((acl) => ({ ...encodeAcl(acl), principal: `User:${name}` })),
     );
     await cluster.call("controller", "CreateAcls", entries);
     await cluster.close();
@@ -117,15 +118,15 @@ describe("a broker that takes tokens of two issuers", function () {
     assert.deepEqual(await topics(admin()), ["events"]);
     await assert.rejects(byToken(ofPod(first)));
     published = [first];
-    await until("a pod gets in", 20, () => byToken(ofPod(first)).then((found) => found.includes("events")));
+    await pollUntil("a pod gets in", 20, () => byToken(ofPod(first)).then((found) => found.includes("events")));
   });
 
   it("goes on through a change of the signing key, and refuses the former one in the end", async () => {
     published = [first, second];
-    await until("the new key counts", 20, () => byToken(ofPod(second)).then(Boolean));
+    await pollUntil("the new key counts", 20, () => byToken(ofPod(second)).then(Boolean));
     assert.deepEqual(await byToken(ofPod(first)), ["events"]);
     published = [second];
-    await until("the old one does not", 20, () =>
+    await pollUntil("the old one does not", 20, () =>
       byToken(ofPod(first)).then(
         () => false,
         () => true,
@@ -147,8 +148,8 @@ describe("a broker that takes tokens of two issuers", function () {
   it("takes pods by their former tokens and by new ones where Kubernetes has become another issuer", async () => {
     const next = { iss: "https://oidc.cloud.test/7f3a" };
     await assert.rejects(byToken(ofPod(second, next)));
-    writeFileSync(join(api.access, "token"), token(second, next));
-    await until("the new issuer counts", 30, () => byToken(ofPod(second, next)).then(Boolean));
+    writeFileSync(join(api.access, "token"), signJwt(second, next));
+    await pollUntil("the new issuer counts", 30, () => byToken(ofPod(second, next)).then(Boolean));
     assert.deepEqual(await byToken(ofPod(second)), ["events"]);
     await assert.rejects(byToken(ofPod(second, { iss: "https://another.test" })));
   });
@@ -203,6 +204,6 @@ describe("a broker that takes tokens of two issuers", function () {
     const log = pods.log("kafka", 0);
     assert.match(log, /\(token\)/);
     assert.doesNotMatch(log, /eyJ[\w-]{10}/);
-    assert.equal(claimsOf(ofPod(first))["iss"], KUBERNETES);
+    assert.equal(jwtClaims(ofPod(first))["iss"], KUBERNETES);
   });
 });

@@ -5,23 +5,33 @@
  */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { AlertTime, QuietTime } from "../../tools/docs/alertTimes.ts";
-import { alertCauses } from "../support/alertCauses.ts";
-import { SHORTENED, SHORTENED_ALERTS, timeAlerts, writeAlertTimes } from "../support/alertTimes.ts";
-import { connectorCauses } from "../support/connectorCauses.ts";
-import { until } from "../support/kube.ts";
-import { type Load, startLoad } from "../support/load.ts";
-import { INTERVAL, openWholeStack, TOPIC, type WholeStack } from "../support/wholeStack.ts";
+import type { AlertFreePeriod, AlertLatency } from "../../tools/docs/alertTimes.ts";
+import { type RunningLoad, startLoad } from "../support/clients/load.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { alertCauses } from "../support/monitoring/alertCauses.ts";
+import {
+  SHORTENED_ALERT_SETTINGS,
+  SHORTENED_ALERT_TIMING,
+  timeAlerts,
+  writeAlertTimes,
+} from "../support/monitoring/alertTimes.ts";
+import { connectorCauses } from "../support/monitoring/connectorCauses.ts";
+import {
+  MONITORED_TOPIC,
+  type MonitoredTestStack,
+  openMonitoredStack,
+  SCRAPE_INTERVAL_SECONDS,
+} from "../support/monitoring/monitoredStack.ts";
 
 const QUIET_MINUTES = Number(process.env["KAFKA_ALERTS_QUIET"] ?? 10);
 const TELLING = { kafka: 3, "kafka-exporter": 1, "kafka-connect": 1, "kafka-mirror-maker": 1 };
 
 describe("alerts of a whole stack", function () {
   this.timeout(3_600_000);
-  let stack: WholeStack;
-  let load: Load | undefined;
-  const quiet: QuietTime[] = [];
-  const times: AlertTime[] = [];
+  let stack: MonitoredTestStack;
+  let load: RunningLoad | undefined;
+  const quiet: AlertFreePeriod[] = [];
+  const times: AlertLatency[] = [];
 
   /** Fails where an alert has fired since a time, or where silence means nothing as nobody is asked. */
   const assertQuiet = async (cause: string, since: number): Promise<void> => {
@@ -34,7 +44,7 @@ describe("alerts of a whole stack", function () {
     for (const [job, pods] of Object.entries(TELLING)) {
       const up = `count(up{job="${job}"} == 1)`;
       // One scrape may fail on a busy machine.
-      await until(`${pods} pods of ${job} to tell their metrics`, 60, async () => (await watch.value(up)) === pods);
+      await pollUntil(`${pods} pods of ${job} to tell their metrics`, 60, async () => (await watch.value(up)) === pods);
     }
     quiet.push({ cause, minutes: Math.floor((Date.now() - since) / 60_000) });
   };
@@ -42,23 +52,23 @@ describe("alerts of a whole stack", function () {
 
   let opened: number;
   before(async () => {
-    stack = await openWholeStack("alerts");
+    stack = await openMonitoredStack("alerts");
     opened = Date.now();
     await stack.up();
     const { platform, watch } = stack;
-    await until("the rules to be loaded", 60, () => Promise.resolve(watch.hasRules()));
+    await pollUntil("the rules to be loaded", 60, () => Promise.resolve(watch.hasRules()));
     // So few that a consumer which looks for its new coordinator is not late.
     const rate = { ratePerSecond: 3, maxSeconds: 3_600 };
     load = await startLoad({
       ...(await platform.login("kafka-admin", platform.stack.namespace)),
-      topic: TOPIC,
+      topic: MONITORED_TOPIC,
       ...rate,
     });
     await sleep(60_000);
   });
   after(async () => {
     await load?.stop();
-    await (stack as WholeStack | undefined)?.close();
+    await (stack as MonitoredTestStack | undefined)?.close();
   });
 
   it("an install fires none", () => assertQuiet("a first install, with every part on", opened));
@@ -82,9 +92,9 @@ describe("alerts of a whole stack", function () {
 
   describe("with a cause", () => {
     before(async () => {
-      await stack.up(SHORTENED_ALERTS);
-      const changed = `for: ${SHORTENED.lasting}s`;
-      await until("the changed rules to be loaded", 60, () => Promise.resolve(stack.watch.hasRules(changed)));
+      await stack.up(SHORTENED_ALERT_SETTINGS);
+      const changed = `for: ${SHORTENED_ALERT_TIMING.lasting}s`;
+      await pollUntil("the changed rules to be loaded", 60, () => Promise.resolve(stack.watch.hasRules(changed)));
     });
 
     it("connectors that fail fire their alerts, and no other that is critical", async () => {
@@ -97,7 +107,7 @@ describe("alerts of a whole stack", function () {
 
     it("docs/monitoring.md gets what was measured", () => {
       console.table([...times, ...quiet]);
-      writeAlertTimes({ ...SHORTENED, interval: INTERVAL, quiet, times });
+      writeAlertTimes({ ...SHORTENED_ALERT_TIMING, interval: SCRAPE_INTERVAL_SECONDS, quiet, times });
     });
   });
 });

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
-import { net } from "../../local/layout.ts";
-import { backup } from "../support/backupCommand.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { type S3Server, startS3Server } from "../support/s3Server.ts";
-import { readTopic } from "../support/topicReader.ts";
+import { EMBEDDED_NETWORK } from "../../local/layout.ts";
+import { readTopic } from "../support/clients/topicReader.ts";
+import { runBackupCli } from "../support/cluster/backupCommand.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 
 const SECRET = "backup-keys";
 const TOPIC = "user.events";
@@ -20,7 +20,7 @@ describe("the archive of a platform on pods", function () {
   let s3: S3Server;
 
   before(async () => {
-    s3 = await startS3Server("kafka-backups", net.node);
+    s3 = await startS3Server("kafka-backups", EMBEDDED_NETWORK.node);
     platform = await PlatformUnderTest.open("archive", {
       security: { mode: "scram" },
       verify: { enabled: false },
@@ -54,11 +54,14 @@ describe("the archive of a platform on pods", function () {
     }
     await producer.close();
 
-    assert.match(await backup(platform, "now"), new RegExp(`^${TOPIC}  ${RECORDS} records, `, "m"));
-    assert.match(await backup(platform, "list"), new RegExp(`^records of ${TOPIC}  ${RECORDS} records, `, "m"));
+    assert.match(await runBackupCli(platform, "now"), new RegExp(`^${TOPIC}  ${RECORDS} records, `, "m"));
+    assert.match(await runBackupCli(platform, "list"), new RegExp(`^records of ${TOPIC}  ${RECORDS} records, `, "m"));
     const asked = ["restore", "--topic", TOPIC, "--date", DATE, "--to", RESTORED];
-    assert.match(await backup(platform, ...asked), new RegExp(`^plan: ${RECORDS} records, .* into ${RESTORED};`, "m"));
-    assert.match(await backup(platform, ...asked, "--yes"), new RegExp(`^restored: ${RECORDS} records`, "m"));
+    assert.match(
+      await runBackupCli(platform, ...asked),
+      new RegExp(`^plan: ${RECORDS} records, .* into ${RESTORED};`, "m"),
+    );
+    assert.match(await runBackupCli(platform, ...asked, "--yes"), new RegExp(`^restored: ${RECORDS} records`, "m"));
     const keys = new Set((await readTopic(await admin(), RESTORED)).map(({ key }) => key));
     assert.equal(keys.size, RECORDS);
   });
@@ -72,7 +75,7 @@ describe("the archive of a platform on pods", function () {
     assert.equal(await proven(), undefined);
     const begin = Date.now();
     assert.match(
-      await backup(platform, "drill"),
+      await runBackupCli(platform, "drill"),
       new RegExp(`^${TOPIC}  restored as archived: \\d+ records? of `, "m"),
     );
     assert.ok(Date.parse((await proven()) ?? "") >= begin);

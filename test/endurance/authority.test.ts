@@ -1,11 +1,11 @@
 /** Another authority takes over from the first on real pods under `scram-tls`, a roll a step, with writes all along. */
 import assert from "node:assert/strict";
-import type { Rotation } from "../../components/certificates/caRotation.ts";
-import { handshake } from "../support/handshakes.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { loadRoles, startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING } from "../support/selfMonitor.ts";
+import type { CaRotationPhase } from "../../components/certificates/caRotation.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { loadRoles, startLoad } from "../support/clients/load.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { tryHandshake } from "../support/security/handshakes.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 
@@ -13,12 +13,12 @@ describe("another authority takes over", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
   const trusted = async () => String((await platform.login("kafka-admin", platform.stack.namespace)).tls?.ca);
-  const step = (generation: number, rotation: Rotation) =>
+  const step = (generation: number, rotation: CaRotationPhase) =>
     platform.up({ certificates: { authority: { generation, rotation } } });
 
   before(async () => {
     platform = await PlatformUnderTest.open("authority", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       security: { mode: "scram-tls" },
       users: {
         items: {
@@ -45,7 +45,7 @@ describe("another authority takes over", function () {
       await load.more(300);
       for (const one of steps) await one();
       await load.more(300, 120);
-      assertUnharmed(await load.stop(), 600, what);
+      assertIntactDelivery(await load.stop(), 600, what);
     };
     await underLoad("trust in another authority", () => step(2, "trust"));
     // Applications take what their Secrets hold now.
@@ -60,7 +60,7 @@ describe("another authority takes over", function () {
       for (const { metadata, status } of await platform.pods.list(app)) {
         for (const port of app === "kafka" ? [9091, 9092] : [9093]) {
           const shown = async (ca: string) =>
-            (await handshake(status?.podIP ?? "", port, { servername: "localhost", ca })).refused;
+            (await tryHandshake(status?.podIP ?? "", port, { servername: "localhost", ca })).refused;
           const name = `${metadata?.name ?? ""}:${port}`;
           assert.equal(await shown(now), undefined, name);
           assert.match((await shown(first)) ?? "", /UNABLE_TO_VERIFY_LEAF_SIGNATURE|SELF_SIGNED_CERT_IN_CHAIN/, name);

@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
-import { encode } from "../../components/users/job/codes.ts";
+import { encodeAcl } from "../../components/users/job/codes.ts";
 import type { OperationResult } from "../../deploy/index.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
-import { net } from "../../local/layout.ts";
-import { tryBackup } from "../support/backupCommand.ts";
-import { withAdmin } from "../support/kafkaFacts.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { type S3Server, startS3Server } from "../support/s3Server.ts";
+import { EMBEDDED_NETWORK } from "../../local/layout.ts";
+import { withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { tryBackupCli } from "../support/cluster/backupCommand.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 
 const SECRET = "backup-keys";
 const TOPIC = "by.hand";
@@ -35,7 +35,7 @@ describe("backups of a platform on pods", function () {
 
   const admin = () => platform.login("kafka-admin", platform.stack.namespace);
   const backup = async (...args: string[]) => {
-    const { code, out, said } = await tryBackup(platform, ...args);
+    const { code, out, said } = await tryBackupCli(platform, ...args);
     return { code, said, lines: out.trimEnd().split("\n") };
   };
   const makeSecret = (keys: Readonly<Record<string, string>>) => {
@@ -55,7 +55,7 @@ describe("backups of a platform on pods", function () {
   };
 
   before(async () => {
-    s3 = await startS3Server("kafka-backups", net.node);
+    s3 = await startS3Server("kafka-backups", EMBEDDED_NETWORK.node);
     platform = await PlatformUnderTest.open("backup", {
       security: { mode: "scram" },
       deletionProtection: false,
@@ -83,7 +83,7 @@ describe("backups of a platform on pods", function () {
         replicas: 1,
         configs: [{ name: "retention.ms", value: "9000000" }],
       });
-      await one.createAcls({ creations: [{ ...encode(READ), principal: `User:${GROUP}` }] });
+      await one.createAcls({ creations: [{ ...encodeAcl(READ), principal: `User:${GROUP}` }] });
     });
     await write(10);
     await withAdmin(await admin(), (one) =>

@@ -7,17 +7,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
-import { type BalanceTarget, runBalance } from "../../deploy/cluster/balance.ts";
+import { type BalanceTarget, runBalanceJob } from "../../deploy/cluster/balance.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { layout } from "../../local/layout.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { startBulkWriter } from "../support/bulkWriter.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { brokerSettings, topicFacts, withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { type Load, startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { load as loadSettings } from "../support/settings.ts";
+import { startBulkWriter } from "../support/clients/bulkWriter.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { brokerSettings, topicFacts, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { type RunningLoad, startLoad } from "../support/clients/load.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
 const MIB = 2 ** 20;
 const PARTITIONS = 60;
@@ -28,14 +28,21 @@ describe("balance of two uneven brokers under load", function () {
   this.timeout(600_000);
   let platform: PlatformUnderTest;
   let target: BalanceTarget;
-  let load: Load;
+  let load: RunningLoad;
   const lines: string[] = [];
 
   const folder = mkdtempSync(join(tmpdir(), "balance-"));
   const file = join(folder, "Pulumi.dev.yaml");
 
   const command = async (...flags: string[]) => {
-    const args = ["deploy/command.mjs", "deploy", "balance", file, "--kubeconfig", layout(cacheFolder()).kubeconfig];
+    const args = [
+      "deploy/command.mjs",
+      "deploy",
+      "balance",
+      file,
+      "--kubeconfig",
+      embeddedClusterPaths(cacheFolder()).kubeconfig,
+    ];
     const child = spawn(process.execPath, [...args, ...flags], {
       cwd: PROJECT_ROOT,
       stdio: ["ignore", "pipe", "pipe"],
@@ -47,9 +54,11 @@ describe("balance of two uneven brokers under load", function () {
   /** Starts a run, and waits until it copies. */
   const copying = async () => {
     const from = lines.length;
-    const ended = runBalance(target, "move");
+    const ended = runBalanceJob(target, "move");
     ended.catch(() => undefined);
-    await until("a copy begins", 120, () => Promise.resolve(lines.slice(from).some((line) => line.startsWith("~ "))));
+    await pollUntil("a copy begins", 120, () =>
+      Promise.resolve(lines.slice(from).some((line) => line.startsWith("~ "))),
+    );
     return { ended };
   };
   const assertUnthrottled = async () => {
@@ -71,8 +80,12 @@ describe("balance of two uneven brokers under load", function () {
       },
     });
     await platform.up();
-    const { settings } = loadSettings({ namespace: { name: platform.stack.namespace } });
-    target = { access: { kubeconfig: layout(cacheFolder()).kubeconfig }, settings, say: (line) => lines.push(line) };
+    const { settings } = loadTestSettings({ namespace: { name: platform.stack.namespace } });
+    target = {
+      access: { kubeconfig: embeddedClusterPaths(cacheFolder()).kubeconfig },
+      settings,
+      say: (line) => lines.push(line),
+    };
     writeFileSync(file, `config:\n  kafka-platform:namespace: { name: ${platform.stack.namespace} }\n`);
     const assignments = Array.from({ length: PARTITIONS }, (_, partition) => ({ partition, brokers: [0] }));
     await withAdmin(platform.client, (admin) =>
@@ -113,7 +126,7 @@ describe("balance of two uneven brokers under load", function () {
     assert.equal((await command("--pause")).code, 0);
     assert.equal((await ended).outcome, "paused");
     await assertUnthrottled();
-    assert.equal((await runBalance(target, "plan")).outcome, "planned");
+    assert.equal((await runBalanceJob(target, "plan")).outcome, "planned");
   });
 
   it("is killed, and says that the same command goes on", async () => {
@@ -144,6 +157,6 @@ describe("balance of two uneven brokers under load", function () {
     assert.equal((await command("--dry-run")).code, 0);
     await assertUnthrottled();
     await load.more(50);
-    assertUnharmed(await load.stop(), 200);
+    assertIntactDelivery(await load.stop(), 200);
   });
 });

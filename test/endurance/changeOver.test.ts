@@ -12,28 +12,28 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { V1Secret } from "@kubernetes/client-node";
 import { parse } from "yaml";
-import { kafkaHome } from "../../bench/tools.ts";
-import { targetAcls } from "../../components/mirrorMaker/connectors.ts";
-import { readBrokers } from "../../deploy/import/brokers.ts";
-import { stackFileOf } from "../../deploy/import/stackFile.ts";
-import { may } from "../../kafka/access/acl.ts";
+import { ensureKafkaHome } from "../../bench/tools.ts";
+import { mirrorTargetAcls } from "../../components/mirrorMaker/connectors.ts";
+import { readClusterFromBrokers } from "../../deploy/import/brokers.ts";
+import { generateImportedStackFile } from "../../deploy/import/stackFile.ts";
+import { allowAcls } from "../../kafka/access/acl.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { layout, net } from "../../local/layout.ts";
-import { judge } from "../support/judge.ts";
-import { withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
+import { EMBEDDED_NETWORK, embeddedClusterPaths } from "../../local/layout.ts";
+import { checkDelivery } from "../support/clients/deliveryCheck.ts";
 import {
-  type MovingReader,
-  type MovingWriter,
-  startMovingReader,
-  startMovingWriter,
-  type Whereabouts,
-  wrongIn,
-} from "../support/movingClients.ts";
-import { type PlainKafka, startPlainKafka } from "../support/plainKafka.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { recordEvent } from "../support/reliability.ts";
-import { type Client, readTopic } from "../support/topicReader.ts";
+  type FailoverClientTarget,
+  type FailoverConsumer,
+  type FailoverProducer,
+  findDeliveryErrors,
+  startFailoverConsumer,
+  startFailoverProducer,
+} from "../support/clients/failoverClients.ts";
+import { withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { type KafkaTestClient, readTopic } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { type PlainKafka, startPlainKafka } from "../support/processes/plainKafka.ts";
+import { recordEvent } from "../support/reporting/reliability.ts";
 
 const PARTITIONS = 3;
 /** Each application writes to a topic of its own, and moves by itself. */
@@ -51,15 +51,15 @@ describe("applications change over between a Kafka of old and a stack", function
   const folder = mkdtempSync(join(tmpdir(), "moving-in-"));
   let old: PlainKafka;
   let here: PlatformUnderTest;
-  const writers = {} as Record<(typeof TOPICS)[number], MovingWriter>;
-  const writes = {} as Record<(typeof TOPICS)[number], Whereabouts>;
-  const reads = {} as Record<(typeof TOPICS)[number], Whereabouts>;
-  const readers: Record<string, MovingReader> = {};
-  let shop: Client;
+  const writers = {} as Record<(typeof TOPICS)[number], FailoverProducer>;
+  const writes = {} as Record<(typeof TOPICS)[number], FailoverClientTarget>;
+  const reads = {} as Record<(typeof TOPICS)[number], FailoverClientTarget>;
+  const readers: Record<string, FailoverConsumer> = {};
+  let shop: KafkaTestClient;
 
   /** Types a command of `npm run dr`, and gives what it says. */
   const dr = async (args: readonly string[], heard: (line: string) => void = () => undefined) => {
-    const { kubeconfig } = layout(cacheFolder());
+    const { kubeconfig } = embeddedClusterPaths(cacheFolder());
     const place = ["--namespace", here.stack.namespace, "--kubeconfig", kubeconfig];
     const child = spawn(process.execPath, ["deploy/command.mjs", "dr", ...args, ...place], {
       stdio: ["ignore", "pipe", "pipe"],
@@ -76,18 +76,18 @@ describe("applications change over between a Kafka of old and a stack", function
     return { code: child.exitCode, lines: lines.join("\n") };
   };
   /** Points applications at a cluster once the command says that they may go on there. */
-  const move = (client: Client, topics: readonly (typeof TOPICS)[number][]) => (line: string) => {
+  const move = (client: KafkaTestClient, topics: readonly (typeof TOPICS)[number][]) => (line: string) => {
     if (/Writers may go on|^writers and/.test(line)) for (const topic of topics) writes[topic].at = client;
     if (/consumer groups? may go on/.test(line)) for (const topic of topics) reads[topic].at = client;
   };
   /** What a log says of everything that was acknowledged so far. */
-  const judged = async (client: Client, event?: string) => {
+  const judged = async (client: KafkaTestClient, event?: string) => {
     const found = { acknowledged: 0, lost: [] as string[], duplicates: [] as string[], outOfOrder: [] as string[] };
     let longestGapMs = 0;
     for (const topic of TOPICS) {
       longestGapMs = Math.max(longestGapMs, writers[topic].pauseMs());
       const sent = writers[topic].sent();
-      const { lost, duplicates, outOfOrder } = judge(sent, await readTopic(client, topic));
+      const { lost, duplicates, outOfOrder } = checkDelivery(sent, await readTopic(client, topic));
       found.acknowledged += sent.length;
       found.lost.push(...lost);
       found.duplicates.push(...duplicates);
@@ -104,7 +104,7 @@ describe("applications change over between a Kafka of old and a stack", function
     const goals = Object.fromEntries(
       TOPICS.map((topic) => [topic, writers[topic].acknowledged.map((own) => own.at(-1) ?? -1)]),
     );
-    await until("groups have read all", 120, () =>
+    await pollUntil("groups have read all", 120, () =>
       Promise.resolve(
         Object.entries(GROUPS).every(([group, { topic }]) =>
           readers[group]?.seen.every((own, partition) => own.includes(goals[topic]?.[partition] ?? -1)),
@@ -113,7 +113,7 @@ describe("applications change over between a Kafka of old and a stack", function
     );
     for (const reader of Object.values(readers)) reader.commitEvery = 1;
     const found = Object.entries(readers).map(([group, { seen }]) => {
-      const wrong = seen.map(wrongIn);
+      const wrong = seen.map(findDeliveryErrors);
       return [group, wrong.flatMap(({ missed }) => missed).length, wrong.flatMap(({ twice }) => twice).length] as const;
     });
     console.log(`        group, missed, twice: ${found.map((one) => one.join(" ")).join("; ")}`);
@@ -121,26 +121,26 @@ describe("applications change over between a Kafka of old and a stack", function
   };
 
   before(async () => {
-    const libs = join(await kafkaHome(join(folder, "kafka"), console.log), "libs");
-    old = await startPlainKafka(libs, net.node);
+    const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
+    old = await startPlainKafka(libs, EMBEDDED_NETWORK.node);
     await withAdmin(old.login("root"), (admin) =>
       admin.createTopics({ topics: [...TOPICS], partitions: PARTITIONS, replicas: 1 }),
     );
-    const topics = TOPICS.flatMap((topic) => may(["Read", "Write"], "topic", topic));
-    await old.allow("shop", [...topics, ...may(["Read"], "group", "*")]);
-    await old.allow("mirror", [...targetAcls(), ...may(["Alter"], "cluster", "kafka-cluster")]);
+    const topics = TOPICS.flatMap((topic) => allowAcls(["Read", "Write"], "topic", topic));
+    await old.allow("shop", [...topics, ...allowAcls(["Read"], "group", "*")]);
+    await old.allow("mirror", [...mirrorTargetAcls(), ...allowAcls(["Alter"], "cluster", "kafka-cluster")]);
     for (const topic of TOPICS) {
       writes[topic] = { at: old.login("shop") };
       reads[topic] = { at: old.login("shop") };
-      writers[topic] = startMovingWriter(writes[topic], topic, PARTITIONS);
+      writers[topic] = startFailoverProducer(writes[topic], topic, PARTITIONS);
     }
     for (const [group, { topic, restMs }] of Object.entries(GROUPS))
-      readers[group] = startMovingReader(reads[topic], { topic, partitions: PARTITIONS, group, restMs });
+      readers[group] = startFailoverConsumer(reads[topic], { topic, partitions: PARTITIONS, group, restMs });
 
     const file = join(folder, "client.properties");
     const login = ["security.protocol=SASL_PLAINTEXT", "sasl.mechanism=SCRAM-SHA-512"];
     writeFileSync(file, [...login, `sasl.jaas.config=${old.jaas("root")}`, ""].join("\n"));
-    const { text } = stackFileOf(await readBrokers(old.brokers.addresses, file));
+    const { text } = generateImportedStackFile(await readClusterFromBrokers(old.brokers.addresses, file));
     const { config } = parse(text) as { config: Record<string, object> };
     here = await PlatformUnderTest.open("moving-in", {
       preset: "none",
@@ -175,13 +175,13 @@ describe("applications change over between a Kafka of old and a stack", function
     const secret: unknown = { metadata: { name: LOGIN }, stringData: { "sasl.jaas.config": old.jaas("mirror") } };
     await Promise.all([
       up,
-      until("a Secret for the copy", 300, async () => {
+      pollUntil("a Secret for the copy", 300, async () => {
         await here.pods.core.createNamespacedSecret({ namespace, body: secret as V1Secret });
         return true;
       }),
     ]);
     shop = await here.login("kafka-client-shop");
-    await until("the copy is whole", 120, async () => {
+    await pollUntil("the copy is whole", 120, async () => {
       const { code } = await dr(["status"]);
       return code === 0;
     });
@@ -217,7 +217,7 @@ describe("applications change over between a Kafka of old and a stack", function
     for (const writer of Object.values(writers)) await writer.more(50);
     assert.deepEqual(await judged(old.login("shop"), "applications return to the cluster that they came from"), CLEAN);
     for (const [group, missed] of await groupsSaw()) assert.equal(missed, 0, `${group} missed records`);
-    await until("the copy is whole again", 120, async () => (await dr(["status"])).code === 0);
+    await pollUntil("the copy is whole again", 120, async () => (await dr(["status"])).code === 0);
     assert.deepEqual(await judged(shop), CLEAN);
   });
 

@@ -6,23 +6,23 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { kafkaHome } from "../../bench/tools.ts";
-import { OWN_LOGIN } from "../../components/connect/config/workers.ts";
-import { targetAcls } from "../../components/mirrorMaker/connectors.ts";
-import { readAcls } from "../../components/mirrorMaker/dr/deny.ts";
-import { may } from "../../kafka/access/acl.ts";
-import { withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { type MirrorWorker, startMirrorWorker } from "../support/mirrorWorker.ts";
+import { ensureKafkaHome } from "../../bench/tools.ts";
+import { WORKER_LOGIN_FOLDER } from "../../components/connect/config/workers.ts";
+import { mirrorTargetAcls } from "../../components/mirrorMaker/connectors.ts";
+import { readAllAclBindings } from "../../components/mirrorMaker/job/denyAcls.ts";
+import { allowAcls } from "../../kafka/access/acl.ts";
 import {
-  type MovingReader,
-  startMovingReader,
-  startMovingWriter,
-  type Whereabouts,
-  wrongIn,
-} from "../support/movingClients.ts";
-import { type PlainKafka, startPlainKafka } from "../support/plainKafka.ts";
-import { readTopic } from "../support/topicReader.ts";
+  type FailoverClientTarget,
+  type FailoverConsumer,
+  findDeliveryErrors,
+  startFailoverConsumer,
+  startFailoverProducer,
+} from "../support/clients/failoverClients.ts";
+import { withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { readTopic } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { type MirrorWorker, startMirrorWorker } from "../support/processes/mirrorWorker.ts";
+import { type PlainKafka, startPlainKafka } from "../support/processes/plainKafka.ts";
 
 const [TOPIC, PARTITIONS] = ["orders", 2];
 const retry = () => ({ deadline: Date.now() + 20_000, say: () => undefined });
@@ -48,22 +48,25 @@ describe("clients that change over between two clusters", function () {
       said = lines.join("\n");
       return code === 0;
     };
-    await until("a copy that is whole", 60, ask).catch((error: unknown) => {
+    await pollUntil("a copy that is whole", 60, ask).catch((error: unknown) => {
       throw new Error(`${said}\n${worker.log()}`, { cause: error });
     });
   };
 
   before(async () => {
-    const libs = join(await kafkaHome(join(folder, "kafka"), console.log), "libs");
+    const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
     [old, here] = await Promise.all([startPlainKafka(libs), startPlainKafka(libs)]);
     await withAdmin(old.login("root"), (admin) =>
       admin.createTopics({ topics: [TOPIC], partitions: PARTITIONS, replicas: 1 }),
     );
     for (const kafka of [old, here]) {
-      await kafka.allow("shop", [...may(["Read", "Write"], "topic", TOPIC), ...may(["Read"], "group", "*")]);
-      await kafka.allow("mirror", targetAcls());
+      await kafka.allow("shop", [
+        ...allowAcls(["Read", "Write"], "topic", TOPIC),
+        ...allowAcls(["Read"], "group", "*"),
+      ]);
+      await kafka.allow("mirror", mirrorTargetAcls());
     }
-    await old.allow("mirror", may(["Alter"], "cluster", "kafka-cluster"));
+    await old.allow("mirror", allowAcls(["Alter"], "cluster", "kafka-cluster"));
   });
   after(async () => {
     await worker.stop();
@@ -73,12 +76,12 @@ describe("clients that change over between two clusters", function () {
   });
 
   it("R-DR-02 moves writers and groups, and takes them back with what was written since", async () => {
-    const writes: Whereabouts = { at: old.login("shop") };
-    const reads: Whereabouts = { at: old.login("shop") };
-    const writer = startMovingWriter(writes, TOPIC, PARTITIONS);
-    const groups: Record<string, MovingReader> = {};
+    const writes: FailoverClientTarget = { at: old.login("shop") };
+    const reads: FailoverClientTarget = { at: old.login("shop") };
+    const writer = startFailoverProducer(writes, TOPIC, PARTITIONS);
+    const groups: Record<string, FailoverConsumer> = {};
     for (const [group, restMs] of Object.entries({ billing: 0, search: 60 }))
-      groups[group] = startMovingReader(reads, { topic: TOPIC, partitions: PARTITIONS, group, restMs });
+      groups[group] = startFailoverConsumer(reads, { topic: TOPIC, partitions: PARTITIONS, group, restMs });
     const move = (to: PlainKafka) => (line: string) => {
       if (/Writers may go on/.test(line)) writes.at = to.login("shop");
       if (/consumer groups? may go on/.test(line)) reads.at = to.login("shop");
@@ -87,7 +90,7 @@ describe("clients that change over between two clusters", function () {
       worker = await startMirrorWorker({
         libs: join(folder, "kafka/opt/kafka/libs"),
         brokers: here.brokers.addresses.join(","),
-        jaas: { [OWN_LOGIN]: here.jaas("mirror"), old: old.jaas("mirror") },
+        jaas: { [WORKER_LOGIN_FOLDER]: here.jaas("mirror"), old: old.jaas("mirror") },
         adminJaas: here.jaas("root"),
         clusters: {
           old: {
@@ -105,7 +108,7 @@ describe("clients that change over between two clusters", function () {
 
       assert.match(await dr(0, "dr-switch"), /nothing was changed/);
       const denied = async (kafka: PlainKafka) =>
-        (await readAcls(kafka.cluster, retry()))?.filter(({ acl }) => acl.permission === "deny").length;
+        (await readAllAclBindings(kafka.cluster, retry()))?.filter(({ acl }) => acl.permission === "deny").length;
       assert.equal(await denied(old), 0);
       assert.match(await dr(0, "dr-switch", ["--yes"], move(here)), /0 records lost/);
       await writer.more(50);
@@ -119,7 +122,7 @@ describe("clients that change over between two clusters", function () {
     } finally {
       await writer.stop();
       for (const group of Object.values(groups)) Object.assign(group, { restMs: 0, commitEvery: 100 });
-      await until("groups have read all", 60, () =>
+      await pollUntil("groups have read all", 60, () =>
         Promise.resolve(
           Object.values(groups).every(({ seen }) =>
             seen.every((own, partition) => new Set(own).size >= (writer.acknowledged[partition]?.length ?? 0)),
@@ -141,7 +144,7 @@ describe("clients that change over between two clusters", function () {
       for (const [partition, own] of seen.entries()) {
         const written = new Set(writer.acknowledged[partition]);
         // A first request that failed has written nothing.
-        const missed = wrongIn(own).missed.filter((number) => written.has(number));
+        const missed = findDeliveryErrors(own).missed.filter((number) => written.has(number));
         assert.deepEqual(missed, [], `${group} missed records`);
       }
   });

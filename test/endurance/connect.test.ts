@@ -1,14 +1,14 @@
 /** A table of one database → Debezium → a topic → a sink → another table, on two workers of which one is lost on the way. */
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
-import { PLUGIN_FOLDER } from "../../components/connect/config/plugins.ts";
+import { CONNECT_PLUGIN_FOLDER } from "../../components/connect/config/plugins.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { imageNames } from "../../local/versions.ts";
-import { until } from "../support/kube.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { type PluginServer, startPluginServer } from "../support/pluginServer.ts";
-import { type Postgres, startPostgres } from "../support/postgres.ts";
-import { readTopic } from "../support/topicReader.ts";
+import { EMBEDDED_IMAGE_NAMES } from "../../local/versions.ts";
+import { readTopic } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { type PluginServer, startPluginServer } from "../support/processes/pluginServer.ts";
+import { type Postgres, startPostgres } from "../support/processes/postgres.ts";
 
 const TOPIC = "shop.public.orders";
 const LOGIN = "shop-database";
@@ -41,7 +41,7 @@ describe("Kafka Connect with a database at both ends", function () {
           debezium: { archives: [plugins.archive("postgres")] },
           jdbc: { archives: [plugins.archive("jdbc")] },
           // Any image will do to see a folder come over.
-          image: { image: imageNames.node, folder: "/home" },
+          image: { image: EMBEDDED_IMAGE_NAMES.node, folder: "/home" },
         },
         connectors: {
           shop: {
@@ -124,9 +124,9 @@ describe("Kafka Connect with a database at both ends", function () {
   });
 
   it("R-CON-09 brings rows that were there, and those that come, from one table into the other", async () => {
-    await until("100 rows are copied", 120, async () => (await copied()) === 100);
+    await pollUntil("100 rows are copied", 120, async () => (await copied()) === 100);
     await insert(101, 200);
-    await until("200 rows are copied", 60, async () => (await copied()) === 200);
+    await pollUntil("200 rows are copied", 60, async () => (await copied()) === 200);
   });
 
   it("R-CON-03 loses nothing and writes nothing twice when a worker dies, and goes on within a minute", async () => {
@@ -137,7 +137,7 @@ describe("Kafka Connect with a database at both ends", function () {
     await platform.pods.core.deleteNamespacedPod({ name: before.pod, namespace, gracePeriodSeconds: 0 });
     const lost = Date.now();
     await insert(1_201, 2_200);
-    await until("its tasks run at the other worker", 180, async () => {
+    await pollUntil("its tasks run at the other worker", 180, async () => {
       const found = await Promise.all(["shop", "copy"].map(status));
       return found.every((one) => one?.state === "RUNNING" && one.pod !== undefined && one.pod !== before.pod);
     });
@@ -145,7 +145,7 @@ describe("Kafka Connect with a database at both ends", function () {
     console.log(`      tasks run again after ${seconds} s`);
     assert.ok(seconds <= BACK_SECONDS, `it took ${seconds} s`);
 
-    await until("all rows are copied", 180, async () => (await copied()) === 2_200);
+    await pollUntil("all rows are copied", 180, async () => (await copied()) === 2_200);
     console.log(`      all rows were there after ${Math.round((Date.now() - lost) / 1000)} s`);
     assert.equal(
       await database.sql("select sum(amount) from copied"),
@@ -161,7 +161,7 @@ describe("Kafka Connect with a database at both ends", function () {
 
   it("R-CON-05 R-VAL-05 has two workers, with plugins from archives and from an image", async () => {
     const [worker] = await platform.pods.untilReady("kafka-connect", 2);
-    const { output } = await platform.pods.exec(worker?.metadata?.name ?? "", ["ls", PLUGIN_FOLDER]);
+    const { output } = await platform.pods.exec(worker?.metadata?.name ?? "", ["ls", CONNECT_PLUGIN_FOLDER]);
     assert.deepEqual(output.trim().split(/\s+/), ["debezium", "jdbc", "node"]);
   });
 

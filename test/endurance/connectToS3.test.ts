@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import { AwsClient } from "aws4fetch";
-import { net } from "../../local/layout.ts";
-import { until } from "../support/kube.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { type PluginServer, startPluginServer } from "../support/pluginServer.ts";
-import { type Postgres, startPostgres } from "../support/postgres.ts";
-import { type S3Server, startS3Server } from "../support/s3Server.ts";
+import { EMBEDDED_NETWORK } from "../../local/layout.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { type PluginServer, startPluginServer } from "../support/processes/pluginServer.ts";
+import { type Postgres, startPostgres } from "../support/processes/postgres.ts";
+import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 
 const TOPIC = "user.events";
 const RECORDS = 500;
@@ -23,7 +23,7 @@ describe("Kafka Connect to S3", function () {
   before(async () => {
     plugins = await startPluginServer("iceberg");
     catalogue = await startPostgres();
-    s3 = await startS3Server("lake", net.node);
+    s3 = await startS3Server("lake", EMBEDDED_NETWORK.node);
     platform = await PlatformUnderTest.open("connect-s3", {
       preset: "none",
       controllers: { mode: "combined" },
@@ -36,7 +36,7 @@ describe("Kafka Connect to S3", function () {
     const keys = Object.entries({ catalogue: catalogue.login, bucket: s3.secret }).map(async ([name, stringData]) => {
       const secret: unknown = { metadata: { name }, stringData };
       // Workers wait for the Secrets of their connectors.
-      await until("the namespace is there", 600, () =>
+      await pollUntil("the namespace is there", 600, () =>
         platform.pods.core.createNamespacedSecret({ namespace, body: secret as V1Secret }),
       );
     });
@@ -106,7 +106,7 @@ describe("Kafka Connect to S3", function () {
       region: "us-east-1",
       service: "s3",
     });
-    const total = await until(`${RECORDS} records are in the table`, 600, async () => {
+    const total = await pollUntil(`${RECORDS} records are in the table`, 600, async () => {
       const place = await catalogue.sql(
         "select metadata_location from iceberg_tables where table_name = 'user_events'",
       );

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { DiscoveryV1Api, PolicyV1Api } from "@kubernetes/client-node";
-import { assertUnharmed } from "../support/judge.ts";
-import { untilInSync } from "../support/kafkaFacts.ts";
-import { isReady, until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { cutOff } from "../support/partition.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { TOPICS } from "../support/selfMonitor.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { untilInSync } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { isPodReady, pollUntil } from "../support/cluster/kube.ts";
+import { isolatePod } from "../support/cluster/networkPartition.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SELFMONITOR_TOPIC_NAMES } from "../support/settings/selfMonitor.ts";
 
 const DEDICATED = {
   environment: "staging",
@@ -26,12 +26,12 @@ describe("brokers beside dedicated controllers", function () {
     platform = await PlatformUnderTest.open("cutoff", DEDICATED);
     await platform.up();
     await platform.pods.untilReady("kafka", 3);
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
   });
   after(() => platform.close());
 
   const unreadyPods = async () =>
-    (await platform.pods.list("kafka")).filter((pod) => !isReady(pod)).map(({ metadata }) => metadata?.name);
+    (await platform.pods.list("kafka")).filter((pod) => !isPodReady(pod)).map(({ metadata }) => metadata?.name);
   /** Pods to which the client Service leads. */
   const served = async () => {
     const api = platform.stack.kubeconfig.makeApiClient(DiscoveryV1Api);
@@ -50,24 +50,24 @@ describe("brokers beside dedicated controllers", function () {
     assert.deepEqual([await served(), await disruptionsAllowed()], [["kafka-0", "kafka-1", "kafka-2"], 1]);
     const load = await startLoad({ ...platform.client, topic: "user.events" });
     await load.more(300);
-    const heal = await cutOff(platform.pods, "kafka-1", ["kafka-0", "kafka-2", `${CONTROLLERS}-0`]);
+    const heal = await isolatePod(platform.pods, "kafka-1", ["kafka-0", "kafka-2", `${CONTROLLERS}-0`]);
     try {
-      await until("kafka-1 is out of the Service", 90, async () => !(await served()).includes("kafka-1"));
+      await pollUntil("kafka-1 is out of the Service", 90, async () => !(await served()).includes("kafka-1"));
       assert.deepEqual([await served(), await unreadyPods()], [["kafka-0", "kafka-2"], ["kafka-1"]]);
-      await until("the budget has heard of it", 10, async () => (await disruptionsAllowed()) === 0);
+      await pollUntil("the budget has heard of it", 10, async () => (await disruptionsAllowed()) === 0);
       assert.equal(await platform.pods.evict("kafka-0"), false, "another one may not go");
     } finally {
       heal();
     }
     await platform.pods.untilReady("kafka", 3, 120);
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     await load.more(300);
-    assertUnharmed(await load.stop(), 600, "a broker cut off from the others, beside dedicated controllers");
+    assertIntactDelivery(await load.stop(), 600, "a broker cut off from the others, beside dedicated controllers");
   });
 
   it("R-BRK-22 all stay in service while the quorum has no leader, for longer than a probe is patient", async () => {
     await platform.pods.scale(CONTROLLERS, 0);
-    await until("no controller is left", 120, async () => (await platform.pods.list(CONTROLLERS)).length === 0);
+    await pollUntil("no controller is left", 120, async () => (await platform.pods.list(CONTROLLERS)).length === 0);
     const end = Date.now() + 60_000;
     while (Date.now() < end) {
       assert.deepEqual(await unreadyPods(), []);

@@ -8,11 +8,11 @@ import { join } from "node:path";
 import { stringify } from "yaml";
 import type { SettingsInput } from "../../components/schema.ts";
 import type { Losses, OperationResult } from "../../deploy/index.ts";
-import { ensureCluster, ensureEngine } from "../../local/index.ts";
+import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { allowing } from "../support/overrides.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { SMALL } from "../support/stackUnderTest.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SMALL_STACK_SETTINGS } from "../support/engine/stackUnderTest.ts";
+import { allowUntilTomorrow } from "../support/settings/overrides.ts";
 
 const STACK = "data-loss";
 /** The command line only finds a stack's file in the project's folder. */
@@ -26,7 +26,7 @@ function configure(items: Topics, heap = "256m", more: SettingsInput = {}): void
     preset: "none",
     environment: "dev",
     namespace: { name: `test-${STACK}` },
-    kafka: { ...SMALL.kafka, replicas: 1, heap, diskGuard: null, defaultPartitions: 1 },
+    kafka: { ...SMALL_STACK_SETTINGS.kafka, replicas: 1, heap, diskGuard: null, defaultPartitions: 1 },
     controllers: { mode: "combined" },
     verify: { enabled: false },
     topics: { drift: { schedule: null }, items },
@@ -71,7 +71,7 @@ describe("a change that deletes records", function () {
   before(async () => {
     backend = mkdtempSync(join(tmpdir(), "kafka-platform-data-loss-"));
     platform = await PlatformUnderTest.open(STACK, {});
-    const [{ kubeconfig }, engine] = [await ensureCluster(), await ensureEngine()];
+    const [{ kubeconfig }, engine] = [await ensureEmbeddedCluster(), await ensurePulumiEngine()];
     const state = { PULUMI_BACKEND_URL: `file://${backend}`, PULUMI_CONFIG_PASSPHRASE: "test" };
     env = { ...process.env, ...engine.env, ...state, KUBECONFIG: kubeconfig };
     await succeeds("pulumi", "stack", "init", STACK, "--no-select");
@@ -131,7 +131,7 @@ describe("a change that deletes records", function () {
 
   it("has true restarts in its plan after a deployment that restarted the broker and then failed", async () => {
     const shrunk: Topics = { ...orders("5d"), orders: { retention: "5d", partitions: 1 } };
-    configure(shrunk, "288m", allowing("the reconcile Job must fail", "partitions-decreased"));
+    configure(shrunk, "288m", allowUntilTomorrow("the reconcile Job must fail", "partitions-decreased"));
     const failed = await run([process.execPath, "deploy/command.mjs", "deploy", "up", STACK, "--yes"]);
     assert.equal(failed.code, 5, failed.stderr);
     configure(orders("5d"), "288m");

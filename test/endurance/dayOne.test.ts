@@ -3,23 +3,28 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
-import { applyReset, groupLags, groupsAgent, planReset } from "../../deploy/cluster/groups.ts";
-import { volumesCluster } from "../../deploy/cluster/newVolumes.ts";
+import {
+  applyOffsetReset,
+  createConsumerGroupsAgent,
+  listGroupLags,
+  planOffsetReset,
+} from "../../deploy/cluster/groups.ts";
+import { createVolumeReplacementClient } from "../../deploy/cluster/newVolumes.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { layout } from "../../local/layout.ts";
-import { startGroupReader } from "../support/groupReader.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { type LoadReport, startLoad } from "../support/load.ts";
-import { votersOf } from "../support/metadataWrites.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { type PluginServer, startPluginServer } from "../support/pluginServer.ts";
-import { runRecipes } from "../support/recipes.ts";
-import { load } from "../support/settings.ts";
-import { readTopic } from "../support/topicReader.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { startGroupReader } from "../support/clients/groupReader.ts";
+import { withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { type LoadReport, startLoad } from "../support/clients/load.ts";
+import { readVoterIds } from "../support/clients/metadataWrites.ts";
+import { readTopic } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { runRecipes } from "../support/pages/recipes.ts";
+import { type PluginServer, startPluginServer } from "../support/processes/pluginServer.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
-const DEFAULTS = load({}).settings;
+const DEFAULTS = loadTestSettings({}).settings;
 const BROKERS = ["kafka-0", "kafka-1", "kafka-2"];
 /** Of a kilobyte each, in one partition. */
 const RECORDS = 3000;
@@ -88,7 +93,7 @@ describe("a platform on its first day in production", function () {
     // The cluster has one node, on which any volume is one that all brokers can write to.
     const spec = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
     const claim = { namespace: platform.stack.namespace, body: { metadata: { name: "store" }, spec } };
-    const claimed = until("the stack's namespace", 300, () =>
+    const claimed = pollUntil("the stack's namespace", 300, () =>
       platform.pods.core.createNamespacedPersistentVolumeClaim(claim),
     );
     await Promise.all([platform.up(), claimed]);
@@ -124,7 +129,7 @@ describe("a platform on its first day in production", function () {
 
   it("has its additions in the pods of brokers and Jobs, under the restricted standard", async () => {
     for (const pod of BROKERS) {
-      const said = await until(`the added container of ${pod} has written`, 30, async () => {
+      const said = await pollUntil(`the added container of ${pod} has written`, 30, async () => {
         const { output } = await platform.pods.exec(pod, ["sh", "-c", 'echo "$GREETING $(cat /notes/user)"']);
         return /\d/.test(output) && !output.includes("No such file") && output.trim();
       });
@@ -141,28 +146,28 @@ describe("a platform on its first day in production", function () {
 
   /** What commands need to find the stack's Jobs. */
   const place = () => ({
-    access: { kubeconfig: layout(cacheFolder()).kubeconfig },
+    access: { kubeconfig: embeddedClusterPaths(cacheFolder()).kubeconfig },
     settings: { ...DEFAULTS, namespace: { ...DEFAULTS.namespace, name: platform.stack.namespace } },
   });
 
   it("resets a consumer group to a time once it has no members, and shows its lag", async () => {
-    const agent = groupsAgent(place());
+    const agent = createConsumerGroupsAgent(place());
     const group = "my-group";
-    const lag = async () => (await groupLags(agent, DEFAULTS)).find((one) => one.group === group)?.topics[0]?.lag;
-    const plan = () => planReset(agent, { group, topics: [], to: { time: written + 500 } });
+    const lag = async () => (await listGroupLags(agent, DEFAULTS)).find((one) => one.group === group)?.topics[0]?.lag;
+    const plan = () => planOffsetReset(agent, { group, topics: [], to: { time: written + 500 } });
     const reader = startGroupReader(platform.client, "events", group);
     try {
-      await until("the group has read all", 60, async () => reader.delivered() === RECORDS && (await lag()) === 0);
+      await pollUntil("the group has read all", 60, async () => reader.delivered() === RECORDS && (await lag()) === 0);
       await assert.rejects(plan(), /has members/);
     } finally {
       await reader.stop();
     }
-    const planned = await until("the group has no members", 60, plan);
+    const planned = await pollUntil("the group has no members", 60, plan);
     const again = RECORDS - 500;
     assert.deepEqual(planned, [
       { topic: "events", partition: 0, from: RECORDS, to: 500, readTwice: again, skipped: 0, lag: again },
     ]);
-    await applyReset(agent, group, planned);
+    await applyOffsetReset(agent, group, planned);
     const [typed] = await runRecipes("kafka-operations", "Lag by team, and resets", platform.stack.namespace);
     assert.equal(typed?.code, 0, typed?.output);
     assert.match(typed.output, new RegExp(`my-group +Empty +0 +events +${again}$[^]*up to 500 records twice`, "m"));
@@ -178,7 +183,7 @@ describe("a platform on its first day in production", function () {
     it("serves the records that no broker has any more", async () => {
       await write("history");
       for (const pod of BROKERS)
-        await until(`${pod} has deleted the first segment`, 90, async () => {
+        await pollUntil(`${pod} has deleted the first segment`, 90, async () => {
           const { output } = await platform.pods.exec(pod, ["ls", "/var/lib/kafka/data/kafka-log0/history-0"]);
           return /\.log$/m.test(output) && !/^0{20}\.log$/m.test(output);
         });
@@ -205,7 +210,10 @@ describe("a platform on its first day in production", function () {
         admin.createTopics({ topics: ["single"], partitions: 1, replicas: 1 }),
       );
       try {
-        const checked = await volumesCluster(access, settings, () => undefined).run({ ...wanted, action: "check" });
+        const checked = await createVolumeReplacementClient(access, settings, () => undefined).run({
+          ...wanted,
+          action: "check",
+        });
         assert.match(JSON.stringify(checked), /"refused".*replication factor 1 .*: single/);
       } finally {
         await withAdmin(platform.client, (admin) => admin.deleteTopics({ topics: ["single"] }));
@@ -223,13 +231,13 @@ describe("a platform on its first day in production", function () {
         report = await traffic.stop();
       }
       assert.deepEqual(await dataClaims(), Array(3).fill("gp3 1Gi"));
-      assert.deepEqual(await votersOf(platform.client), [0, 1, 2]);
+      assert.deepEqual(await readVoterIds(platform.client), [0, 1, 2]);
       await assertWhole("events");
     });
 
     it("has lost no record of that load, and failed no write", () => {
       assert.ok(report, "no load has run");
-      assertUnharmed(report, 120);
+      assertIntactDelivery(report, 120);
     });
 
     it("has nothing to do a second time", async () => {

@@ -13,14 +13,14 @@ import { pathToFileURL } from "node:url";
 import { stringify } from "yaml";
 import { preview } from "../../deploy/index.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { kubectl } from "../../local/embedded.ts";
-import { ensureCluster, ensureEngine } from "../../local/index.ts";
+import { findKubectl } from "../../local/embedded.ts";
+import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { Browser } from "../support/browser.ts";
-import { CI_TOKEN, headersOf, PROXY_SECRET, ProjectRepository } from "../support/deployService.ts";
-import { until } from "../support/kube.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { SMALL } from "../support/stackUnderTest.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { CI_TOKEN, PROXY_SECRET, ProjectRepository, proxyHeaders } from "../support/deployService/fixtures.ts";
+import { SMALL_STACK_SETTINGS } from "../support/engine/stackUnderTest.ts";
+import { Browser } from "../support/processes/browser.ts";
 
 const STACK = "shop";
 const FILE = `Pulumi.${STACK}.yaml`;
@@ -31,7 +31,7 @@ function stackFile(heap: string, topics: object = {}, orders = "present"): strin
     preset: "none",
     environment: "dev",
     namespace: { name: `test-${STACK}` },
-    kafka: { ...SMALL.kafka, replicas: 1, heap, storage: { data: "7Gi" } },
+    kafka: { ...SMALL_STACK_SETTINGS.kafka, replicas: 1, heap, storage: { data: "7Gi" } },
     security: { mode: "scram" },
     topics: { drift: { schedule: null }, items: { ...topics, orders: { partitions: 3, state: orders } } },
   };
@@ -86,7 +86,7 @@ describe("the deploy service, in a browser", function () {
     const own = { PUBLIC_URL: url, PORT: new URL(url).port, REPOSITORY: repository.folder, PROXY_SECRET, CI_TOKEN };
     service = spawn(process.execPath, ["index.ts"], { cwd: folder, env: { ...process.env, ...own }, detached: true });
     for (const stream of [service.stdout, service.stderr]) stream?.on("data", (data) => said.push(String(data)));
-    await until("the service answers", 120, async () => (await fetch(`${url}/health`)).ok);
+    await pollUntil("the service answers", 120, async () => (await fetch(`${url}/health`)).ok);
   }
 
   /** With the engine and its providers, as when a container ends. */
@@ -96,12 +96,12 @@ describe("the deploy service, in a browser", function () {
     await once(service, "exit");
   }
 
-  const visit = (name: string, path: string) => browser.visit(url + path, headersOf(name));
+  const visit = (name: string, path: string) => browser.visit(url + path, proxyHeaders(name));
 
   /** Waits until the open page says it, without a reload. */
   async function shows(wanted: RegExp, part = ".status"): Promise<void> {
     let text = "";
-    await until(`the page says ${String(wanted)}`, 600, async () => {
+    await pollUntil(`the page says ${String(wanted)}`, 600, async () => {
       text = await browser.evaluate<string>(`document.querySelector("${part}").innerText`);
       return wanted.test(text) || /^(?:Not finished|Refused by rules|No changes|Applied)/.test(text);
     });
@@ -112,14 +112,14 @@ describe("the deploy service, in a browser", function () {
   async function photograph(name: string): Promise<void> {
     const pictures = process.env["SCREENSHOTS"];
     if (pictures === undefined) return;
-    await until("all buttons work", 30, () => browser.evaluate<boolean>('!document.querySelector(":disabled")'));
+    await pollUntil("all buttons work", 30, () => browser.evaluate<boolean>('!document.querySelector(":disabled")'));
     for (const scheme of ["light", "dark"] as const)
       await browser.photograph(join(pictures, `${name}-${scheme}.png`), scheme);
   }
 
   before(async () => {
     platform = await PlatformUnderTest.open(STACK, {});
-    const [{ kubeconfig }, { env }] = [await ensureCluster(), await ensureEngine()];
+    const [{ kubeconfig }, { env }] = [await ensureEmbeddedCluster(), await ensurePulumiEngine()];
     const own = {
       KUBECONFIG: kubeconfig,
       PULUMI_BACKEND_URL: `file://${backend}`,
@@ -171,7 +171,7 @@ describe("the deploy service, in a browser", function () {
   const project = join(folder, "data", "work", "2", "project");
   function kube(...args: readonly string[]): string {
     const all = ["--namespace", platform.stack.namespace, ...args];
-    return execFileSync(kubectl(cacheFolder()), all, {
+    return execFileSync(findKubectl(cacheFolder()), all, {
       env: { ...process.env, ...credentials },
       encoding: "utf8",
     }).trim();
@@ -258,7 +258,7 @@ describe("the deploy service, in a browser", function () {
     const former = (await platform.pods.get("kafka-0")).metadata?.uid;
     await browser.submit("Approve");
     await browser.submit("Apply");
-    await until("the broker restarts", 600, async () => {
+    await pollUntil("the broker restarts", 600, async () => {
       const { metadata } = await platform.pods.get("kafka-0");
       return metadata?.deletionTimestamp !== undefined || metadata?.uid !== former;
     });

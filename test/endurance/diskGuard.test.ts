@@ -4,15 +4,19 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { readQuotas } from "../../components/balance/guard/guard.ts";
-import { DEFAULT_PACING } from "../../components/balance/guard/pacing.ts";
-import { guardRate, withoutGuardQuotas } from "../../components/balance/guard/quotas.ts";
-import { DiskMetrics } from "../../components/balance/metrics.ts";
-import { type Cluster, type ClusterOptions, openCluster } from "../../kafka/client/connection.ts";
-import { type BulkWriter, startBulkWriter } from "../support/bulkWriter.ts";
-import { until } from "../support/kube.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { SmallVolume } from "../support/smallVolume.ts";
+import { readClientQuotas } from "../../components/balance/job/guard/guard.ts";
+import { DEFAULT_THROTTLE_PACING } from "../../components/balance/job/guard/pacing.ts";
+import { currentGuardRate, withoutGuardQuotas } from "../../components/balance/job/guard/quotas.ts";
+import { DiskMetrics } from "../../components/balance/job/metrics.ts";
+import {
+  createKafkaClusterClient,
+  type KafkaClusterClient,
+  type KafkaClusterClientOptions,
+} from "../../kafka/client/connection.ts";
+import { type BulkWriter, startBulkWriter } from "../support/clients/bulkWriter.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SmallVolume } from "../support/cluster/smallVolume.ts";
 
 const MIB = 2 ** 20;
 const CLASS = "disk-guard";
@@ -22,7 +26,7 @@ describe("the disk guard on a small volume", function () {
   this.timeout(600_000);
   let platform: PlatformUnderTest;
   let volume: SmallVolume;
-  let cluster: Cluster;
+  let cluster: KafkaClusterClient;
   let writer: BulkWriter | undefined;
   let declared: unknown;
 
@@ -30,9 +34,9 @@ describe("the disk guard on a small volume", function () {
   const ballast = () => join(volume.path, "ballast");
   const connect = async (secret: string) => {
     const { brokers, sasl } = await platform.login(secret, platform.stack.namespace);
-    return openCluster({ brokers, security: { sasl } } as ClusterOptions);
+    return createKafkaClusterClient({ brokers, security: { sasl } } as KafkaClusterClientOptions);
   };
-  const rate = async () => guardRate(await readQuotas(cluster));
+  const rate = async () => currentGuardRate(await readClientQuotas(cluster));
   const write = async (bytes: number) =>
     (writer = startBulkWriter(await platform.login("kafka-client-writer"), "bulk", 1, bytes));
   const guardPod = async () => (await platform.pods.untilReady(GUARD, 1))[0]?.metadata?.name ?? "";
@@ -51,14 +55,14 @@ describe("the disk guard on a small volume", function () {
     volume = await SmallVolume.create(platform.stack.kubeconfig, CLASS, "400Mi");
     await platform.up();
     cluster = await connect("kafka-admin");
-    declared = withoutGuardQuotas(await readQuotas(cluster));
+    declared = withoutGuardQuotas(await readClientQuotas(cluster));
     writeFileSync(ballast(), Buffer.alloc(120 * MIB, 1));
     const pod = { name: await guardPod(), namespace: platform.stack.namespace };
-    await until("the guard watches", 60, async () =>
+    await pollUntil("the guard watches", 60, async () =>
       (await platform.pods.core.readNamespacedPodLog(pod)).includes("watching"),
     );
     // A new guard throttles only after the brokers' meters have forgotten the time before its markers.
-    await sleep(DEFAULT_PACING.meterMs);
+    await sleep(DEFAULT_THROTTLE_PACING.meterMs);
   });
   after(async () => {
     writer?.stop();
@@ -70,13 +74,13 @@ describe("the disk guard on a small volume", function () {
   it("throttles a producer at full speed, though its user has a quota of its own, and the broker never stops", async () => {
     assert.equal(await rate(), undefined);
     const { bytes } = await write(1_000 * MIB);
-    await until("producers are throttled", 120, rate);
+    await pollUntil("producers are throttled", 120, rate);
     await sleep(3_000);
     const written = bytes();
     await sleep(10_000);
     assert.ok(written > 100 * MIB && bytes() - written < 4 * MIB, `${written}, then ${bytes()}`);
     assert.equal(await restarts("kafka-0"), 0);
-    assert.deepEqual(withoutGuardQuotas(await readQuotas(cluster)), declared);
+    assert.deepEqual(withoutGuardQuotas(await readClientQuotas(cluster)), declared);
   });
 
   it("has asked for a larger volume, up to kafka.storage.max", async () => {
@@ -111,19 +115,19 @@ describe("the disk guard on a small volume", function () {
     assert.equal(await restarts(pod), 0);
     await platform.pods.killProcess(pod);
     rmSync(ballast());
-    await until("no quota of the guard", 90, async () => (await rate()) === undefined);
-    assert.deepEqual(withoutGuardQuotas(await readQuotas(cluster)), declared);
+    await pollUntil("no quota of the guard", 90, async () => (await rate()) === undefined);
+    assert.deepEqual(withoutGuardQuotas(await readClientQuotas(cluster)), declared);
     const before = writer?.bytes() ?? 0;
-    await until("the producer writes again", 60, () => Promise.resolve((writer?.bytes() ?? 0) > before + 20 * MIB));
-    await until("producers are throttled again", 120, rate);
+    await pollUntil("the producer writes again", 60, () => Promise.resolve((writer?.bytes() ?? 0) > before + 20 * MIB));
+    await pollUntil("producers are throttled again", 120, rate);
     writer?.stop();
   });
 
   it("leaves no quota behind when it is switched off, and the up restarts no broker", async () => {
     const { metadata } = await platform.pods.get("kafka-0");
     await platform.up({ kafka: { diskGuard: null, storage: { max: null } } });
-    await until("no quota or marker of the guard", 120, async () =>
-      isDeepStrictEqual(await readQuotas(cluster), declared),
+    await pollUntil("no quota or marker of the guard", 120, async () =>
+      isDeepStrictEqual(await readClientQuotas(cluster), declared),
     );
     assert.deepEqual(
       await platform.pods.list(GUARD).then((all) => all.filter((one) => one.spec?.containers[0]?.name === "guard")),

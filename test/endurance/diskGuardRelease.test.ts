@@ -8,19 +8,23 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Brokers, startBrokers } from "../../bench/brokers.ts";
-import { kafkaHome } from "../../bench/tools.ts";
-import { DiskGuard } from "../../components/balance/guard/guard.ts";
-import { DEFAULT_PACING, lowestRate } from "../../components/balance/guard/pacing.ts";
-import { alterQuotas, readQuotas, removeGuardQuotas } from "../../components/balance/guard/quotaRequests.ts";
-import { guardRate } from "../../components/balance/guard/quotas.ts";
-import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
-import { until } from "../support/kube.ts";
-import { type SteadyProducer, SteadyProducers } from "../support/steadyProducers.ts";
+import { type LocalBrokers, startLocalBrokers } from "../../bench/brokers.ts";
+import { ensureKafkaHome } from "../../bench/tools.ts";
+import { DiskGuard } from "../../components/balance/job/guard/guard.ts";
+import { DEFAULT_THROTTLE_PACING, minProducerRate } from "../../components/balance/job/guard/pacing.ts";
+import {
+  alterProducerQuotas,
+  readClientQuotas,
+  removeGuardQuotas,
+} from "../../components/balance/job/guard/quotaRequests.ts";
+import { currentGuardRate } from "../../components/balance/job/guard/quotas.ts";
+import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
+import { type SteadyProducer, SteadyProducers } from "../support/clients/steadyProducers.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
 
 const [MB, MIB, GIB] = [1e6, 2 ** 20, 2 ** 30];
 const PASSWORD = "only-for-this-test";
-const LOWEST = lowestRate(DEFAULT_PACING);
+const LOWEST = minProducerRate(DEFAULT_THROTTLE_PACING);
 /** Long enough to fill the broker's meters with unthrottled writes. */
 const WARM_UP_MS = 14_000;
 
@@ -30,8 +34,8 @@ const [OF_USER, OF_CLIENT] = [{ user: "other" }, { user: "other", "client-id": "
 describe("producers that the disk guard has throttled", function () {
   this.timeout(300_000);
   let folder: string;
-  let brokers: Brokers;
-  let cluster: Cluster;
+  let brokers: LocalBrokers;
+  let cluster: KafkaClusterClient;
   let java: SteadyProducers;
   let guard: { readonly stop: AbortController; readonly running: Promise<void> } | undefined;
   let volume = { total: 0, percentFree: 0 };
@@ -50,21 +54,21 @@ describe("producers that the disk guard has throttled", function () {
   };
   const restartGuard = async () => {
     await stopGuard();
-    const call: Cluster["call"] = (target, name, ...args) =>
+    const call: KafkaClusterClient["call"] = (target, name, ...args) =>
       name === "DescribeLogDirs" ? Promise.resolve(simulatedVolume() as never) : cluster.call(target, name, ...args);
     const stop = new AbortController();
     const own = new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
     guard = { stop, running: own.run((body) => body({ ...cluster, call }), stop.signal) };
   };
   const declare = (quotas: readonly Names[]) =>
-    alterQuotas(
+    alterProducerQuotas(
       cluster,
       quotas.map((names) => ({
         entity: Object.entries(names).map(([entityType, entityName]) => ({ entityType, entityName })),
         rate: 100 * MIB,
       })),
     );
-  const rate = async () => guardRate(await readQuotas(cluster));
+  const rate = async () => currentGuardRate(await readClientQuotas(cluster));
   const progress = async () => {
     const all = [];
     for (const producer of producers) {
@@ -86,15 +90,17 @@ describe("producers that the disk guard has throttled", function () {
 
   async function throttle(percentFree: number): Promise<void> {
     volume.percentFree = percentFree;
-    await until("the guard throttles", 30, rate);
-    await until("every producer is told to wait", 30, async () => (await progress()).every(({ waitMs }) => waitMs > 0));
+    await pollUntil("the guard throttles", 30, rate);
+    await pollUntil("every producer is told to wait", 30, async () =>
+      (await progress()).every(({ waitMs }) => waitMs > 0),
+    );
   }
 
   /** Makes room, and waits until every producer has written more than the guard's quota would have allowed. */
   async function assertRelease(): Promise<void> {
     const start = Date.now();
     volume.percentFree = 8;
-    await until("the guard's quotas are gone", 10, async () => (await rate()) === undefined);
+    await pollUntil("the guard's quotas are gone", 10, async () => (await rate()) === undefined);
     const before = await progress();
     const isWriting = async () =>
       (await progress()).every(({ bytes }, at) => bytes > (before[at]?.bytes ?? 0) + 2 * MB);
@@ -114,9 +120,9 @@ describe("producers that the disk guard has throttled", function () {
 
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "guard-release-"));
-    const libs = join(await kafkaHome(join(folder, "kafka"), console.log), "libs");
+    const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
     const logins = ["shop", "team"].map((user) => `user_${user}="${PASSWORD}"`).join(" ");
-    brokers = await startBrokers({
+    brokers = await startLocalBrokers({
       folder: join(folder, "brokers"),
       libs,
       heap: "512m",
@@ -132,7 +138,7 @@ describe("producers that the disk guard has throttled", function () {
         "log.segment.delete.delay.ms": "0",
       },
     });
-    cluster = openCluster({ brokers: brokers.addresses, security: { protocol: "PLAINTEXT" } });
+    cluster = createKafkaClusterClient({ brokers: brokers.addresses, security: { protocol: "PLAINTEXT" } });
     const topics = Object.entries({ one: 1, wide: 64 }).map(([name, numPartitions]) => ({
       name,
       numPartitions,
@@ -140,7 +146,7 @@ describe("producers that the disk guard has throttled", function () {
       assignments: [],
       configs: [],
     }));
-    await until("the topics exist", 90, async () => {
+    await pollUntil("the topics exist", 90, async () => {
       const answer = await cluster.call("any", "CreateTopics", topics, 30_000, false).catch(() => undefined);
       return answer?.topics.every(({ errorCode }) => errorCode === 0);
     });
@@ -150,12 +156,12 @@ describe("producers that the disk guard has throttled", function () {
     await stopGuard();
     for (const producer of producers.splice(0)) await java.stop(producer);
     waits.clear();
-    const quotas = await readQuotas(cluster);
-    await alterQuotas(
+    const quotas = await readClientQuotas(cluster);
+    await alterProducerQuotas(
       cluster,
       quotas.map(({ entity }) => ({ entity, rate: undefined })),
     );
-    await until("no quota is left", 10, async () => (await readQuotas(cluster)).length === 0);
+    await pollUntil("no quota is left", 10, async () => (await readClientQuotas(cluster)).length === 0);
   });
   after(async () => {
     java.close();
@@ -210,7 +216,7 @@ describe("producers that the disk guard has throttled", function () {
     await once(broker, "exit");
     const [, stopped] = await progress();
     await brokers.start(0);
-    await until(
+    await pollUntil(
       "the broker accepts records",
       90,
       async () => ((await progress())[1]?.bytes ?? 0) > (stopped?.bytes ?? 0),
@@ -250,6 +256,6 @@ describe("producers that the disk guard has throttled", function () {
     await throttle(4);
     await stopGuard();
     assert.equal(await removeGuardQuotas(cluster), 5);
-    await until("only the declared quota is left", 10, async () => (await readQuotas(cluster)).length === 1);
+    await pollUntil("only the declared quota is left", 10, async () => (await readClientQuotas(cluster)).length === 1);
   });
 });

@@ -1,19 +1,19 @@
 /** A voter that has lost its volume, on real pods: two of three that begin empty would elect a log without anything in it. */
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
-import { untilInSync } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { votersOf } from "../support/metadataWrites.ts";
-import { allowing } from "../support/overrides.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING, TOPICS } from "../support/selfMonitor.ts";
+import { untilInSync } from "../support/clients/kafkaAdmin.ts";
+import { readVoterIds } from "../support/clients/metadataWrites.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { allowUntilTomorrow } from "../support/settings/overrides.ts";
+import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../support/settings/selfMonitor.ts";
 
 describe("a controller that has lost its volume", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
 
   before(async () => {
-    platform = await PlatformUnderTest.open("voter", STAGING);
+    platform = await PlatformUnderTest.open("voter", SELFMONITOR_STAGING);
     await platform.up();
   });
   after(() => platform.close());
@@ -25,7 +25,7 @@ describe("a controller that has lost its volume", function () {
       name: `data-${lost}`,
     });
     await platform.pods.remove(lost);
-    await until("the controller refuses its empty volume", 180, async () => {
+    await pollUntil("the controller refuses its empty volume", 180, async () => {
       const pod = await platform.pods.get(lost).catch(() => undefined);
       const server = pod?.status?.containerStatuses?.find(({ name }) => name === "kafka");
       return /has voted before/.test([server?.state, server?.lastState].map((one) => one?.terminated?.message).join());
@@ -34,7 +34,7 @@ describe("a controller that has lost its volume", function () {
     await platform.pods.remove(lost);
     await platform.pods.untilReady("kafka-controller", 3, 240);
     await platform.up();
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
   });
 });
 
@@ -45,8 +45,8 @@ describe("a dynamic quorum that has lost all volumes", function () {
 
   before(async () => {
     platform = await PlatformUnderTest.open("anew", {
-      ...STAGING,
-      controllers: { ...STAGING.controllers, mode: "combined" },
+      ...SELFMONITOR_STAGING,
+      controllers: { ...SELFMONITOR_STAGING.controllers, mode: "combined" },
     });
     await platform.up();
   });
@@ -59,14 +59,14 @@ describe("a dynamic quorum that has lost all volumes", function () {
     const former = await uids();
     for (const node of nodes) await core.deleteNamespacedPersistentVolumeClaim({ namespace, name: `data-${node}` });
     await Promise.all(nodes.map((node) => platform.pods.kill(node)));
-    await until("all nodes wait for one that has the metadata", 240, async () => {
+    await pollUntil("all nodes wait for one that has the metadata", 240, async () => {
       const now = await uids();
       const read = async (name: string) => core.readNamespacedPodLog({ namespace, name, container: "kafka" });
       const logs = now.some((uid) => former.includes(uid)) ? [] : await Promise.all(nodes.map(read));
       return logs.length === 3 && logs.every((log) => log.includes("waits for voters that have"));
     });
     await platform.up({
-      ...allowing("all volumes are lost", "empty-voters-elect"),
+      ...allowUntilTomorrow("all volumes are lost", "empty-voters-elect"),
       coordination: { emptyVoters: nodes },
     });
     await platform.pods.remove("kafka-0");
@@ -76,7 +76,7 @@ describe("a dynamic quorum that has lost all volumes", function () {
     const jobs = { labelSelector: "app=kafka-agent", propagationPolicy: "Background" };
     await batch.deleteCollectionNamespacedJob({ namespace, ...jobs });
     await platform.up({}, { refresh: true });
-    assert.deepEqual(await votersOf(platform.client), [0, 1, 2]);
-    await untilInSync(platform.client, TOPICS);
+    assert.deepEqual(await readVoterIds(platform.client), [0, 1, 2]);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
   });
 });

@@ -1,11 +1,11 @@
 /** A ZooKeeper ensemble on real pods grows from three members to five, with writes all along. */
 import assert from "node:assert/strict";
-import { assertUnharmed } from "../support/judge.ts";
-import { untilInSync } from "../support/kafkaFacts.ts";
-import { startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING_ON_ZOOKEEPER, TOPICS } from "../support/selfMonitor.ts";
-import { ask, leader } from "../support/zookeeperFacts.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { untilInSync } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { fourLetterWordInPod, waitForEnsembleLeader } from "../support/clients/zookeeper.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SELFMONITOR_TOPIC_NAMES, STAGING_ON_ZOOKEEPER } from "../support/settings/selfMonitor.ts";
 
 describe("an ensemble of three members", function () {
   this.timeout(1_800_000);
@@ -26,14 +26,18 @@ describe("an ensemble of three members", function () {
     });
     await load.more(300);
     const lost = async () => {
-      const pod = `zookeeper-${await leader(platform.pods, 3)}`;
+      const pod = `zookeeper-${await waitForEnsembleLeader(platform.pods, 3)}`;
       await platform.pods.kill(pod);
       await platform.pods.untilReady("zookeeper", 3);
       return pod;
     };
-    while ((await leader(platform.pods, 3)) === 0) await lost();
+    while ((await waitForEnsembleLeader(platform.pods, 3)) === 0) await lost();
     // What the refusal says, word for word, is what brings the growth on.
-    for (let leading = await leader(platform.pods, 3); leading !== 0; leading = await leader(platform.pods, 3)) {
+    for (
+      let leading = await waitForEnsembleLeader(platform.pods, 3);
+      leading !== 0;
+      leading = await waitForEnsembleLeader(platform.pods, 3)
+    ) {
       await assert.rejects(
         platform.up({ zookeeper: { replicas: 5 } }),
         new RegExp(`cannot join before zookeeper-0 leads, and zookeeper-${leading} does: delete that pod`),
@@ -49,11 +53,11 @@ describe("an ensemble of three members", function () {
       [],
       "every member was replaced",
     );
-    const lead = await leader(platform.pods, 5);
-    assert.match(await ask(platform.pods, lead, "mntr"), /zk_synced_followers\t4(\.0)?/);
-    assert.match(await ask(platform.pods, lead, "mntr"), /zk_quorum_size\t5(\.0)?/);
+    const lead = await waitForEnsembleLeader(platform.pods, 5);
+    assert.match(await fourLetterWordInPod(platform.pods, lead, "mntr"), /zk_synced_followers\t4(\.0)?/);
+    assert.match(await fourLetterWordInPod(platform.pods, lead, "mntr"), /zk_quorum_size\t5(\.0)?/);
     await load.more(300, 120);
-    await untilInSync(platform.client, TOPICS);
-    assertUnharmed(await load.stop(), 600, "ZooKeeper grown from three members to five");
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
+    assertIntactDelivery(await load.stop(), 600, "ZooKeeper grown from three members to five");
   });
 });

@@ -6,13 +6,13 @@ import { appendFileSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { V1Secret } from "@kubernetes/client-node";
-import type { TopicUse } from "../../deploy/cluster/topicUse.ts";
+import type { TopicUsage } from "../../deploy/cluster/topicUsage.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { layout, net } from "../../local/layout.ts";
-import { apiServer } from "../../stacks/apiServer/client.ts";
+import { EMBEDDED_NETWORK, embeddedClusterPaths } from "../../local/layout.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { until } from "../support/kube.ts";
-import { startS3Server } from "../support/s3Server.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { startS3Server } from "../support/processes/s3Server.ts";
 
 const STACK = "test-first";
 const FILE = join(PROJECT_ROOT, `Pulumi.${STACK}.yaml`);
@@ -32,10 +32,10 @@ async function run(words: string, input?: string): Promise<string> {
 
 describe("the stack that init writes", function () {
   this.timeout(900_000);
-  const { kubeconfig } = layout(cacheFolder());
+  const { kubeconfig } = embeddedClusterPaths(cacheFolder());
   const tool = (words: string) => `deploy tool ${STACK} ${words} --kubeconfig ${kubeconfig}`;
   const who = async () =>
-    JSON.parse(await run(`deploy who ${STACK} orders --json --kubeconfig ${kubeconfig}`)) as TopicUse;
+    JSON.parse(await run(`deploy who ${STACK} orders --json --kubeconfig ${kubeconfig}`)) as TopicUsage;
 
   before(async () => {
     const [, next = ""] = /^ {2}npm start -- (.*)$/m.exec(await run(`init --stack ${STACK}`)) ?? [];
@@ -49,7 +49,7 @@ describe("the stack that init writes", function () {
 
   it("has its user's Secret in the application's namespace", async () => {
     const secret = { namespace: `${STACK}-apps`, name: "kafka-client-app" };
-    const { data = {} } = await apiServer({ kubeconfig }).core.readNamespacedSecret(secret);
+    const { data = {} } = await createKubernetesClient({ kubeconfig }).core.readNamespacedSecret(secret);
     assert.ok(Object.values(data).some((value) => atob(value).includes("SASL_SSL")));
   });
 
@@ -65,7 +65,7 @@ describe("the stack that init writes", function () {
   it("says who uses its topic; Ctrl-C ends a tool in the pod, too", async () => {
     const reader = begin(tool("kafka-console-consumer.sh --topic orders --group reports"));
     const membersAre = (members: number) =>
-      until(`group reports to have ${members} members`, 180, async () => {
+      pollUntil(`group reports to have ${members} members`, 180, async () => {
         const use = await who();
         return use.groups.some((one) => one.group === "reports" && one.members === members) && use;
       });
@@ -73,7 +73,9 @@ describe("the stack that init writes", function () {
     assert.deepEqual(use.users, [{ user: "app", team: null, write: "allowed", read: "allowed" }]);
     assert.deepEqual(use.groups[0], { group: "app", members: 0, lag: 0 });
     assert.equal((await reader.ended).code, 130);
-    await until("the consumer to leave", 120, async () => (await who()).groups.every(({ members }) => members === 0));
+    await pollUntil("the consumer to leave", 120, async () =>
+      (await who()).groups.every(({ members }) => members === 0),
+    );
   });
 
   it("previews a setting that its file doesn't have", async () => {
@@ -84,11 +86,11 @@ describe("the stack that init writes", function () {
   });
 
   it("is backed up by its name", async () => {
-    const s3 = await startS3Server("kafka-backups", net.node);
+    const s3 = await startS3Server("kafka-backups", EMBEDDED_NETWORK.node);
     try {
       const namespace = `kafka-${STACK}`;
       const body: unknown = { metadata: { name: "keys" }, stringData: s3.secret };
-      await apiServer({ kubeconfig }).core.createNamespacedSecret({ namespace, body: body as V1Secret });
+      await createKubernetesClient({ kubeconfig }).core.createNamespacedSecret({ namespace, body: body as V1Secret });
       const backup = { enabled: true, endpoint: s3.endpoint, bucket: s3.bucket, secret: "keys" };
       appendFileSync(FILE, `  kafka-platform:backup: ${JSON.stringify(backup)}\n`);
       await run(`deploy up ${STACK} --local --yes`);

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { AppsV1Api } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, RefusedByRuleError } from "../../deploy/index.ts";
-import { refreshingIfNeeded } from "../../deploy/start/refresh.ts";
-import { Pods, until } from "../support/kube.ts";
-import { StackUnderTest } from "../support/stackUnderTest.ts";
+import { retryWithRefresh } from "../../deploy/start/refresh.ts";
+import { Pods, pollUntil } from "../support/cluster/kube.ts";
+import { StackUnderTest } from "../support/engine/stackUnderTest.ts";
 
 const ONE: SettingsInput = {
   preset: "none",
@@ -40,7 +40,7 @@ describe("a first up where brokers run", function () {
   it("goes on where it has made them itself before it was interrupted", async () => {
     const stop = new AbortController();
     const interrupted = assert.rejects(stack.up(ONE, { signal: stop.signal }), CancelledError);
-    await until("the brokers' StatefulSet", 240, async () => (await sets()).length > 0);
+    await pollUntil("the brokers' StatefulSet", 240, async () => (await sets()).length > 0);
     stop.abort();
     await interrupted;
     assert.deepEqual(await stack.outputs(), {});
@@ -51,7 +51,7 @@ describe("a first up where brokers run", function () {
   it("goes on by a refresh in npm start where an object of the state is gone", async () => {
     await stack.core.deleteNamespacedConfigMap({ namespace: stack.namespace, name: "kafka-topics-init" });
     const said: string[] = [];
-    await refreshingIfNeeded(
+    await retryWithRefresh(
       (refresh) => stack.up(WITH_TOPIC, { refresh }),
       (line) => said.push(line),
     );

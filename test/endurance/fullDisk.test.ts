@@ -1,13 +1,13 @@
 /** A broker whose disk is full: it starts on its reserve once, then not before there is room, and has every record. */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { waitingNodes } from "../../deploy/cluster/waitingNodes.ts";
+import { describeWaitingServers } from "../../deploy/cluster/waitingNodes.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { layout } from "../../local/layout.ts";
-import { until } from "../support/kube.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { SmallVolume } from "../support/smallVolume.ts";
-import { type LogRecord, readTopic } from "../support/topicReader.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
+import { type LogRecord, readTopic } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SmallVolume } from "../support/cluster/smallVolume.ts";
 
 const TOPIC = "orders.placed";
 const CLASS = "full-disk";
@@ -52,9 +52,10 @@ describe("a broker on a full disk", function () {
   const filled = async (keepsFull: boolean) => {
     const before = await restarts();
     await volume.fill(keepsFull);
-    await until("its container is started again", 120, async () => (await restarts()) > before);
+    await pollUntil("its container is started again", 120, async () => (await restarts()) > before);
   };
-  const waiting = () => waitingNodes({ kubeconfig: layout(cacheFolder()).kubeconfig }, [platform.stack.namespace]);
+  const waiting = () =>
+    describeWaitingServers({ kubeconfig: embeddedClusterPaths(cacheFolder()).kubeconfig }, [platform.stack.namespace]);
 
   it("starts once more on its reserve, with every record", async () => {
     await filled(false);
@@ -67,12 +68,12 @@ describe("a broker on a full disk", function () {
     const why = async () => (await waiting())[0];
     const told =
       /kafka-0 waits for room: \/var\/lib\/kafka\/data has 0 MiB free, expected at least 7, [^]*Raise kafka\.storage\.data to \d+Mi and run up/;
-    assert.match(await until("the node says why it waits", 120, why), told);
+    assert.match(await pollUntil("the node says why it waits", 120, why), told);
 
     const { metadata } = await platform.pods.get("kafka-0");
     const begin = Date.now();
     await platform.pods.remove("kafka-0");
-    await until("another pod waits", 60, async () => {
+    await pollUntil("another pod waits", 60, async () => {
       const pod = await platform.pods.get("kafka-0");
       return pod.metadata?.uid !== metadata?.uid && (await why());
     });
@@ -81,7 +82,7 @@ describe("a broker on a full disk", function () {
     await volume.stopFilling();
     const said = platform.events.length;
     const done = platform.up({ kafka: { storage: { data: "500Mi" } } });
-    const grown = until("the up says what it waits for", 300, () =>
+    const grown = pollUntil("the up says what it waits for", 300, () =>
       Promise.resolve(
         platform.events.slice(said).some((event) => event.kind === "message" && told.test(event.message.text)),
       ),

@@ -1,7 +1,7 @@
 /** Three combined nodes that all stop for good, as in a `destroy`: the last one has no quorum for its controlled shutdown. */
 import assert from "node:assert/strict";
-import { until } from "../support/kube.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
 const COMBINED = {
   preset: "none",
@@ -34,7 +34,7 @@ describe("three combined nodes that stop for good", function () {
 
   it("write a thread dump when process 1 is asked for one", async () => {
     await platform.pods.exec("kafka-0", ["sh", "-c", "kill -QUIT 1"]);
-    await until("a thread dump", 60, async () => (await log()).includes("Full thread dump"));
+    await pollUntil("a thread dump", 60, async () => (await log()).includes("Full thread dump"));
   });
 
   it("R-BRK-28 are gone long before Kafka gives up its controlled shutdown, which takes five minutes", async () => {
@@ -43,12 +43,12 @@ describe("three combined nodes that stop for good", function () {
     process.kill(first, "SIGSTOP");
     try {
       await platform.pods.scale("kafka", 0);
-      await until("two pods have left", 200, async () => (await left()) === 1);
+      await pollUntil("two pods have left", 200, async () => (await left()) === 1);
     } finally {
       process.kill(first, "SIGCONT");
     }
     const since = Date.now();
-    await until("the last pod has left", 200, async () => (await left()) === 0);
+    await pollUntil("the last pod has left", 200, async () => (await left()) === 0);
     assert.ok(Date.now() - since >= 30_000, "it did not wait for the others to come back");
   });
 });

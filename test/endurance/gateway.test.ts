@@ -7,17 +7,21 @@ import { KubernetesObjectApi, PatchStrategy, setHeaderOptions } from "@kubernete
 import { parse } from "yaml";
 import type { SettingsInput } from "../../components/schema.ts";
 import type { DeployEvent } from "../../deploy/index.ts";
-import { ignoring } from "../../stacks/apiServer/retry.ts";
-import { type GatewayListener, type RunningGateway, startGateway } from "../support/gateway.ts";
-import { handshake } from "../support/handshakes.ts";
-import { newAuthority } from "../support/issuing.ts";
-import { until } from "../support/kube.ts";
-import { loadRoles } from "../support/load.ts";
-import { type OutsideClients, type OutsideReport, startOutsideClients } from "../support/outsideClients.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { recordEvent } from "../support/reliability.ts";
-import { renewCertificate } from "../support/renewCertificate.ts";
-import { STAGING } from "../support/selfMonitor.ts";
+import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import {
+  type ExternalClientsReport,
+  type RunningExternalClients,
+  startExternalClients,
+} from "../support/clients/externalClients.ts";
+import { loadRoles } from "../support/clients/load.ts";
+import { type GatewayListener, type RunningGateway, startGateway } from "../support/cluster/gateway.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { renewCertificate } from "../support/cluster/renewCertificate.ts";
+import { recordEvent } from "../support/reporting/reliability.ts";
+import { createTestCa } from "../support/security/certificates.ts";
+import { tryHandshake } from "../support/security/handshakes.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const PAGE = readFileSync(join(import.meta.dirname, "../../docs/external-access.md"), "utf8");
 const [ofGateway = "", ofListeners = "", ofBalancers = ""] = [...PAGE.matchAll(/```yaml\n([^`]*)```/g)].map(
@@ -61,14 +65,14 @@ function loadBalancer(address: string, service: string): () => void {
 
 describe("clients outside, through a gateway", function () {
   this.timeout(900_000);
-  const root = newAuthority("a public root");
+  const root = createTestCa("a public root");
   // The embedded cert-manager reads the Secrets of ClusterIssuers there.
   const rootSecret = { apiVersion: "v1", kind: "Secret", metadata: { name: NAMESPACE, namespace: "cert-manager" } };
   const issuer = { apiVersion: "cert-manager.io/v1", kind: "ClusterIssuer", metadata: { name: NAMESPACE } };
   let platform: PlatformUnderTest;
   let api: KubernetesObjectApi;
   let gateway: RunningGateway | undefined;
-  let clients: OutsideClients | undefined;
+  let clients: RunningExternalClients | undefined;
   let balancers: (() => void)[] = [];
 
   const removeIssuer = () => Promise.allSettled([api.delete(issuer), api.delete(rootSecret)]);
@@ -84,8 +88,8 @@ describe("clients outside, through a gateway", function () {
   const routes = async () =>
     (await api.list(GATEWAY_API, "TLSRoute", NAMESPACE)).items.map(({ metadata }) => metadata?.name);
   const uids = async () => (await platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
-  const shown = (name: string) => handshake(ADDRESS, PORT, { servername: hostOf(name), ca: root.cert });
-  const assertUnharmed = (reports: readonly OutsideReport[] = []) => {
+  const shown = (name: string) => tryHandshake(ADDRESS, PORT, { servername: hostOf(name), ca: root.cert });
+  const assertUnharmed = (reports: readonly ExternalClientsReport[] = []) => {
     assert.equal(reports.length, 2);
     for (const { client, acknowledged, longestGapMs, failed, ...findings } of reports) {
       console.log(`      ${client}: ${acknowledged} records so far, longest gap ${longestGapMs} ms`);
@@ -101,10 +105,10 @@ describe("clients outside, through a gateway", function () {
 
   before(async () => {
     platform = await PlatformUnderTest.open("gateway", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       preset: "none",
       security: { mode: "scram-tls" },
-      controllers: { ...STAGING.controllers, mode: "dedicated", replicas: 1 },
+      controllers: { ...SELFMONITOR_STAGING.controllers, mode: "dedicated", replicas: 1 },
       kafka: { replicas: 2, replicationFactor: 2, minInSyncReplicas: 1, config: { "offsets.topic.num.partitions": 6 } },
       topics: { items: { [TOPIC]: { partitions: 6 } } },
       // The last up alone has it, which saves a Job in each of the others.
@@ -114,7 +118,9 @@ describe("clients outside, through a gateway", function () {
     });
     api = KubernetesObjectApi.makeApiClient(platform.stack.kubeconfig);
     await removeIssuer();
-    await api.create({ apiVersion: "v1", kind: "Namespace", metadata: { name: "cert-manager" } }).catch(ignoring(409));
+    await api
+      .create({ apiVersion: "v1", kind: "Namespace", metadata: { name: "cert-manager" } })
+      .catch(ignoreStatus(409));
     await api.create({ ...rootSecret, stringData: { "tls.crt": root.cert, "tls.key": root.key } });
     await api.create({ ...issuer, spec: { ca: { secretName: NAMESPACE } } });
     gateway = await startGateway({
@@ -137,7 +143,7 @@ describe("clients outside, through a gateway", function () {
       name: "kafka-client-app",
     });
     const hosts = new Map(HOSTS.map((host, index) => [host, balancerAddress(index)]));
-    clients = await startOutsideClients({ secret: data, topic: TOPIC, roots: root.cert, hosts });
+    clients = await startExternalClients({ secret: data, topic: TOPIC, roots: root.cert, hosts });
     await clientsGoOn();
   });
   after(async () => {
@@ -197,7 +203,7 @@ describe("clients outside, through a gateway", function () {
     const serials = async () => (await Promise.all(["b0", "b1"].map(shown))).map(({ serial }) => serial);
     const [running, before] = [await uids(), await serials()];
     await renewCertificate(platform.stack, "kafka-outside-certificate");
-    await until("both brokers serve a new certificate", 180, async () => {
+    await pollUntil("both brokers serve a new certificate", 180, async () => {
       // The kubelet updates the files of a pod at once when that changes.
       const body = { metadata: { annotations: { "test/looked": String(Math.floor(Date.now() / 5_000)) } } };
       const merge = setHeaderOptions("Content-Type", PatchStrategy.MergePatch);

@@ -1,11 +1,11 @@
 /** A stack of one broker becomes one of three on real pods, by one `up`, as docs/runbooks/kafka-operations.md says. */
 import assert from "node:assert/strict";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicFacts, untilInSync } from "../support/kafkaFacts.ts";
-import { startLoad } from "../support/load.ts";
-import { allowing } from "../support/overrides.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING, selfMonitorTopics, TOPICS } from "../support/selfMonitor.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicFacts, untilInSync } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { allowUntilTomorrow } from "../support/settings/overrides.ts";
+import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
 const THREE = { replicas: 3, replicationFactor: 3, minInSyncReplicas: 2 };
 
@@ -15,8 +15,8 @@ describe("one broker that becomes three", function () {
 
   before(async () => {
     platform = await PlatformUnderTest.open("growth", {
-      ...STAGING,
-      controllers: { ...STAGING.controllers, replicas: 1 },
+      ...SELFMONITOR_STAGING,
+      controllers: { ...SELFMONITOR_STAGING.controllers, replicas: 1 },
       kafka: { replicas: 1, replicationFactor: 1, minInSyncReplicas: 1 },
     });
     await platform.up();
@@ -24,17 +24,17 @@ describe("one broker that becomes three", function () {
   after(() => platform.close());
 
   it("R-OPS-02 R-TOP-16 has three copies of everything after one up, and nothing is lost", async () => {
-    assert.deepEqual(await topicFacts(platform.client, TOPICS), selfMonitorTopics(1));
+    assert.deepEqual(await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(1));
     const load = await startLoad({ ...platform.client, topic: "user.events" });
     await load.more(300);
     await platform.up({
       kafka: THREE,
-      ...allowing("two brokers more", "replication-factor-changed"),
+      ...allowUntilTomorrow("two brokers more", "replication-factor-changed"),
     });
     await load.more(600);
-    assertUnharmed(await load.stop(), 900, "one broker becomes three, replication factor 1 becomes 3");
-    await untilInSync(platform.client, TOPICS);
-    assert.deepEqual(await topicFacts(platform.client, TOPICS), selfMonitorTopics(3));
+    assertIntactDelivery(await load.stop(), 900, "one broker becomes three, replication factor 1 becomes 3");
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
+    assert.deepEqual(await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     await platform.preview({ kafka: THREE });
   });
 });

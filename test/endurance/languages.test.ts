@@ -1,4 +1,4 @@
-/** The examples in YAML, Python and Go, on the real engine. test/support/languages.ts says how each is started. */
+/** The examples in YAML, Python and Go, on the real engine. test/support/engine/languages.ts says how each is started. */
 import assert from "node:assert/strict";
 import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,10 +6,10 @@ import { CoreV1Api, KubeConfig } from "@kubernetes/client-node";
 import { Admin } from "@platformatic/kafka";
 import { parse, stringify } from "yaml";
 import { cacheFolder } from "../../local/cache.ts";
-import { layout, net } from "../../local/layout.ts";
-import { useClusterDns } from "../support/clusterDns.ts";
-import { ExampleUnderTest, type Language } from "../support/languages.ts";
-import { SMALL } from "../support/stackUnderTest.ts";
+import { EMBEDDED_NETWORK, embeddedClusterPaths } from "../../local/layout.ts";
+import { useClusterDns } from "../support/cluster/clusterDns.ts";
+import { ExampleUnderTest, type Language } from "../support/engine/languages.ts";
+import { SMALL_STACK_SETTINGS } from "../support/engine/stackUnderTest.ts";
 
 const CREATES = /\+ \d\d+ to create/;
 const NO_CHANGES = /Resources:\s+\d+ unchanged\n/;
@@ -48,12 +48,12 @@ describe("the YAML example, on pods", function () {
   before(() => {
     example().edit(
       "environment: dev",
-      `environment: dev\n        kafka: ${JSON.stringify({ ...SMALL.kafka, replicas: 1 })}`,
+      `environment: dev\n        kafka: ${JSON.stringify({ ...SMALL_STACK_SETTINGS.kafka, replicas: 1 })}`,
     );
   });
   after(async () => {
     const kubeconfig = new KubeConfig();
-    kubeconfig.loadFromFile(layout(cacheFolder()).kubeconfig);
+    kubeconfig.loadFromFile(embeddedClusterPaths(cacheFolder()).kubeconfig);
     const core = kubeconfig.makeApiClient(CoreV1Api);
     for (const name of ["test-yaml-kafka", "test-yaml-apps"])
       await core.deleteNamespace({ name }).catch(() => undefined);
@@ -67,7 +67,7 @@ describe("the YAML example, on pods", function () {
     await example().operate("up");
     const { brokers, clientConfigMap } = await example().outputs();
     assert.equal(clientConfigMap, "test-yaml-apps/kafka-client");
-    const restoreDns = useClusterDns(net.node);
+    const restoreDns = useClusterDns(EMBEDDED_NETWORK.node);
     const admin = new Admin({ clientId: "languages", bootstrapBrokers: String(brokers).split(",") });
     try {
       const { topics } = await admin.metadata({ topics: ["orders"] });

@@ -4,22 +4,22 @@
  */
 
 import assert from "node:assert/strict";
-import { renewRole } from "../../components/rollout/job.ts";
-import { llmAnalyticsHub } from "../../stacks/presets/llmAnalyticsHub.ts";
-import { connection, handshake } from "../support/handshakes.ts";
-import { clientCertificate, newAuthority } from "../support/issuing.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicFacts, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
-import { PRODUCTION } from "../support/llmAnalyticsHub.ts";
-import { startLoad } from "../support/load.ts";
-import { amendOrder } from "../support/orders.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { renewCertificate } from "../support/renewCertificate.ts";
-import { OF_TODAY, scan } from "../support/scan.ts";
-import type { Client } from "../support/topicReader.ts";
-import { acceptedFrom, word } from "../support/zookeeperFacts.ts";
+import { certificateRestartCommand } from "../../components/rollout/job/index.ts";
+import { LLM_ANALYTICS_HUB_PRESET } from "../../stacks/presets/llmAnalyticsHub.ts";
+import { amendCommandInput } from "../support/agent/commandInputs.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicFacts, untilInSync, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { connectedAddresses, sendFourLetterWord } from "../support/clients/zookeeper.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { renewCertificate } from "../support/cluster/renewCertificate.ts";
+import { clientCertificate, createTestCa } from "../support/security/certificates.ts";
+import { connectionOutcome, tryHandshake } from "../support/security/handshakes.ts";
+import { MODERN_TLS_SCAN, scanTls } from "../support/security/tlsScan.ts";
+import { LLM_HUB_PRODUCTION } from "../support/settings/llmAnalyticsHub.ts";
 
-const TOPICS = Object.keys(llmAnalyticsHub.base.always.topics?.items ?? {});
+const TOPICS = Object.keys(LLM_ANALYTICS_HUB_PRESET.base.always.topics?.items ?? {});
 
 describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production case", function () {
   this.timeout(1_800_000);
@@ -33,7 +33,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
   const AS_BROKER = ["-zk-tls-config-file", "/run/kafka-platform/server.properties"];
 
   before(async () => {
-    platform = await PlatformUnderTest.open("lah", PRODUCTION);
+    platform = await PlatformUnderTest.open("lah", LLM_HUB_PRODUCTION);
     await platform.up();
   });
   after(() => platform.close());
@@ -55,7 +55,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     for (const { metadata, status } of await platform.pods.list("kafka")) {
       const broker = metadata?.name ?? "";
       for (const port of [9091, 9092, 9094]) {
-        const found = await handshake(status?.podIP ?? "", port, { ca, servername: `${broker}.kafka-headless` });
+        const found = await tryHandshake(status?.podIP ?? "", port, { ca, servername: `${broker}.kafka-headless` });
         assert.equal(found.protocol, "TLSv1.3", `${broker}:${port} ${found.refused ?? ""}`);
       }
       const { output } = await platform.pods.exec(broker, ["cat", "/run/kafka-platform/server.properties"]);
@@ -68,8 +68,9 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
 
   it("R-TLS-02 a scanner finds protocols and ciphers of today alone, at the listener for outside too", async () => {
     const host = (await platform.pods.get("kafka-0")).status?.podIP ?? "";
-    const stranger = clientCertificate(newAuthority("another authority"), "stranger", -1, 1);
-    for (const port of [9091, 9092, 9094]) assert.deepEqual(await scan(host, port, stranger), OF_TODAY, String(port));
+    const stranger = clientCertificate(createTestCa("another authority"), "stranger", -1, 1);
+    for (const port of [9091, 9092, 9094])
+      assert.deepEqual(await scanTls(host, port, stranger), MODERN_TLS_SCAN, String(port));
   });
 
   it("R-USR-05 a user does what its roles say and nothing else, and nobody is let in without a login", async () => {
@@ -77,7 +78,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
       withAdmin(await ingest(), (one) => one.createTopics({ topics: ["mine"], partitions: 1, replicas: 1 })),
     );
     const { brokers, tls } = await admin();
-    const nobody = { brokers, ...(tls ? { tls, tlsServerName: true } : {}), retries: 0 } as Client;
+    const nobody = { brokers, ...(tls ? { tls, tlsServerName: true } : {}), retries: 0 } as KafkaTestClient;
     await assert.rejects(withAdmin(nobody, (one) => one.listTopics()));
   });
 
@@ -86,22 +87,26 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     const { data = {} } = await platform.pods.core.readNamespacedSecret({ name: "kafka-certificate", namespace });
     const file = (name: string) => Buffer.from(data[name] ?? "", "base64").toString();
     const [node, ca] = [{ cert: file("tls.crt"), key: file("tls.key") }, file("ca.crt")];
-    const foreign = clientCertificate(newAuthority("another authority"), "kafka-broker", -1, 1);
+    const foreign = clientCertificate(createTestCa("another authority"), "kafka-broker", -1, 1);
     const members = await addresses("zookeeper");
     assert.equal(members.length, 3);
     for (const [member, host] of members.entries()) {
       const options = { ca, servername: `zookeeper-${member}.zookeeper.${namespace}.svc.cluster.local` };
       const where = `zookeeper-${member}:2281`;
-      const found = await handshake(host, 2281, { ...options, ...node });
+      const found = await tryHandshake(host, 2281, { ...options, ...node });
       assert.equal(found.protocol, "TLSv1.3", `${where} ${found.refused ?? ""}`);
-      assert.equal(await connection(host, 2281, { ...options, ...node }), "open", `${where}: a node's`);
-      assert.notEqual(await connection(host, 2281, options), "open", `${where}: no certificate`);
-      assert.notEqual(await connection(host, 2281, { ...options, ...foreign }), "open", `${where}: a foreign one`);
+      assert.equal(await connectionOutcome(host, 2281, { ...options, ...node }), "open", `${where}: a node's`);
+      assert.notEqual(await connectionOutcome(host, 2281, options), "open", `${where}: no certificate`);
+      assert.notEqual(
+        await connectionOutcome(host, 2281, { ...options, ...foreign }),
+        "open",
+        `${where}: a foreign one`,
+      );
     }
   });
 
   it("R-CRD-14 R-USR-04 plain text on 2181 gets four-letter words answered, but no broker's id and no user's hash", async () => {
-    for (const host of await addresses("zookeeper")) assert.equal(await word(host, "ruok"), "imok");
+    for (const host of await addresses("zookeeper")) assert.equal(await sendFourLetterWord(host, "ruok"), "imok");
     for (const path of ["/brokers/ids/0", "/config/users/kafka-admin"]) {
       const wanted = path.startsWith("/brokers") ? /"endpoints"/ : /SCRAM-SHA-512/;
       assert.match(await zookeeper("zookeeper:2281", ...AS_BROKER, "get", path), wanted, path);
@@ -112,7 +117,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
   it("R-TLS-02 every broker is connected to 2281 of a member, and none to 2181", async () => {
     const brokers = await addresses("kafka");
     const accepted = async (port: number) => {
-      const all = [0, 1, 2].map((member) => acceptedFrom(platform.pods, `zookeeper-${member}`, port));
+      const all = [0, 1, 2].map((member) => connectedAddresses(platform.pods, `zookeeper-${member}`, port));
       return (await Promise.all(all)).flat();
     };
     const encrypted = await accepted(2281);
@@ -134,7 +139,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     const before = await uids();
     await renewCertificate(platform.stack, "zookeeper-certificate");
     const pod = await platform.pods.podOfCronJob("kafka-renewals");
-    amendOrder(renewRole, pod, { grace: 0, settle: 0 });
+    amendCommandInput(certificateRestartCommand, pod, { grace: 0, settle: 0 });
     const { log, succeeded } = await platform.runPod("renewals", pod, platform.stack.namespace, 600);
     assert.ok(succeeded, log);
     const restarted = [...log.matchAll(/^~ restart (\S+)/gm)].map(([, name]) => name);
@@ -144,7 +149,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
       [],
     );
     await load.more(300, 120);
-    assertUnharmed(await load.stop(), 600, "members of ZooKeeper restarted over a renewed certificate");
+    assertIntactDelivery(await load.stop(), 600, "members of ZooKeeper restarted over a renewed certificate");
   });
 
   it("R-OPS-01 rolls all brokers under load, with passwords among them that ZooKeeper holds: nothing is lost", async () => {
@@ -152,6 +157,6 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     await load.more(300);
     await platform.up({ kafka: { heap: "400m" } });
     await load.more(300, 120);
-    assertUnharmed(await load.stop(), 600, "LLM Analytics Hub's production");
+    assertIntactDelivery(await load.stop(), 600, "LLM Analytics Hub's production");
   });
 });

@@ -1,14 +1,14 @@
 /** Controllers that start late, and most of them without their volumes: no empty log is elected, and the runbook's page brings the cluster back. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicNames, untilInSync } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { startMetadataWrites, votersOf } from "../support/metadataWrites.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { runRecipes } from "../support/recipes.ts";
-import { STAGING, TOPICS } from "../support/selfMonitor.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicNames, untilInSync } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { readVoterIds, startMetadataWrites } from "../support/clients/metadataWrites.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { runRecipes } from "../support/pages/recipes.ts";
+import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const LATE_MS = 120_000;
@@ -20,8 +20,8 @@ describe("a quorum of three controllers", function () {
 
   before(async () => {
     platform = await PlatformUnderTest.open("majority", {
-      ...STAGING,
-      controllers: { ...STAGING.controllers, replicas: 3 },
+      ...SELFMONITOR_STAGING,
+      controllers: { ...SELFMONITOR_STAGING.controllers, replicas: 3 },
     });
   });
   after(() => platform.close());
@@ -31,7 +31,7 @@ describe("a quorum of three controllers", function () {
     const done = platform.up();
     let end = 0;
     const kept = (async () => {
-      await until(`${late} is there`, 300, () => platform.pods.get(late));
+      await pollUntil(`${late} is there`, 300, () => platform.pods.get(late));
       end = Date.now() + LATE_MS;
       while (Date.now() < end) {
         await platform.pods.kill(late).catch(() => undefined);
@@ -40,12 +40,12 @@ describe("a quorum of three controllers", function () {
     })();
     await Promise.all([done, kept]);
     assert.ok(Date.now() > end, "it was late");
-    assert.deepEqual(await votersOf(platform.client), VOTERS);
+    assert.deepEqual(await readVoterIds(platform.client), VOTERS);
     await platform.preview({}, { expectNoChanges: true });
   });
 
   it("R-CRD-34 comes back by docs/runbooks/coordination.md after two of them lost their volumes, with all topics and records", async () => {
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const topics = await topicNames(platform.client);
     const load = await startLoad({ ...platform.client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
     await load.more(200);
@@ -53,9 +53,13 @@ describe("a quorum of three controllers", function () {
     for (const { recipe, code, output } of ran) assert.equal(code, 0, `${recipe}\n${output}`);
     assert.match(ran.at(-1)?.output ?? "", /had the directory \S{22}$/m);
     await platform.pods.untilReady("kafka-controller", 3, 300);
-    await until("all three vote", 120, async () => String(await votersOf(platform.client)) === String(VOTERS));
+    await pollUntil("all three vote", 120, async () => String(await readVoterIds(platform.client)) === String(VOTERS));
     await load.more(200, 120);
-    assertUnharmed(await load.stop(), 400, "two of three controllers lose their volumes, and the runbook is followed");
+    assertIntactDelivery(
+      await load.stop(),
+      400,
+      "two of three controllers lose their volumes, and the runbook is followed",
+    );
     assert.deepEqual(await topicNames(platform.client), topics);
     const metadata = await startMetadataWrites(platform.client);
     await sleep(3_000);

@@ -18,18 +18,18 @@ import {
   type V1Secret,
   type V1ServiceAccount,
 } from "@kubernetes/client-node";
-import { ownApi } from "../../components/shared/runtime/apiServer.ts";
-import { teamObjects } from "../../components/teams/job/objects.ts";
-import { serveTeams } from "../../components/teams/job/serve.ts";
-import { catalogueName } from "../../components/teams/request/catalogue.ts";
-import { REQUEST_KEY } from "../../components/teams/request/kubernetesObject.ts";
-import { answerName, REQUEST_LABEL } from "../../components/teams/request/serving.ts";
-import { teamSecret } from "../../kafka/access/secrets.ts";
-import { inParallel } from "../../kafka/client/parallel.ts";
-import { ensureCluster } from "../../local/index.ts";
-import { ADMIN, GuardedBroker } from "../support/guardedBroker.ts";
-import { until } from "../support/kube.ts";
-import { platformOf, requestOf, teamNames } from "../support/manyTeams.ts";
+import { createInClusterApiClient } from "../../components/shared/runtime/apiServer.ts";
+import { createTeamObjectsClient } from "../../components/teams/job/objects.ts";
+import { serveTeamRequests } from "../../components/teams/job/serve.ts";
+import { catalogueConfigMapName } from "../../components/teams/request/catalogue.ts";
+import { TEAM_REQUEST_DATA_KEY } from "../../components/teams/request/kubernetesObject.ts";
+import { answerConfigMapName, TEAM_REQUEST_LABEL } from "../../components/teams/request/serving.ts";
+import { teamSecretName } from "../../kafka/access/secrets.ts";
+import { forEachConcurrently } from "../../kafka/client/parallel.ts";
+import { ensureEmbeddedCluster } from "../../local/index.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { singleBrokerPlatform, teamNames, teamRequestText } from "../support/fakes/manyTeams.ts";
+import { ADMIN_CREDENTIALS, SecuredBroker } from "../support/processes/securedBroker.ts";
 
 const TOPICS = 50;
 const TEAMS = teamNames(200);
@@ -37,13 +37,13 @@ const [RESTLESS = "", ...OTHERS] = TEAMS;
 const ANSWER_SECONDS = 60;
 const PLACE = "test-many-teams";
 const namespaceOf = (name: string): string => `${PLACE}-${name}`;
-const PLATFORM = platformOf(TEAMS, PLACE, namespaceOf);
+const PLATFORM = singleBrokerPlatform(TEAMS, PLACE, namespaceOf);
 
 describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
   this.timeout(1_800_000);
   const access = mkdtempSync(join(tmpdir(), "many-teams-"));
   const stopped = new AbortController();
-  let broker: GuardedBroker;
+  let broker: SecuredBroker;
   let core: CoreV1Api;
   let rbac: RbacAuthorizationV1Api;
   let serving: Promise<void> | undefined;
@@ -59,14 +59,14 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
       subjects: [{ kind: "ServiceAccount", name: "requests", namespace: PLACE }],
     };
     await rbac.createClusterRoleBinding({ body: binding as V1ClusterRoleBinding });
-    await inParallel(TEAMS, 10, async (name) => {
+    await forEachConcurrently(TEAMS, 10, async (name) => {
       const namespace = namespaceOf(name);
       await core.createNamespace({ body: at(namespace) as V1Namespace });
-      await core.createNamespacedConfigMap({ namespace, body: at(answerName("kafka")) as V1ConfigMap });
-      await core.createNamespacedSecret({ namespace, body: at(teamSecret("kafka")) as V1Secret });
+      await core.createNamespacedConfigMap({ namespace, body: at(answerConfigMapName("kafka")) as V1ConfigMap });
+      await core.createNamespacedSecret({ namespace, body: at(teamSecretName("kafka")) as V1Secret });
       await core.createNamespacedConfigMap({
         namespace: PLACE,
-        body: at(catalogueName("kafka", name)) as V1ConfigMap,
+        body: at(catalogueConfigMapName("kafka", name)) as V1ConfigMap,
       });
     });
   };
@@ -79,13 +79,13 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
     const files = { namespace: PLACE, "ca.crt": Buffer.from(caData, "base64"), token: made.status?.token ?? "" };
     for (const [name, content] of Object.entries(files)) writeFileSync(join(access, name), content);
     const { hostname, port } = new URL(server);
-    return ownApi({ KUBERNETES_SERVICE_HOST: hostname, KUBERNETES_SERVICE_PORT: port }, access);
+    return createInClusterApiClient({ KUBERNETES_SERVICE_HOST: hostname, KUBERNETES_SERVICE_PORT: port }, access);
   };
 
   const ask = async (name: string, topics: number, purpose: string): Promise<void> => {
     const request: unknown = {
-      metadata: { name: "all", labels: { [REQUEST_LABEL]: PLACE } },
-      data: { [REQUEST_KEY]: requestOf(name, topics, purpose) },
+      metadata: { name: "all", labels: { [TEAM_REQUEST_LABEL]: PLACE } },
+      data: { [TEAM_REQUEST_DATA_KEY]: teamRequestText(name, topics, purpose) },
     };
     const body = request as V1ConfigMap;
     const namespace = namespaceOf(name);
@@ -94,28 +94,28 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
       .catch(() => core.createNamespacedConfigMap({ namespace, body }));
   };
   const answer = async (name: string): Promise<string> => {
-    const place = { name: answerName("kafka"), namespace: namespaceOf(name) };
+    const place = { name: answerConfigMapName("kafka"), namespace: namespaceOf(name) };
     return (await core.readNamespacedConfigMap(place)).data?.["all"] ?? "";
   };
   const isDone = async (name: string, topics: number) => (await answer(name)).includes(`: ${topics + 1} done`);
 
   before(async () => {
     const kubeconfig = new KubeConfig();
-    kubeconfig.loadFromFile((await ensureCluster()).kubeconfig);
+    kubeconfig.loadFromFile((await ensureEmbeddedCluster()).kubeconfig);
     core = kubeconfig.makeApiClient(CoreV1Api);
     rbac = kubeconfig.makeApiClient(RbacAuthorizationV1Api);
-    broker = await GuardedBroker.start("768m");
+    broker = await SecuredBroker.start("768m");
     await prepare();
     const options = {
       platform: () => PLATFORM,
       key: () => "only-for-this-test",
       clusterId: undefined,
       interval: 15_000,
-      objects: teamObjects(await api(kubeconfig), PLACE),
+      objects: createTeamObjectsClient(await api(kubeconfig), PLACE),
       say: () => undefined,
     };
-    const endpoint = broker.options(ADMIN.username, ADMIN.password);
-    serving = serveTeams(
+    const endpoint = broker.options(ADMIN_CREDENTIALS.username, ADMIN_CREDENTIALS.password);
+    serving = serveTeamRequests(
       options,
       () => "",
       stopped.signal,
@@ -126,7 +126,7 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
     stopped.abort();
     await serving;
     await rbac.deleteClusterRoleBinding({ name: PLACE });
-    await inParallel([PLACE, ...TEAMS.map(namespaceOf)], 10, async (name) => {
+    await forEachConcurrently([PLACE, ...TEAMS.map(namespaceOf)], 10, async (name) => {
       await core.deleteNamespace({ name });
     });
     await broker.stop();
@@ -135,9 +135,9 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
 
   it("all get what they ask for", async () => {
     const begin = Date.now();
-    await inParallel(TEAMS, 10, (name) => ask(name, TOPICS, "first"));
+    await forEachConcurrently(TEAMS, 10, (name) => ask(name, TOPICS, "first"));
     const waiting = [...TEAMS];
-    await until("every team has its answer", 1_200, async () => {
+    await pollUntil("every team has its answer", 1_200, async () => {
       while (waiting[0] !== undefined && (await isDone(waiting[0], TOPICS))) waiting.shift();
       return waiting.length === 0;
     });
@@ -159,7 +159,7 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
       for (const name of OTHERS.filter((_, index) => index % 40 === 0)) {
         const begin = Date.now();
         await ask(name, TOPICS + 1, "second");
-        await until(`an answer to ${name}`, ANSWER_SECONDS, () => isDone(name, TOPICS + 1));
+        await pollUntil(`an answer to ${name}`, ANSWER_SECONDS, () => isDone(name, TOPICS + 1));
         console.log(`      ${name}: ${Math.round((Date.now() - begin) / 1000)} s`);
       }
       assert.ok(rounds > 20, String(rounds));

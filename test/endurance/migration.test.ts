@@ -5,16 +5,16 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, DataLossError, type UpOptions } from "../../deploy/index.ts";
-import type { Phase } from "../../kafka/coordination.ts";
-import { mergeTrees } from "../../stacks/settings/merge.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicFacts, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { type Load, startLoad } from "../support/load.ts";
-import { LOGIN_MODES, rightsOf } from "../support/loginModes.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { selfMonitorTopics, TOPICS } from "../support/selfMonitor.ts";
-import type { Client } from "../support/topicReader.ts";
+import type { MigrationPhase } from "../../kafka/coordination.ts";
+import { deepMergeSettings } from "../../stacks/settings/merge.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicFacts, untilInSync, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { type RunningLoad, startLoad } from "../support/clients/load.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { AUTH_MODES, listAclsAndCredentials } from "../support/settings/authModes.ts";
+import { SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
 const small = (memory: string) => ({ requests: { cpu: "50m", memory }, limits: { memory } });
 /** SelfMonitor's staging, small. @param voters members of the ensemble, and controllers */
@@ -32,23 +32,23 @@ const base = (voters: number): SettingsInput => ({
     storage: { data: "1Gi" },
   },
 });
-const at = (phase: Phase): SettingsInput => ({ coordination: { mode: "zookeeper", phase } });
+const at = (phase: MigrationPhase): SettingsInput => ({ coordination: { mode: "zookeeper", phase } });
 const DONE: SettingsInput = { coordination: { mode: "kraft" } };
 
 const TOPIC = "user.events";
 const HOUR = 3_600_000;
 
-for (const mode of LOGIN_MODES)
+for (const mode of AUTH_MODES)
   describe(`the way from ZooKeeper to KRaft, under load: ${mode.title}`, function () {
     this.timeout(HOUR);
     // Three of each, as in production, in one of the modes: their rolls take their time.
     const voters = mode.suffix === "" ? 3 : 1;
     let platform: PlatformUnderTest;
-    let load: Load;
-    let admin: Client;
+    let load: RunningLoad;
+    let admin: KafkaTestClient;
 
     before(async () => {
-      platform = await PlatformUnderTest.open("migration", mergeTrees(base(voters), mode.settings(TOPIC)));
+      platform = await PlatformUnderTest.open("migration", deepMergeSettings(base(voters), mode.settings(TOPIC)));
       await platform.up(at("zookeeper"));
       admin = await mode.admin(platform);
     });
@@ -66,7 +66,7 @@ for (const mode of LOGIN_MODES)
 
     const go = async (settings: SettingsInput, options: UpOptions = {}): Promise<void> => {
       await platform.up(settings, options);
-      await untilInSync(admin, TOPICS);
+      await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
       await load.more(100, 120);
     };
     /** A step that takes away what is needed no more: the library asks first, as for whatever holds data. */
@@ -92,10 +92,10 @@ for (const mode of LOGIN_MODES)
       return succeeded && said.test(log);
     };
     /** An `up` that is cut short as soon as it has come that far. */
-    const cutShort = async (phase: Phase, place: string, reached: () => Promise<boolean>): Promise<void> => {
+    const cutShort = async (phase: MigrationPhase, place: string, reached: () => Promise<boolean>): Promise<void> => {
       const stop = new AbortController();
       const interrupted = assert.rejects(platform.up(at(phase), { signal: stop.signal }), CancelledError);
-      await until(place, 600, reached);
+      await pollUntil(place, 600, reached);
       stop.abort();
       await interrupted;
     };
@@ -114,7 +114,7 @@ for (const mode of LOGIN_MODES)
       assert.equal((await uids("kafka-controller")).length, voters);
       await go(at("dual-write"));
       assert.ok(await jobSaid(/metadata is copied/));
-      assertUnharmed(
+      assertIntactDelivery(
         await load.stop(),
         300,
         `\`up\` interrupted after the copy of the metadata, and run again${mode.suffix}`,
@@ -147,11 +147,11 @@ for (const mode of LOGIN_MODES)
         names.map(() => 2),
         "what was made on the way is still there",
       );
-      assertUnharmed(await load.stop(), 900, `migration from ZooKeeper rolled back${mode.suffix}`);
+      assertIntactDelivery(await load.stop(), 900, `migration from ZooKeeper rolled back${mode.suffix}`);
     });
 
     it("R-CRD-30 R-CRD-31 the whole way, ZooKeeper taken away: nothing lost, nothing twice", async () => {
-      const rights = await rightsOf(platform, mode);
+      const rights = await listAclsAndCredentials(platform, mode);
       await go(at("controllers"));
       await go(at("dual-write"));
       await go(at("brokers-kraft"));
@@ -160,12 +160,12 @@ for (const mode of LOGIN_MODES)
       await goForGood(DONE);
       assert.deepEqual(await uids("kafka"), before, "the last step rolls no broker");
       // The last members wait for a majority that does not come back.
-      await until("ZooKeeper is gone", 60, async () => (await uids("zookeeper")).length === 0);
-      assert.deepEqual(await topicFacts(admin, TOPICS), selfMonitorTopics(3));
-      assert.deepEqual(await rightsOf(platform, mode), rights, "rights and logins came along");
+      await pollUntil("ZooKeeper is gone", 60, async () => (await uids("zookeeper")).length === 0);
+      assert.deepEqual(await topicFacts(admin, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
+      assert.deepEqual(await listAclsAndCredentials(platform, mode), rights, "rights and logins came along");
       await makeTopic("made.without.zookeeper");
       assert.equal((await platform.pods.jobLog("kafka-verify")).succeeded, true);
-      assertUnharmed(await load.stop(), 900, `migration from ZooKeeper to KRaft${mode.suffix}`);
+      assertIntactDelivery(await load.stop(), 900, `migration from ZooKeeper to KRaft${mode.suffix}`);
     });
 
     it("R-CRD-33 nothing leads back from there", async () => {

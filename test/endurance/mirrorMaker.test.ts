@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Consumer, type Message, Producer, stringDeserializers, stringSerializers } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
-import { topicFacts, topicNames, withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { type Client, readTopic } from "../support/topicReader.ts";
+import { topicFacts, topicNames, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { type KafkaTestClient, readTopic } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
 const TOPIC = "orders";
 const GROUP = "shop";
@@ -86,7 +86,7 @@ describe("MirrorMaker 2 between two clusters with logins", function () {
 
   it("R-DR-01 records arrive, those of before and those that come", async () => {
     await write(await admin(here), 100, 50);
-    const copied = await until("150 records are there", 120, async () => {
+    const copied = await pollUntil("150 records are there", 120, async () => {
       const records = await readTopic(await admin(there), COPIED).catch(() => []);
       return records.length >= 150 && records;
     });
@@ -98,7 +98,7 @@ describe("MirrorMaker 2 between two clusters with logins", function () {
 
   it("R-DR-01 a record arrives that is larger than producers take by themselves", async () => {
     await send(await admin(here), [{ topic: SCANS, key: "1", value: "x".repeat(LARGE) }]);
-    await until("it is there", 120, async () => {
+    await pollUntil("it is there", 120, async () => {
       const records = await readTopic(await admin(there), `here.${SCANS}`).catch(() => []);
       return records.some(({ value }) => value.length === LARGE);
     });
@@ -113,7 +113,11 @@ describe("MirrorMaker 2 between two clusters with logins", function () {
   });
 
   it("R-DR-02 a consumer goes on at the other cluster where it had stopped", async () => {
-    await until("the group's positions are there", 120, async () => (await positions(await admin(there))).length === 3);
+    await pollUntil(
+      "the group's positions are there",
+      120,
+      async () => (await positions(await admin(there))).length === 3,
+    );
     const rest = await read(await admin(there), COPIED, 150, 5_000);
     assert.ok(rest.length < 150, "it began anew");
     // 60 were read before the change; the position may be a little behind, and is never ahead.
@@ -128,7 +132,7 @@ interface Written {
   readonly value: string;
 }
 
-async function send({ brokers, ...access }: Client, messages: Written[]): Promise<void> {
+async function send({ brokers, ...access }: KafkaTestClient, messages: Written[]): Promise<void> {
   const producer = new Producer({
     clientId: "writer",
     bootstrapBrokers: [...brokers],
@@ -139,7 +143,7 @@ async function send({ brokers, ...access }: Client, messages: Written[]): Promis
   await producer.close();
 }
 
-const write = (client: Client, from: number, count: number): Promise<void> =>
+const write = (client: KafkaTestClient, from: number, count: number): Promise<void> =>
   send(
     client,
     Array.from({ length: count }, (_, index) => ({
@@ -150,7 +154,7 @@ const write = (client: Client, from: number, count: number): Promise<void> =>
   );
 
 /** Partitions of the copy that the group has a position in. */
-async function positions(client: Client): Promise<unknown[]> {
+async function positions(client: KafkaTestClient): Promise<unknown[]> {
   const groups = [{ groupId: GROUP }];
   const [group] = await withAdmin(client, (admin) => admin.listConsumerGroupOffsets({ groups }));
   return group?.topics.filter(({ name }) => name === COPIED).flatMap(({ partitions }) => partitions) ?? [];
@@ -158,7 +162,7 @@ async function positions(client: Client): Promise<unknown[]> {
 
 /** Reads as the group, commits after each record, and stops after so many, or where nothing more comes for a while. */
 async function read(
-  { brokers, ...access }: Client,
+  { brokers, ...access }: KafkaTestClient,
   topic: string,
   most: number,
   timeout = 20_000,

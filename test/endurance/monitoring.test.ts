@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { SettingsInput } from "../../components/schema.ts";
-import { until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING } from "../support/selfMonitor.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const [NODES, EXPORTER] = [7071, 9308];
@@ -20,9 +20,9 @@ describe("monitoring of a broker and a controller where everybody logs in", func
 
   before(async () => {
     platform = await PlatformUnderTest.open("metrics", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       environment: "dev",
-      controllers: { ...STAGING.controllers, mode: "dedicated" },
+      controllers: { ...SELFMONITOR_STAGING.controllers, mode: "dedicated" },
       security: { mode: "scram" },
     });
     await platform.up(monitored());
@@ -87,7 +87,7 @@ describe("monitoring of a broker and a controller where everybody logs in", func
     const load = await startLoad({ ...admin, topic: TOPIC });
     await load.more(300, 120);
     // The exporter looks every half a minute, and the load's group goes with it.
-    const told = await until("the exporter to have seen the group", 120, async () => {
+    const told = await pollUntil("the exporter to have seen the group", 120, async () => {
       const found = await scrape("kafka-exporter", EXPORTER);
       return found.has("kafka_consumergroup_lag") && found;
     });
@@ -108,7 +108,9 @@ describe("monitoring of a broker and a controller where everybody logs in", func
     const before = await uids();
     await platform.up(monitored({ include: ["kafka_log_log_size"] }));
     for (const app of ["kafka", "kafka-controller"]) {
-      await until(`${app} to tell the sizes of logs`, 30, async () => (await scrape(app)).has("kafka_log_log_size"));
+      await pollUntil(`${app} to tell the sizes of logs`, 30, async () =>
+        (await scrape(app)).has("kafka_log_log_size"),
+      );
     }
     assert.deepEqual(await uids(), before);
   });

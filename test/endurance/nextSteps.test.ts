@@ -1,9 +1,9 @@
 /** A running stack goes over to another security mode by `deploy next` alone, with writes all along: nobody types a setting. */
-import { assertUnharmed } from "../support/judge.ts";
-import { loadRoles, startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING } from "../support/selfMonitor.ts";
-import type { Client } from "../support/topicReader.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { loadRoles, startLoad } from "../support/clients/load.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 
@@ -13,7 +13,7 @@ describe("a running stack goes from plaintext to logins over TLS by its next ste
 
   before(async () => {
     platform = await PlatformUnderTest.open("next", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       users: { items: { app: { roles: loadRoles(TOPIC) } } },
     });
     await platform.up();
@@ -22,7 +22,8 @@ describe("a running stack goes from plaintext to logins over TLS by its next ste
 
   it("R-LSN-02 in three steps, while clients move in between: nothing lost", async () => {
     const step = () => platform.next("security", "scram-tls");
-    const start = (client: Client) => startLoad({ ...client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
+    const start = (client: KafkaTestClient) =>
+      startLoad({ ...client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
     const former = await start(platform.client);
     await former.more(300);
     await step();
@@ -30,9 +31,9 @@ describe("a running stack goes from plaintext to logins over TLS by its next ste
     await former.more(300, 120);
     const moved = await start(await platform.login("kafka-client-app"));
     await moved.more(300);
-    assertUnharmed(await former.stop(), 600, "`next` from plaintext to TLS and logins: clients in plaintext");
+    assertIntactDelivery(await former.stop(), 600, "`next` from plaintext to TLS and logins: clients in plaintext");
     await step();
     await moved.more(300, 120);
-    assertUnharmed(await moved.stop(), 600, "`next` closes plaintext: clients with TLS and logins");
+    assertIntactDelivery(await moved.stop(), 600, "`next` closes plaintext: clients with TLS and logins");
   });
 });

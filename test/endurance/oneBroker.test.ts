@@ -2,16 +2,16 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { localhost } from "../../deploy/start/localhost.ts";
+import { localhostListenerSettings } from "../../deploy/start/localhost.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { kubectl } from "../../local/embedded.ts";
-import { layout } from "../../local/layout.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { brokerSettings, topicFacts, topicNames } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { selfMonitorTopics, TOPICS } from "../support/selfMonitor.ts";
+import { findKubectl } from "../../local/embedded.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { brokerSettings, topicFacts, topicNames } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
 /** `npm start` takes those before it. */
 const NODE_PORT = 30_080;
@@ -21,7 +21,7 @@ describe("one broker: SelfMonitor's development case", function () {
   let platform: PlatformUnderTest;
 
   before(async () => {
-    platform = await PlatformUnderTest.open("one", { externalAccess: localhost(NODE_PORT) });
+    platform = await PlatformUnderTest.open("one", { externalAccess: localhostListenerSettings(NODE_PORT) });
     await platform.up();
   });
   after(() => platform.close());
@@ -33,8 +33,8 @@ describe("one broker: SelfMonitor's development case", function () {
   });
 
   it("R-TOP-03 R-TOP-05 the 11 topics exist with exactly their configs, and no other", async () => {
-    assert.deepEqual(await topicNames(platform.client), TOPICS.toSorted());
-    assert.deepEqual(await topicFacts(platform.client, TOPICS), selfMonitorTopics(1));
+    assert.deepEqual(await topicNames(platform.client), SELFMONITOR_TOPIC_NAMES.toSorted());
+    assert.deepEqual(await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(1));
   });
 
   it("R-BRK-11 R-BRK-12 R-BRK-15 R-BRK-29 the running broker has the settings, capped by the one broker that there is", async () => {
@@ -54,14 +54,14 @@ describe("one broker: SelfMonitor's development case", function () {
 
   it("a program on this machine writes and reads at localhost, by the port-forward that npm start prints", async () => {
     const target = ["--namespace", platform.stack.namespace, "port-forward", "kafka-0", `${NODE_PORT}:9094`];
-    const env = { ...process.env, KUBECONFIG: layout(cacheFolder()).kubeconfig };
-    const forward = spawn(kubectl(cacheFolder()), target, { env, stdio: ["ignore", "pipe", "inherit"] });
+    const env = { ...process.env, KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig };
+    const forward = spawn(findKubectl(cacheFolder()), target, { env, stdio: ["ignore", "pipe", "inherit"] });
     try {
       await once(forward.stdout, "data");
       assert.equal(platform.outputs["externalBrokers"], `localhost:${NODE_PORT}`);
       const load = await startLoad({ brokers: [`localhost:${NODE_PORT}`], topic: "user.events" });
       await load.more(100);
-      assertUnharmed(await load.stop(), 100, "through a port-forward");
+      assertIntactDelivery(await load.stop(), 100, "through a port-forward");
     } finally {
       forward.kill();
     }
@@ -72,12 +72,12 @@ describe("one broker: SelfMonitor's development case", function () {
     await load.more(300);
     const before = (await platform.pods.get("kafka-0")).status?.containerStatuses?.[0]?.restartCount ?? 0;
     await platform.pods.killProcess("kafka-0");
-    await until("the container is started again", 60, async () => {
+    await pollUntil("the container is started again", 60, async () => {
       const [container] = (await platform.pods.get("kafka-0")).status?.containerStatuses ?? [];
       return (container?.restartCount ?? 0) > before;
     });
     await load.more(300, 120);
-    assertUnharmed(await load.stop(), 600, "kill -9 of the only broker");
+    assertIntactDelivery(await load.stop(), 600, "kill -9 of the only broker");
   });
 
   it("R-BRK-27 a broker pod that is lost under load is made again on its volume, with everything it acknowledged", async () => {
@@ -85,11 +85,11 @@ describe("one broker: SelfMonitor's development case", function () {
     await load.more(300);
     const before = (await platform.pods.get("kafka-0")).metadata?.uid;
     await platform.pods.kill("kafka-0");
-    await until("another pod is Ready", 120, async () => {
+    await pollUntil("another pod is Ready", 120, async () => {
       const [pod] = await platform.pods.untilReady("kafka", 1);
       return pod?.metadata?.uid !== before;
     });
     await load.more(300, 120);
-    assertUnharmed(await load.stop(), 600, "the only broker's pod lost");
+    assertIntactDelivery(await load.stop(), 600, "the only broker's pod lost");
   });
 });

@@ -1,13 +1,13 @@
 /** Other passwords for the platform itself on real pods under `scram-tls`, with writes all along: nodes keep their rights by certificates. */
 import assert from "node:assert/strict";
-import type { PlatformPasswords } from "../../kafka/access/platformLogins.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicFacts, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
-import { loadRoles, startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { SecretSearch } from "../support/secretSearch.ts";
-import { STAGING, selfMonitorTopics, TOPICS } from "../support/selfMonitor.ts";
-import type { Client } from "../support/topicReader.ts";
+import type { PlatformPasswordRotation } from "../../kafka/access/platformLogins.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicFacts, untilInSync, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { loadRoles, startLoad } from "../support/clients/load.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SecretSearch } from "../support/security/secretSearch.ts";
+import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const USERS = { users: { items: { app: { roles: loadRoles(TOPIC) } } } };
@@ -16,17 +16,18 @@ describe("other passwords for the nodes", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
   let search: SecretSearch;
-  const step = async (generation: number, rotation: PlatformPasswords["rotation"]) => {
+  const step = async (generation: number, rotation: PlatformPasswordRotation["rotation"]) => {
     await search.up({ ...USERS, security: { mode: "scram-tls", platformPasswords: { generation, rotation } } });
   };
   const admin = () => platform.login("kafka-admin", platform.stack.namespace);
-  const listing = (client: Client) => withAdmin({ ...client, retries: 0 } as Client, (one) => one.listTopics());
+  const listing = (client: KafkaTestClient) =>
+    withAdmin({ ...client, retries: 0 } as KafkaTestClient, (one) => one.listTopics());
   const pods = async () => [...(await platform.pods.list("kafka")), ...(await platform.pods.list("kafka-controller"))];
   const quorum = (pod: string, ...access: string[]) =>
     platform.pods.exec(pod, ["/opt/kafka/bin/kafka-metadata-quorum.sh", ...access, "describe", "--status"]);
 
   before(async () => {
-    platform = await PlatformUnderTest.open("passwords", STAGING);
+    platform = await PlatformUnderTest.open("passwords", SELFMONITOR_STAGING);
     search = new SecretSearch(platform);
     await step(1, "done");
   });
@@ -55,10 +56,10 @@ describe("other passwords for the nodes", function () {
     assert.ok((await listing(first)).includes(TOPIC), "the first ones open for as long as they are trusted");
     await step(2, "done");
     await load.more(300, 120);
-    assertUnharmed(await load.stop(), 600, "other passwords for the nodes");
+    assertIntactDelivery(await load.stop(), 600, "other passwords for the nodes");
     await assert.rejects(listing(first));
-    assert.deepEqual(await topicFacts(next, TOPICS), selfMonitorTopics(3));
-    await untilInSync(next, TOPICS);
+    assert.deepEqual(await topicFacts(next, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
+    await untilInSync(next, SELFMONITOR_TOPIC_NAMES);
     const now = (await pods()).map(({ metadata }) => metadata?.uid);
     assert.equal(now.length, 6);
     assert.deepEqual(

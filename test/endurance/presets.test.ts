@@ -1,12 +1,12 @@
 /** The production of the other systems on real pods, smaller in memory alone, each with its own parts as far as their images run here. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
-import { PRESETS } from "../../stacks/presets/index.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicFacts, untilInSync } from "../support/kafkaFacts.ts";
-import { startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import type { Client } from "../support/topicReader.ts";
+import { PRESETS_BY_NAME } from "../../stacks/presets/index.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicFacts, untilInSync } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
 const memory = (request: string, limit: string) => ({
   requests: { cpu: "50m", memory: request },
@@ -71,9 +71,9 @@ for (const { preset, parts, own } of CASES) {
   describe(`production of ${preset}`, function () {
     this.timeout(1_200_000);
     let platform: PlatformUnderTest;
-    const { items = {} } = PRESETS[preset].base.always.topics ?? {};
+    const { items = {} } = PRESETS_BY_NAME[preset].base.always.topics ?? {};
     const topics = Object.keys(items);
-    let client: Client;
+    let client: KafkaTestClient;
 
     before(async () => {
       platform = await PlatformUnderTest.open("preset", { preset, environment: "prod", ...SMALL, ...own });
@@ -101,7 +101,7 @@ for (const { preset, parts, own } of CASES) {
       await load.more(300);
       await platform.pods.kill("kafka-1");
       await load.more(600, 120);
-      assertUnharmed(await load.stop(), 900);
+      assertIntactDelivery(await load.stop(), 900);
       await untilInSync(client, topics);
     });
 

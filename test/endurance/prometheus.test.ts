@@ -1,15 +1,15 @@
 /** What a stack makes for Prometheus, taken by the real operator, scraped and judged by a real Prometheus, and told to Alertmanager. */
 import assert from "node:assert/strict";
 import { Producer } from "@platformatic/kafka";
-import { ruleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
-import { PANELS, type Panel } from "../../components/monitoring/dashboards/panels.ts";
-import { alertStack, IDENTITY } from "../support/alertStack.ts";
-import { until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { KINDS_OF_OPERATOR, withOperatorKinds } from "../support/operatorKinds.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { type Prometheus, startPrometheus } from "../support/prometheus.ts";
-import { STAGING } from "../support/selfMonitor.ts";
+import { prometheusRuleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
+import { DASHBOARD_PANELS, type DashboardPanelSpec } from "../../components/monitoring/dashboards/panels.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { ALERT_STACK_IDENTITY, alertStack } from "../support/monitoring/alertStack.ts";
+import { installOperatorCrds, PROMETHEUS_OPERATOR_KINDS } from "../support/monitoring/operatorCrds.ts";
+import { type Prometheus, startPrometheus } from "../support/monitoring/prometheus.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 /** Who tells what this cluster does not have, or what has not happened here. */
 const ELSEWHERE: readonly (readonly [RegExp, string])[] = [
@@ -37,11 +37,11 @@ describe("Prometheus with its operator", function () {
   let removeKinds: () => void = () => undefined;
 
   before(async () => {
-    removeKinds = withOperatorKinds(KINDS_OF_OPERATOR);
+    removeKinds = installOperatorCrds(PROMETHEUS_OPERATOR_KINDS);
     platform = await PlatformUnderTest.open("prometheus", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       environment: "dev",
-      controllers: { ...STAGING.controllers, mode: "dedicated" },
+      controllers: { ...SELFMONITOR_STAGING.controllers, mode: "dedicated" },
       security: { mode: "scram" },
       monitoring: { enabled: true, interval: "5s", alerts: { KafkaConsumerLagHigh: { threshold: 50, for: "10s" } } },
     });
@@ -75,7 +75,7 @@ describe("Prometheus with its operator", function () {
   });
 
   it("R-MON-01 R-MON-02 finds every pod that tells something by the stack's monitors, and each answers", async () => {
-    const pods = await until("all targets to be up", 120, async () => {
+    const pods = await pollUntil("all targets to be up", 120, async () => {
       const { activeTargets } = (await prometheus.ask("targets?state=active")) as {
         activeTargets: { health: string; labels: Record<string, string> }[];
       };
@@ -95,14 +95,16 @@ describe("Prometheus with its operator", function () {
     const load = await startLoad({ ...admin, topic: "user.events" });
     await load.more(1000, 120);
     // The exporter looks every half a minute, and a group is there once it has committed.
-    const told = await until("Prometheus to have the lag of the load's group, and of its copy", 180, async () => {
+    const told = await pollUntil("Prometheus to have the lag of the load's group, and of its copy", 180, async () => {
       const names = new Set((await prometheus.ask("label/__name__/values")) as string[]);
       const late = ["kafka_consumer_lag", "kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg"];
       return late.every((name) => names.has(name)) && names;
     });
     await load.stop();
-    const rules = ruleGroups(alertStack(), IDENTITY).flatMap((group) => group.rules.map(({ expr }) => expr));
-    const panels = Object.values<Panel>(PANELS).flatMap(({ queries }) => Object.keys(queries));
+    const rules = prometheusRuleGroups(alertStack(), ALERT_STACK_IDENTITY).flatMap((group) =>
+      group.rules.map(({ expr }) => expr),
+    );
+    const panels = Object.values<DashboardPanelSpec>(DASHBOARD_PANELS).flatMap(({ queries }) => Object.keys(queries));
     const missing = new Map<string, string>();
     for (const query of [...rules, ...panels]) {
       const text = query.replaceAll("$namespace", "kafka").replaceAll("$__rate_interval", "5m");
@@ -120,6 +122,8 @@ describe("Prometheus with its operator", function () {
     const messages = Array.from({ length: 500 }, () => ({ topic: "user.events", value: Buffer.from("unread") }));
     await producer.send({ messages });
     await producer.close();
-    await until("the alert to arrive", 180, async () => (await prometheus.alerts()).includes("KafkaConsumerLagHigh"));
+    await pollUntil("the alert to arrive", 180, async () =>
+      (await prometheus.alerts()).includes("KafkaConsumerLagHigh"),
+    );
   });
 });

@@ -1,21 +1,21 @@
 /** A running stack gets a certificate for clients outside, from a CA that stands in for a public one, and loses it again. */
 import assert from "node:assert/strict";
 import { CustomObjectsApi, PatchStrategy, setHeaderOptions, type V1Secret } from "@kubernetes/client-node";
-import { EXPORTER } from "../../components/monitoring/exporter/endpoint.ts";
+import { EXPORTER_ENDPOINT } from "../../components/monitoring/job/endpoint.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { net } from "../../local/layout.ts";
-import { useHosts } from "../support/clusterDns.ts";
-import { handshake } from "../support/handshakes.ts";
-import { newAuthority } from "../support/issuing.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { brokerSettings } from "../support/kafkaFacts.ts";
-import { kafkaTool } from "../support/kafkaTool.ts";
-import { until } from "../support/kube.ts";
-import { loadRoles, startLoad } from "../support/load.ts";
-import { allowing } from "../support/overrides.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { renewCertificate } from "../support/renewCertificate.ts";
-import { STAGING } from "../support/selfMonitor.ts";
+import { EMBEDDED_NETWORK } from "../../local/layout.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { brokerSettings } from "../support/clients/kafkaAdmin.ts";
+import { loadRoles, startLoad } from "../support/clients/load.ts";
+import { useHosts } from "../support/cluster/clusterDns.ts";
+import { kafkaTool } from "../support/cluster/kafkaTool.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { renewCertificate } from "../support/cluster/renewCertificate.ts";
+import { createTestCa } from "../support/security/certificates.ts";
+import { tryHandshake } from "../support/security/handshakes.ts";
+import { allowUntilTomorrow } from "../support/settings/overrides.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const FIRST_PORT = 30_192;
@@ -24,12 +24,12 @@ const KEYSTORE = "listener.name.external.ssl.keystore.location";
 const hostOf = (broker: number) => `b${broker}.public.test`;
 
 const ON: SettingsInput = { externalAccess: { certificate: { issuer: { name: "public", kind: "Issuer" } } } };
-const TRUSTED = allowing("the test's clients trust both", "outside-authority-changed");
+const TRUSTED = allowUntilTomorrow("the test's clients trust both", "outside-authority-changed");
 const MERGE = setHeaderOptions("Content-Type", PatchStrategy.MergePatch);
 
 describe("a certificate for clients outside", function () {
   this.timeout(900_000);
-  const root = newAuthority("a public root");
+  const root = createTestCa("a public root");
   let platform: PlatformUnderTest;
   let restoreHosts: () => void;
 
@@ -43,7 +43,7 @@ describe("a certificate for clients outside", function () {
   const clusterCa = () => String(platform.outputs["ca"]);
   /** What a client outside gets that trusts this CA alone. */
   const shown = (broker: number, ca: string) =>
-    handshake(net.node, FIRST_PORT + broker, { servername: hostOf(broker), ca });
+    tryHandshake(EMBEDDED_NETWORK.node, FIRST_PORT + broker, { servername: hostOf(broker), ca });
   const loadTrusting = async (ca: string) =>
     startLoad({
       ...(await platform.login("kafka-client-app")),
@@ -58,14 +58,14 @@ describe("a certificate for clients outside", function () {
   };
   /** Does something, and waits until each of the ports serves another certificate than before. */
   const untilRenewed = async (
-    ports: readonly (() => ReturnType<typeof handshake>)[],
+    ports: readonly (() => ReturnType<typeof tryHandshake>)[],
     cause: () => Promise<unknown>,
   ) => {
     const serials = async () => (await Promise.all(ports.map((port) => port()))).map(({ serial }) => serial);
     const before = await serials();
     assert.ok(!before.includes(undefined));
     await cause();
-    await until("each port serves a new certificate", 180, async () => {
+    await pollUntil("each port serves a new certificate", 180, async () => {
       // The kubelet updates the files of a pod at once when that changes.
       const body = { metadata: { annotations: { "test/looked": String(Math.floor(Date.now() / 5_000)) } } };
       for (const name of ["kafka-0", "kafka-controller-0"])
@@ -75,11 +75,11 @@ describe("a certificate for clients outside", function () {
   };
 
   before(async () => {
-    restoreHosts = useHosts(new Map([0, 1].map((broker) => [hostOf(broker), net.node])));
+    restoreHosts = useHosts(new Map([0, 1].map((broker) => [hostOf(broker), EMBEDDED_NETWORK.node])));
     platform = await PlatformUnderTest.open("public", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       security: { mode: "scram-tls" },
-      controllers: { ...STAGING.controllers, replicas: 1 },
+      controllers: { ...SELFMONITOR_STAGING.controllers, replicas: 1 },
       kafka: {
         replicas: 1,
         replicationFactor: 1,
@@ -126,7 +126,10 @@ describe("a certificate for clients outside", function () {
     const running = await starts();
     const outside = () => shown(0, root.cert);
     const inside = (pod: string, port: number) => async () =>
-      handshake((await platform.pods.get(pod)).status?.podIP ?? "", port, { servername: "localhost", ca: clusterCa() });
+      tryHandshake((await platform.pods.get(pod)).status?.podIP ?? "", port, {
+        servername: "localhost",
+        ca: clusterCa(),
+      });
     const load = await loadTrusting(root.cert);
     await untilRenewed([outside, inside("kafka-0", 9092), inside("kafka-controller-0", 9093)], async () => {
       for (const name of [OUTSIDE, NODES, "kafka-controller-certificate"]) await renewCertificate(platform.stack, name);
@@ -138,7 +141,7 @@ describe("a certificate for clients outside", function () {
       api.patchNamespacedCustomObject({ ...certificates, name: OUTSIDE, body }, MERGE),
     );
     await load.more(100);
-    assertUnharmed(await load.stop(), 200, "a public certificate renewed");
+    assertIntactDelivery(await load.stop(), 200, "a public certificate renewed");
     assert.deepEqual(await starts(), running);
   });
 
@@ -148,9 +151,11 @@ describe("a certificate for clients outside", function () {
       status: { notAfter: string };
     };
     const line = `not_after_timestamp_seconds{broker="0",listener="external"} ${Date.parse(status.notAfter) / 1000}\n`;
-    await until(line, 60, async () => {
+    await pollUntil(line, 60, async () => {
       const [exporter] = await platform.pods.untilReady("kafka-exporter", 1);
-      const answer = await fetch(`http://${exporter?.status?.podIP ?? ""}:${EXPORTER.port}${EXPORTER.paths.metrics}`);
+      const answer = await fetch(
+        `http://${exporter?.status?.podIP ?? ""}:${EXPORTER_ENDPOINT.port}${EXPORTER_ENDPOINT.paths.metrics}`,
+      );
       return (await answer.text()).includes(line);
     });
   });
@@ -161,7 +166,7 @@ describe("a certificate for clients outside", function () {
     await platform.up({ ...ON, kafka: { replicas: 2 } });
     assert.equal((await shown(1, root.cert)).refused, undefined);
     await load.more(100);
-    assertUnharmed(await load.stop(), 100);
+    assertIntactDelivery(await load.stop(), 100);
     assert.deepEqual(await starts(), running);
   });
 
@@ -170,6 +175,6 @@ describe("a certificate for clients outside", function () {
     for (const broker of [0, 1]) assert.equal((await shown(broker, clusterCa())).refused, undefined);
     const load = await loadTrusting(clusterCa());
     await load.more(100);
-    assertUnharmed(await load.stop(), 100);
+    assertIntactDelivery(await load.stop(), 100);
   });
 });

@@ -1,18 +1,18 @@
 /** A dynamic quorum on real pods, with records and metadata written all along: it grows, shrinks and replaces a lost voter by itself. */
 import assert from "node:assert/strict";
-import { ask } from "../../components/brokers/sidecar/ask.ts";
-import { registerController } from "../../components/brokers/sidecar/protocol/featureRequests.ts";
-import { defaultMetadataVersion, METADATA_VERSION, metadataLevel } from "../../kafka/features.ts";
-import { defaultVersion } from "../../kafka/versions.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicFacts } from "../support/kafkaFacts.ts";
-import { kafkaTool } from "../support/kafkaTool.ts";
-import { until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { startMetadataWrites, votersOf } from "../support/metadataWrites.ts";
-import { allowing } from "../support/overrides.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING } from "../support/selfMonitor.ts";
+import { registerControllerRequest } from "../../components/brokers/job/sidecar/protocol/featureRequests.ts";
+import { sendSidecarRequest } from "../../components/brokers/job/sidecar/sendRequest.ts";
+import { defaultMetadataVersion, METADATA_VERSION_FEATURE, metadataVersionLevel } from "../../kafka/features.ts";
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicFacts } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { readVoterIds, startMetadataWrites } from "../support/clients/metadataWrites.ts";
+import { kafkaTool } from "../support/cluster/kafkaTool.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { allowUntilTomorrow } from "../support/settings/overrides.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 /** Milliseconds that a change of metadata may take while a majority of voters runs. */
@@ -20,7 +20,7 @@ const PROMPT = 5_000;
 /** The same while each controller restarts: brokers learn of another leader once a fetch has timed out. */
 const ELECTIONS = 10_000;
 const CONTROLLERS = [100, 101, 102, 103, 104];
-const controllers = (replicas: number) => ({ controllers: { ...STAGING.controllers, replicas } });
+const controllers = (replicas: number) => ({ controllers: { ...SELFMONITOR_STAGING.controllers, replicas } });
 
 /**
  * Something that happens while clients write, and then is over.
@@ -38,7 +38,7 @@ async function under(
   await work();
   await load.more(200, 120);
   const { longestMs, attempts, errors } = await metadata.stop();
-  assertUnharmed(await load.stop(), 400, event);
+  assertIntactDelivery(await load.stop(), 400, event);
   if (!Number.isFinite(longest)) return;
   assert.deepEqual(errors, []);
   assert.ok(longestMs < longest, `a change of metadata took ${longestMs} ms: ${attempts.join("; ")}`);
@@ -48,12 +48,12 @@ describe("a dynamic quorum", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
   const assertVoters = async (count: number) => {
-    assert.deepEqual(await votersOf(platform.client), CONTROLLERS.slice(0, count));
+    assert.deepEqual(await readVoterIds(platform.client), CONTROLLERS.slice(0, count));
   };
 
   before(async () => {
     platform = await PlatformUnderTest.open("quorum", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       ...controllers(1),
     });
     await platform.up();
@@ -87,7 +87,7 @@ describe("a dynamic quorum", function () {
     await assertVoters(5);
     await under(platform, "five controllers become three", () => platform.up());
     await assertVoters(3);
-    await until("the controllers that left are gone", 120, async () => {
+    await pollUntil("the controllers that left are gone", 120, async () => {
       return (await platform.pods.list("kafka-controller")).length === 3;
     });
     await platform.preview({}, { expectNoChanges: true });
@@ -100,7 +100,7 @@ describe("a static quorum", function () {
 
   before(async () => {
     platform = await PlatformUnderTest.open("static", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       ...controllers(3),
       coordination: { quorum: "static" },
     });
@@ -118,7 +118,7 @@ describe("a static quorum", function () {
     await under(platform, "a static quorum becomes dynamic", bothSteps, ELECTIONS);
     platform.keep({ coordination: { quorum: "dynamic" } });
     await under(platform, "a quorum that was static grows", () => platform.up(controllers(5)));
-    assert.deepEqual(await votersOf(platform.client), CONTROLLERS);
+    assert.deepEqual(await readVoterIds(platform.client), CONTROLLERS);
   });
 });
 
@@ -130,8 +130,8 @@ describe("a node that is broker and controller", function () {
 
   before(async () => {
     platform = await PlatformUnderTest.open("combined", {
-      ...STAGING,
-      controllers: { ...STAGING.controllers, mode: "combined" },
+      ...SELFMONITOR_STAGING,
+      controllers: { ...SELFMONITOR_STAGING.controllers, mode: "combined" },
       ...nodes(1),
     });
     platform.keep({ kafka: { metadataVersion: FORMER } });
@@ -140,9 +140,12 @@ describe("a node that is broker and controller", function () {
   after(() => platform.close());
 
   it("gets two more, and its partitions replicas on them, by one up", async () => {
-    const change = { ...nodes(3), ...allowing("two more nodes hold them, too", "replication-factor-changed") };
+    const change = {
+      ...nodes(3),
+      ...allowUntilTomorrow("two more nodes hold them, too", "replication-factor-changed"),
+    };
     await under(platform, "one combined node becomes three", () => platform.up(change), Number.POSITIVE_INFINITY);
-    assert.deepEqual(await votersOf(platform.client), [0, 1, 2]);
+    assert.deepEqual(await readVoterIds(platform.client), [0, 1, 2]);
     const { [TOPIC]: topic } = await topicFacts(platform.client, [TOPIC]);
     assert.equal(topic?.replicationFactor, 3);
     platform.keep(change);
@@ -151,7 +154,7 @@ describe("a node that is broker and controller", function () {
   it("hands the quorum over to dedicated controllers, in two steps", async () => {
     await under(platform, "dedicated controllers take over from brokers", async () => {
       await platform.next("controllers");
-      assert.deepEqual(await votersOf(platform.client), CONTROLLERS.slice(0, 3));
+      assert.deepEqual(await readVoterIds(platform.client), CONTROLLERS.slice(0, 3));
       await platform.next("controllers");
     });
     const { output } = await platform.pods.exec("kafka-0", [
@@ -160,22 +163,24 @@ describe("a node that is broker and controller", function () {
       "/run/kafka-platform/server.properties",
     ]);
     assert.match(output, /^process\.roles=broker$/m);
-    assert.deepEqual(await votersOf(platform.client), CONTROLLERS.slice(0, 3));
+    assert.deepEqual(await readVoterIds(platform.client), CONTROLLERS.slice(0, 3));
   });
 
   it("raises its metadata version afterwards, though Kafka knows the brokers as controllers of an older release", async () => {
     const pods = await platform.pods.list("kafka-controller");
     // As that release registered them. The controller that leads takes it, and the others refuse.
-    const asBefore = new Map([[METADATA_VERSION, [7, metadataLevel(FORMER) ?? 0]]] as const);
+    const asBefore = new Map([[METADATA_VERSION_FEATURE, [7, metadataVersionLevel(FORMER) ?? 0]]] as const);
     const registered = pods.flatMap(({ status }) =>
-      [0, 1, 2].map((id) => ask({ host: status?.podIP ?? "", port: 9093 }, registerController(id, asBefore))),
+      [0, 1, 2].map((id) =>
+        sendSidecarRequest({ host: status?.podIP ?? "", port: 9093 }, registerControllerRequest(id, asBefore)),
+      ),
     );
     const answers = await Promise.allSettled(registered);
     assert.equal(answers.filter(({ status }) => status === "fulfilled").length, 3);
     // A new release restarts them all.
     for (const { metadata } of pods) {
       await platform.pods.remove(metadata?.name ?? "");
-      await until("another pod", 120, async () => {
+      await pollUntil("another pod", 120, async () => {
         const pod = await platform.pods.get(metadata?.name ?? "");
         return pod.metadata?.uid !== metadata?.uid;
       });
@@ -185,7 +190,7 @@ describe("a node that is broker and controller", function () {
     const features = await kafkaTool(platform, "kafka-features.sh", "describe");
     assert.match(
       features,
-      new RegExp(`metadata\\.version.*FinalizedVersionLevel: ${defaultMetadataVersion(defaultVersion("kraft"))}`),
+      new RegExp(`metadata\\.version.*FinalizedVersionLevel: ${defaultMetadataVersion(defaultKafkaVersion("kraft"))}`),
     );
   });
 });

@@ -11,13 +11,13 @@ import {
   ResourceTypes,
 } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
-import { net } from "../../local/layout.ts";
-import { backup } from "../support/backupCommand.ts";
-import { topicFacts, withAdmin } from "../support/kafkaFacts.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { recordEvent } from "../support/reliability.ts";
-import { type S3Server, startS3Server } from "../support/s3Server.ts";
-import { readTopic } from "../support/topicReader.ts";
+import { EMBEDDED_NETWORK } from "../../local/layout.ts";
+import { topicFacts, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { readTopic } from "../support/clients/topicReader.ts";
+import { runBackupCli } from "../support/cluster/backupCommand.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
+import { recordEvent } from "../support/reporting/reliability.ts";
 
 const [TOPIC, OTHER, GROUP, KEYS] = ["orders", "made-by-hand", "billing", "backup-keys"];
 const [RECORDS, READ] = [1_000, 400];
@@ -64,7 +64,7 @@ describe("a platform whose cluster and state are lost", function () {
   };
 
   before(async () => {
-    s3 = await startS3Server("kafka-backups", net.node);
+    s3 = await startS3Server("kafka-backups", EMBEDDED_NETWORK.node);
     await open();
     await platform.up();
     const body: unknown = { metadata: { name: KEYS }, stringData: s3.secret };
@@ -100,9 +100,9 @@ describe("a platform whose cluster and state are lost", function () {
         topics: [{ name: TOPIC, partitionOffsets: [{ partition: 0, offset: BigInt(READ) }] }],
       });
     });
-    assert.match(await backup(platform, "now"), /2 schemas/);
+    assert.match(await runBackupCli(platform, "now"), /2 schemas/);
     const restored = new RegExp(`^${TOPIC}  restored as archived: ${RECORDS} records .* ${RECORDS} of them`, "m");
-    assert.match(await backup(platform, "drill"), restored);
+    assert.match(await runBackupCli(platform, "drill"), restored);
     const { namespace } = platform.stack;
     const { data = {} } = await platform.pods.core.readNamespacedConfigMap({ name: "kafka-drill", namespace });
     assert.ok(Date.now() - Date.parse(data[TOPIC] ?? "") < 300_000, JSON.stringify(data));

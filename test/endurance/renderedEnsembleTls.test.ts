@@ -5,15 +5,15 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ConnectionOptions } from "node:tls";
-import { type EnsembleTls } from "../../components/zookeeper/ensembleTls.ts";
-import { zooCfg } from "../../components/zookeeper/zookeeper.ts";
-import { NODE_COMMON_NAME, TLS_FILES } from "../../kafka/security/tls.ts";
-import { connection, handshake } from "../support/handshakes.ts";
-import { clientCertificate, newAuthority, serverCertificate } from "../support/issuing.ts";
-import { untilBrokersKnown, withAdmin } from "../support/kafkaFacts.ts";
-import { type Files, Loopback, renderedFiles } from "../support/loopback.ts";
-import { load } from "../support/settings.ts";
-import { word as askMember } from "../support/zookeeperFacts.ts";
+import { type ZooKeeperTlsStage } from "../../components/zookeeper/ensembleTls.ts";
+import { renderZooCfg } from "../../components/zookeeper/zookeeper.ts";
+import { NODE_CERTIFICATE_COMMON_NAME, TLS_FILES } from "../../kafka/security/tls.ts";
+import { untilBrokersKnown, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { sendFourLetterWord } from "../support/clients/zookeeper.ts";
+import { LoopbackCluster, type RenderedFiles, renderedFiles } from "../support/processes/loopback.ts";
+import { clientCertificate, createTestCa, serverCertificate } from "../support/security/certificates.ts";
+import { connectionOutcome, tryHandshake } from "../support/security/handshakes.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
 const INPUT = {
   kafka: { version: "3.9.2", replicas: 1 },
@@ -27,10 +27,10 @@ const SECRET = {
   "controller-password": "at-controllers-only",
   "admin-password": "of-the-admin-only",
 };
-const AUTHORITY = newAuthority("kafka-ca");
-const FOREIGN = newAuthority("another authority");
+const AUTHORITY = createTestCa("kafka-ca");
+const FOREIGN = createTestCa("another authority");
 const domains = ["zookeeper", "kafka-headless"].map((service) => `*.${service}.kafka.svc.cluster.local`);
-const NODE = serverCertificate(AUTHORITY, NODE_COMMON_NAME, [...domains, "localhost"]);
+const NODE = serverCertificate(AUTHORITY, NODE_CERTIFICATE_COMMON_NAME, [...domains, "localhost"]);
 const CERTIFICATES = { [TLS_FILES.keystore]: `${NODE.key}${NODE.cert}`, [TLS_FILES.ca]: AUTHORITY.cert };
 const REFUSED = /ALERT|ECONNRESET|BAD_CERTIFICATE|EPIPE|closed/i;
 
@@ -41,35 +41,41 @@ const MOVES = "3.8.4";
 for (const version of ["3.8.3", MOVES])
   describe(`rendered files of an ensemble that speaks TLS: ZooKeeper ${version}`, function () {
     this.timeout(600_000);
-    let pods: Loopback;
-    let only: Files;
+    let pods: LoopbackCluster;
+    let only: RenderedFiles;
     const admin = () => ({
       brokers: pods.brokers(1),
       sasl: { mechanism: "SCRAM-SHA-512", username: "kafka-admin", password: SECRET["admin-password"] } as const,
       tls: { ca: AUTHORITY.cert },
       tlsServerName: true as const,
     });
-    const filesAt = (tls: EnsembleTls): Files => {
-      const { settings } = load(INPUT);
-      const cfg = zooCfg(settings, Boolean(settings.zookeeper.storage.logs), tls);
+    const filesAt = (tls: ZooKeeperTlsStage): RenderedFiles => {
+      const { settings } = loadTestSettings(INPUT);
+      const cfg = renderZooCfg(settings, Boolean(settings.zookeeper.storage.logs), tls);
       return { ...only, zookeeper: { ...only.zookeeper, "zoo.cfg": cfg } };
     };
-    const start = (files: Files) => Promise.all(MEMBERS.map((member) => pods.start("zookeeper", member, files, "96m")));
+    const start = (files: RenderedFiles) =>
+      Promise.all(MEMBERS.map((member) => pods.start("zookeeper", member, files, "96m")));
     const host = (member: number) => pods.address("zookeeper", member);
-    const word = (member: number, asked: string) => askMember(host(member), asked);
+    const word = (member: number, asked: string) => sendFourLetterWord(host(member), asked);
     const leader = async (): Promise<number> => {
       for (const member of MEMBERS) if ((await word(member, "srvr")).includes("Mode: leader")) return member;
       throw new Error("no member leads");
     };
     const outcome = (member: number, port: number, options: ConnectionOptions) =>
-      connection(host(member), port, {
+      connectionOutcome(host(member), port, {
         ca: AUTHORITY.cert,
         servername: pods.host("zookeeper", member),
         ...options,
       });
 
     before(async () => {
-      pods = await Loopback.of(INPUT.kafka.version, "kafka", { secret: SECRET, certificates: CERTIFICATES }, version);
+      pods = await LoopbackCluster.of(
+        INPUT.kafka.version,
+        "kafka",
+        { secret: SECRET, certificates: CERTIFICATES },
+        version,
+      );
       only = await renderedFiles(INPUT);
       await start(only);
       await pods.start("kafka", 0, only);
@@ -98,7 +104,7 @@ for (const version of ["3.8.3", MOVES])
         for (const protocol of ["TLSv1.3", "TLSv1.2"] as const) {
           const [minVersion, maxVersion] = [protocol, protocol];
           const servername = pods.host("zookeeper", member);
-          const found = await handshake(host(member), port, {
+          const found = await tryHandshake(host(member), port, {
             ca: AUTHORITY.cert,
             servername,
             ...NODE,
@@ -106,7 +112,7 @@ for (const version of ["3.8.3", MOVES])
             maxVersion,
           });
           assert.equal(found.protocol, protocol, `${where} ${found.refused ?? ""}`);
-          const foreign = clientCertificate(FOREIGN, NODE_COMMON_NAME, -1, 1);
+          const foreign = clientCertificate(FOREIGN, NODE_CERTIFICATE_COMMON_NAME, -1, 1);
           assert.match(await outcome(member, port, { minVersion, maxVersion }), REFUSED, `${where}: no certificate`);
           assert.match(
             await outcome(member, port, { ...foreign, minVersion, maxVersion }),

@@ -3,15 +3,15 @@
  * lines of its Jobs, on processes on loopback.
  */
 import assert from "node:assert/strict";
-import { observeCluster } from "../../components/rollout/reassign/state.ts";
+import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { openCluster } from "../../kafka/client/connection.ts";
-import { defaultVersion } from "../../kafka/versions.ts";
-import { runJob } from "../support/agentJobs.ts";
-import { brokerSettings, topicFacts, untilBrokersKnown, untilInSync } from "../support/kafkaFacts.ts";
-import { startLoad } from "../support/load.ts";
-import { type Files, Loopback, renderedFiles } from "../support/loopback.ts";
-import { runTransactions } from "../support/transactions.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { runAgentJob } from "../support/agent/runJob.ts";
+import { brokerSettings, topicFacts, untilBrokersKnown, untilInSync } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { runTransactions } from "../support/clients/transactions.ts";
+import { LoopbackCluster, type RenderedFiles, renderedFiles } from "../support/processes/loopback.ts";
 
 const MIN_ISR = "min.insync.replicas";
 const TOPICS = ["__consumer_offsets", "__transaction_state", "user.events"];
@@ -28,17 +28,17 @@ const THREE: SettingsInput = {
 
 describe("rendered files of one broker that becomes three", function () {
   this.timeout(600_000);
-  let pods: Loopback;
+  let pods: LoopbackCluster;
   const client = (brokers: number) => ({ brokers: pods.brokers(brokers) });
-  const restart = async (set: "kafka" | "kafka-controller", files: Files) => {
+  const restart = async (set: "kafka" | "kafka-controller", files: RenderedFiles) => {
     await pods.stop(set, 0);
     await pods.start(set, 0, files);
   };
   /** Copies of each topic's partitions, and how many of them have to be in sync. */
   const state = async () => {
-    const cluster = openCluster({ ...client(1), security: { protocol: "PLAINTEXT" } });
+    const cluster = createKafkaClusterClient({ ...client(1), security: { protocol: "PLAINTEXT" } });
     try {
-      const { partitions } = await observeCluster(cluster);
+      const { partitions } = await readClusterState(cluster);
       const facts = await topicFacts(client(1), TOPICS);
       return TOPICS.map((name) => {
         const copies = partitions.filter(({ topic }) => topic === name).map(({ isr }) => isr.length);
@@ -50,11 +50,11 @@ describe("rendered files of one broker that becomes three", function () {
   };
 
   before(async () => {
-    pods = await Loopback.of(defaultVersion("kraft"), "kafka");
+    pods = await LoopbackCluster.of(defaultKafkaVersion("kraft"), "kafka");
     const files = await renderedFiles(ONE);
     await Promise.all([pods.start("kafka-controller", 0, files), pods.start("kafka", 0, files)]);
     await untilBrokersKnown(client(1), 1);
-    await runJob(ONE, "topics-reconcile");
+    await runAgentJob(ONE, "topics-reconcile");
     await runTransactions(client(1), "user.events");
   });
   after(() => pods.close());
@@ -72,9 +72,9 @@ describe("rendered files of one broker that becomes three", function () {
     await restart("kafka", files);
     await untilBrokersKnown(client(3), 3);
     assert.equal((await brokerSettings(client(1), 0, [MIN_ISR]))[MIN_ISR], "1", "what its file says must wait");
-    await runJob(THREE, "settle-run");
+    await runAgentJob(THREE, "settle-run");
     await load.more(100);
-    const said = await runJob(THREE, "topics-reconcile");
+    const said = await runAgentJob(THREE, "topics-reconcile");
     assert.match(said, /^~ replication factor of user\.events {2}1 → 3$/m);
     await untilInSync(client(3), ["user.events"]);
     assert.deepEqual(await state(), [

@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { renewRole } from "../../components/rollout/job.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { isReady, until } from "../support/kube.ts";
-import { loadRoles, startLoad } from "../support/load.ts";
-import { amendOrder } from "../support/orders.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { renewCertificate } from "../support/renewCertificate.ts";
-import { STAGING } from "../support/selfMonitor.ts";
+import { certificateRestartCommand } from "../../components/rollout/job/index.ts";
+import { amendCommandInput } from "../support/agent/commandInputs.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { loadRoles, startLoad } from "../support/clients/load.ts";
+import { isPodReady, pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { renewCertificate } from "../support/cluster/renewCertificate.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 
@@ -19,7 +19,7 @@ describe("restarts over renewed certificates", function () {
 
   before(async () => {
     platform = await PlatformUnderTest.open("renewals", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       security: { mode: "scram-tls" },
       users: { items: { app: { roles: loadRoles(TOPIC) } } },
     });
@@ -40,7 +40,7 @@ describe("restarts over renewed certificates", function () {
     const uids = async () => (await pods()).map(({ metadata }) => metadata?.uid);
     const restarts = async () => {
       const pod = await platform.pods.podOfCronJob("kafka-renewals");
-      amendOrder(renewRole, pod, { grace: 0, settle: 0 });
+      amendCommandInput(certificateRestartCommand, pod, { grace: 0, settle: 0 });
       const run = await platform.runPod("renewals", pod, platform.stack.namespace, 600);
       assert.ok(run.succeeded, run.log);
       return run.log;
@@ -49,7 +49,7 @@ describe("restarts over renewed certificates", function () {
     let watching = true;
     const watch = async () => {
       while (watching) {
-        const ready = (await pods()).filter(isReady).map(({ metadata }) => metadata?.name);
+        const ready = (await pods()).filter(isPodReady).map(({ metadata }) => metadata?.name);
         away.add(all.filter((name) => !ready.includes(name)).join(" and "));
         await sleep(250);
       }
@@ -57,7 +57,7 @@ describe("restarts over renewed certificates", function () {
     for (const name of ["kafka-certificate", "kafka-controller-certificate"]) {
       const former = await certificate(name);
       await renewCertificate(platform.stack, name);
-      await until(`${name} is renewed`, 120, async () => (await certificate(name)) !== former);
+      await pollUntil(`${name} is renewed`, 120, async () => (await certificate(name)) !== former);
     }
     const before = await uids();
     const load = await startLoad({ ...(await platform.login("kafka-client-app")), topic: TOPIC });
@@ -68,7 +68,7 @@ describe("restarts over renewed certificates", function () {
     });
     await watcher;
     await load.more(300);
-    assertUnharmed(await load.stop(), 600, "restarts over renewed certificates");
+    assertIntactDelivery(await load.stop(), 600, "restarts over renewed certificates");
     const after = await uids();
     assert.deepEqual([...log.matchAll(/^~ restart (\S+)/gm)].map(([, name]) => name).sort(), all);
     assert.equal(after.filter((uid) => before.includes(uid)).length, 0, "every node was replaced");

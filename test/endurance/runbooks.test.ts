@@ -1,13 +1,13 @@
 /** What runbooks tell people to type on three brokers: with logins, with TLS, on ZooKeeper, and where logins are lost. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
-import { withAdmin } from "../support/kafkaFacts.ts";
-import { kafkaTool } from "../support/kafkaTool.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { itRunsRecipes, RECIPES } from "../support/recipeCases.ts";
-import { runRecipes } from "../support/recipes.ts";
-import { STAGING, TOPICS } from "../support/selfMonitor.ts";
-import type { Client } from "../support/topicReader.ts";
+import { withAdmin } from "../support/clients/kafkaAdmin.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { kafkaTool } from "../support/cluster/kafkaTool.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { itRunsRecipes, RECIPES } from "../support/pages/recipeCases.ts";
+import { runRecipes } from "../support/pages/recipes.ts";
+import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../support/settings/selfMonitor.ts";
 
 const HOUR = 3_600_000;
 
@@ -15,7 +15,7 @@ const HOUR = 3_600_000;
 function running(name: string, settings: SettingsInput): () => PlatformUnderTest {
   let platform: PlatformUnderTest;
   before(async () => {
-    platform = await PlatformUnderTest.open(name, { ...STAGING, ...settings });
+    platform = await PlatformUnderTest.open(name, { ...SELFMONITOR_STAGING, ...settings });
     await platform.up();
   });
   after(() => platform.close());
@@ -37,7 +37,8 @@ describe("runbooks where everybody logs in", function () {
   this.timeout(HOUR);
   const platform = running("books-scram", { security: { mode: "scram" } });
   const admin = () => platform().login("kafka-admin", platform().stack.namespace);
-  const listing = (client: Client) => withAdmin({ ...client, retries: 0 } as Client, (one) => one.listTopics());
+  const listing = (client: KafkaTestClient) =>
+    withAdmin({ ...client, retries: 0 } as KafkaTestClient, (one) => one.listTopics());
   const uids = async () => (await platform().pods.list("kafka")).map(({ metadata }) => metadata?.uid);
   const type = async (heading: string) => {
     for (const { code, output } of await runRecipes("lost-secrets", heading, platform().stack.namespace, ["by-hand"])) {
@@ -77,6 +78,6 @@ describe("runbooks where everybody logs in", function () {
     await kafkaTool(platform(), "kafka-configs.sh", "--alter", ...user, ...password);
     await assert.rejects(listing(known));
     await type("`kafka-admin` can't authenticate");
-    assert.ok((await listing(known)).includes(TOPICS[0] ?? ""));
+    assert.ok((await listing(known)).includes(SELFMONITOR_TOPIC_NAMES[0] ?? ""));
   });
 });

@@ -1,13 +1,13 @@
 /** Three combined nodes whose pods are told to stop, one by one and together: none leaves while the others need it. */
 import assert from "node:assert/strict";
-import { SIDECAR } from "../../components/brokers/sidecarContract.ts";
+import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
 import { CancelledError } from "../../deploy/index.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { untilInSync, watchIsr } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { TOPICS } from "../support/selfMonitor.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { untilInSync, watchIsr } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SELFMONITOR_TOPIC_NAMES } from "../support/settings/selfMonitor.ts";
 
 const COMBINED = {
   environment: "staging",
@@ -30,25 +30,25 @@ describe("three combined nodes that are told to stop", function () {
     platform = await PlatformUnderTest.open("stops", COMBINED);
     await platform.up();
     await platform.pods.untilReady("kafka", 3);
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
   });
   after(() => platform.close());
 
   const uids = async () => (await platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid ?? "");
   /** Waits until none of these pods is left, and all are Ready and in sync again. */
   const replaced = async (before: readonly string[]) => {
-    await until("every pod is another one", 600, async () => !(await uids()).some((uid) => before.includes(uid)));
+    await pollUntil("every pod is another one", 600, async () => !(await uids()).some((uid) => before.includes(uid)));
     await platform.pods.untilReady("kafka", 3, 300);
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
   };
 
   it("the gate of a node is reached from its own pod, and from no other", async () => {
     const inOne = (script: string) => platform.pods.exec("kafka-0", ["bash", "-c", script]);
-    const reach = (host: string) => inOne(`true 3<>/dev/tcp/${host}/${SIDECAR.gatePort}`);
+    const reach = (host: string) => inOne(`true 3<>/dev/tcp/${host}/${SIDECAR_CONTRACT.gatePort}`);
     assert.equal((await reach("127.0.0.1")).code, 0);
     assert.match((await reach("kafka-1.kafka-headless")).output, /Connection refused/);
-    const ask = `printf 'GET ${SIDECAR.paths.gate} HTTP/1.0\\r\\n\\r\\n' >&3; read -r answer <&3; echo "$answer"`;
-    const { output } = await inOne(`exec 3<>/dev/tcp/kafka-1.kafka-headless/${SIDECAR.port}; ${ask}`);
+    const ask = `printf 'GET ${SIDECAR_CONTRACT.paths.gate} HTTP/1.0\\r\\n\\r\\n' >&3; read -r answer <&3; echo "$answer"`;
+    const { output } = await inOne(`exec 3<>/dev/tcp/kafka-1.kafka-headless/${SIDECAR_CONTRACT.port}; ${ask}`);
     assert.match(output, /404 Not Found/);
   });
 
@@ -59,11 +59,11 @@ describe("three combined nodes that are told to stop", function () {
     const [, one = "", two = ""] = await uids();
     assert.equal(await platform.pods.evict("kafka-1"), true);
     assert.equal(await platform.pods.evict("kafka-2"), false, "two evictions at once");
-    await until("the second eviction is allowed", 300, () => platform.pods.evict("kafka-2"));
+    await pollUntil("the second eviction is allowed", 300, () => platform.pods.evict("kafka-2"));
     await replaced([one, two]);
     await load.more(300);
     assert.equal(await isr.stop(), 2, "in-sync replicas");
-    assertUnharmed(await load.stop(), 600, "two brokers evicted, the second as soon as it may");
+    assertIntactDelivery(await load.stop(), 600, "two brokers evicted, the second as soon as it may");
   });
 
   it("R-BRK-28 two nodes that are deleted at once leave one after the other", async () => {
@@ -75,7 +75,7 @@ describe("three combined nodes that are told to stop", function () {
     await replaced([zero, one]);
     await load.more(300);
     assert.equal(await isr.stop(), 2, "in-sync replicas");
-    assertUnharmed(await load.stop(), 600, "two brokers deleted at once");
+    assertIntactDelivery(await load.stop(), 600, "two brokers deleted at once");
   });
 
   it("R-PRG-15 R-BRK-27 an `up` that is interrupted in mid-roll is taken up again by the next one", async () => {
@@ -86,18 +86,22 @@ describe("three combined nodes that are told to stop", function () {
     const change = { kafka: { heap: "264m" } };
     const stop = new AbortController();
     const interrupted = assert.rejects(platform.up(change, { signal: stop.signal }), CancelledError);
-    await until("the roll has begun", 240, async () => (await uids()).some((uid) => !before.includes(uid)));
+    await pollUntil("the roll has begun", 240, async () => (await uids()).some((uid) => !before.includes(uid)));
     stop.abort();
     await interrupted;
     // Lost before its turn; test/engine/lostPod.test.ts shows as what it comes back.
     await platform.pods.remove("kafka-0");
     const [zero = ""] = before;
-    await until("kafka-0 is another pod", 300, async () => (await platform.pods.get("kafka-0")).metadata?.uid !== zero);
+    await pollUntil(
+      "kafka-0 is another pod",
+      300,
+      async () => (await platform.pods.get("kafka-0")).metadata?.uid !== zero,
+    );
     await platform.up(change);
     await replaced(before);
     await load.more(300);
     assert.equal(await isr.stop(), 2, "in-sync replicas");
-    assertUnharmed(await load.stop(), 600, "`up` interrupted in mid-roll and run again");
+    assertIntactDelivery(await load.stop(), 600, "`up` interrupted in mid-roll and run again");
   });
 
   it("R-PRG-15 R-OPS-01 a change with which no node starts stops at the first one, and the next `up` mends it", async () => {
@@ -108,7 +112,7 @@ describe("three combined nodes that are told to stop", function () {
     const broken = { kafka: { heap: "264m", jvmOptions: ["-XX:+NoSuchOption"] } };
     const stop = new AbortController();
     const interrupted = assert.rejects(platform.up(broken, { signal: stop.signal }), CancelledError);
-    await until("kafka-2 fails to start", 300, async () => {
+    await pollUntil("kafka-2 fails to start", 300, async () => {
       const { status } = await platform.pods.get("kafka-2");
       return status?.containerStatuses?.some(({ name, restartCount }) => name === "kafka" && restartCount > 0) ?? false;
     });
@@ -119,7 +123,7 @@ describe("three combined nodes that are told to stop", function () {
     await replaced(before);
     await load.more(300);
     assert.equal(await isr.stop(), 2, "in-sync replicas");
-    assertUnharmed(await load.stop(), 600, "a change with which no broker starts, and the `up` that mends it");
+    assertIntactDelivery(await load.stop(), 600, "a change with which no broker starts, and the `up` that mends it");
   });
 
   it("R-BRK-28 nodes that are all told to stop do so without waiting for each other to come back: nothing lost", async () => {
@@ -128,10 +132,10 @@ describe("three combined nodes that are told to stop", function () {
     const before = await uids();
     await Promise.all([0, 1, 2].map((ordinal) => platform.pods.remove(`kafka-${ordinal}`)));
     // A node that waited for what cannot come would use up its time, half of the grace.
-    await until("every pod has left", 100, async () => !(await uids()).some((uid) => before.includes(uid)));
+    await pollUntil("every pod has left", 100, async () => !(await uids()).some((uid) => before.includes(uid)));
     await replaced(before);
     await load.more(300, 180);
-    assertUnharmed(await load.stop(), 600, "all brokers stopped at once, and back");
+    assertIntactDelivery(await load.stop(), 600, "all brokers stopped at once, and back");
   });
 
   it("shows that it can fail: without the gate, two nodes that are deleted at once take partitions under minISR", async () => {

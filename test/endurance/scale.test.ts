@@ -3,22 +3,22 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Producer } from "@platformatic/kafka";
-import { observeSizes } from "../../components/rollout/reassign/load.ts";
-import { observeCluster } from "../../components/rollout/reassign/state.ts";
+import { readClusterSizes } from "../../components/rollout/job/reassign/load.ts";
+import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
 import { CancelledError } from "../../deploy/index.ts";
-import { type Cluster, openCluster } from "../../kafka/client/connection.ts";
+import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { sum } from "../../kafka/values/lists.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicFacts, untilInSync, withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { type Load, startLoad } from "../support/load.ts";
-import { allowing } from "../support/overrides.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING, selfMonitorTopics, TOPICS } from "../support/selfMonitor.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicFacts, untilInSync, withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { type RunningLoad, startLoad } from "../support/clients/load.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { allowUntilTomorrow } from "../support/settings/overrides.ts";
+import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
 /** Brokers so small that one machine holds five of them. */
 const SMALL = {
-  ...STAGING,
+  ...SELFMONITOR_STAGING,
   kafka: { heap: "224m", resources: { requests: { cpu: "50m", memory: "512Mi" }, limits: { memory: "704Mi" } } },
 } as const;
 
@@ -28,7 +28,7 @@ const UNEVEN = { topic: "uneven", partitions: 24, records: (partition: number) =
 describe("three brokers, five, and three again", function () {
   this.timeout(900_000);
   let platform: PlatformUnderTest;
-  let load: Load | undefined;
+  let load: RunningLoad | undefined;
 
   // A failed test leaves its load running, and that would keep the process.
   afterEach(async () => {
@@ -38,22 +38,22 @@ describe("three brokers, five, and three again", function () {
   before(async () => {
     platform = await PlatformUnderTest.open("scale", SMALL);
     await platform.up();
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
   });
   after(() => platform.close());
 
-  const asked = async <T>(question: (cluster: Cluster) => Promise<T>) => {
-    const cluster = openCluster({ ...platform.client, security: { protocol: "PLAINTEXT" } });
+  const asked = async <T>(question: (cluster: KafkaClusterClient) => Promise<T>) => {
+    const cluster = createKafkaClusterClient({ ...platform.client, security: { protocol: "PLAINTEXT" } });
     try {
       return await question(cluster);
     } finally {
       await cluster.close();
     }
   };
-  const observed = () => asked(observeCluster);
+  const observed = () => asked(readClusterState);
   /** The partitions of the uneven topic, and the bytes of it that each broker holds. */
   const uneven = async () => {
-    const sized = await asked(async (cluster) => observeSizes(cluster, await observeCluster(cluster)));
+    const sized = await asked(async (cluster) => readClusterSizes(cluster, await readClusterState(cluster)));
     const partitions = sized.partitions.filter(({ topic }) => topic === UNEVEN.topic);
     const held = sized.brokers.map(({ id }) =>
       sum(partitions.map((one) => (one.replicas.includes(id) ? one.size : 0))),
@@ -123,12 +123,16 @@ describe("three brokers, five, and three again", function () {
     const held = five.map(({ replicas }) => replicas);
     assert.ok(Math.max(...held) - Math.min(...held) <= 1, JSON.stringify(five));
     for (const { leaders } of five) assert.ok(leaders > 0, JSON.stringify(five));
-    assert.deepEqual(await topicFacts(platform.client, TOPICS), selfMonitorTopics(3), "no throttle is left behind");
+    assert.deepEqual(
+      await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES),
+      selfMonitorTopics(3),
+      "no throttle is left behind",
+    );
     await load.more(300);
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const report = await load.stop();
     load = undefined;
-    assertUnharmed(report, 600, "three brokers become five");
+    assertIntactDelivery(report, 600, "three brokers become five");
     const { log } = await platform.pods.jobLog("kafka-settle");
     assert.match(log, /settled: 5 brokers, every replica in sync; \d+ partitions moved onto brokers 3, 4/);
   });
@@ -169,10 +173,10 @@ describe("three brokers, five, and three again", function () {
       [0, 1, 2],
     );
     await load.more(300);
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const report = await load.stop();
     load = undefined;
-    assertUnharmed(report, 600, "five brokers become three");
+    assertIntactDelivery(report, 600, "five brokers become three");
     const preflight = await platform.pods.jobLog("kafka-preflight");
     assert.match(preflight.log, /ready for a roll: nothing on brokers from 3 up, \d+ partitions moved/);
     const settle = await platform.pods.jobLog("kafka-settle");
@@ -188,7 +192,7 @@ describe("three brokers, five, and three again", function () {
     const fewer = { kafka: { replicas: 3, rebalance: { throttle: "128Ki" } } };
     const stop = new AbortController();
     const interrupted = assert.rejects(platform.up(fewer, { signal: stop.signal }), CancelledError);
-    await until("replicas are on their way", 240, async () =>
+    await pollUntil("replicas are on their way", 240, async () =>
       (await observed()).partitions.some(({ moving }) => moving),
     );
     stop.abort();
@@ -202,11 +206,15 @@ describe("three brokers, five, and three again", function () {
       [0, 1, 2],
     );
     await load.more(300);
-    await untilInSync(platform.client, TOPICS);
+    await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const report = await load.stop();
     load = undefined;
-    assertUnharmed(report, 600, "`up` interrupted in mid-drain and run again");
-    assert.deepEqual(await topicFacts(platform.client, TOPICS), selfMonitorTopics(3), "no throttle is left behind");
+    assertIntactDelivery(report, 600, "`up` interrupted in mid-drain and run again");
+    assert.deepEqual(
+      await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES),
+      selfMonitorTopics(3),
+      "no throttle is left behind",
+    );
   });
 
   it("R-OPS-02 more copies than brokers would stay stop the scale-down before anything is touched", async () => {
@@ -217,7 +225,7 @@ describe("three brokers, five, and three again", function () {
     // Two copies of what is declared would fit two brokers; the topic that nobody declares would not.
     const two = {
       kafka: { replicas: 2, replicationFactor: 2, minInSyncReplicas: 1 },
-      ...allowing("the preflight is what is tested", "replication-factor-changed", "brokers-below-copies"),
+      ...allowUntilTomorrow("the preflight is what is tested", "replication-factor-changed", "brokers-below-copies"),
     };
     await assert.rejects(platform.up(two), /more replicas than the 2 remaining usable brokers/);
     assert.deepEqual(await uids(), before);

@@ -8,10 +8,10 @@ import { SchemaRegistry, SchemaType } from "@kafkajs/confluent-schema-registry";
 import { Consumer, Producer } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { kubectl } from "../../local/embedded.ts";
-import { layout } from "../../local/layout.ts";
-import { topicFacts, topicNames } from "../support/kafkaFacts.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { findKubectl } from "../../local/embedded.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
+import { topicFacts, topicNames } from "../support/clients/kafkaAdmin.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
 const TOPIC = "orders";
 const SUBJECT = `${TOPIC}-value`;
@@ -114,8 +114,8 @@ describe("a schema registry", function () {
     const cache = cacheFolder();
     const env = {
       ...process.env,
-      PATH: `${dirname(kubectl(cache))}:${process.env["PATH"] ?? ""}`,
-      KUBECONFIG: layout(cache).kubeconfig,
+      PATH: `${dirname(findKubectl(cache))}:${process.env["PATH"] ?? ""}`,
+      KUBECONFIG: embeddedClusterPaths(cache).kubeconfig,
     };
     const { stdout, stderr } = spawnSync("sh", ["-c", typed], { env, encoding: "utf8" });
     assert.deepEqual(stdout, `["${SUBJECT}"]\n`, stderr);

@@ -1,9 +1,9 @@
 /** Everything secret of a platform, by value and in base64, from its first `up` over other passwords and a roll to its end. */
 import type { SettingsInput } from "../../components/schema.ts";
-import { loadRoles } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { SecretSearch } from "../support/secretSearch.ts";
-import { STAGING, STAGING_ON_ZOOKEEPER } from "../support/selfMonitor.ts";
+import { loadRoles } from "../support/clients/load.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { SecretSearch } from "../support/security/secretSearch.ts";
+import { SELFMONITOR_STAGING, STAGING_ON_ZOOKEEPER } from "../support/settings/selfMonitor.ts";
 
 const app = (credential: { generation: number; keepPrevious?: boolean }): SettingsInput => ({
   users: { items: { app: { roles: loadRoles("user.events"), credential } } },
@@ -19,12 +19,12 @@ interface Case {
 
 const CASES: Readonly<Record<string, Case>> = {
   scram: {
-    settings: { ...STAGING, security: { mode: "scram" } },
+    settings: { ...SELFMONITOR_STAGING, security: { mode: "scram" } },
     of: [/^kafka-client-app client.properties$/, /^kafka-nodes /],
     at: [/^log of kafka-controller-0 /],
   },
   "scram-tls": {
-    settings: { ...STAGING, security: { mode: "scram-tls" }, certificates: { jks: true } },
+    settings: { ...SELFMONITOR_STAGING, security: { mode: "scram-tls" }, certificates: { jks: true } },
     of: [
       ...[/^kafka-ca tls.key$/, /^kafka-ca-anchor tls.key$/, /^kafka-certificate tls.key$/],
       ...[/^kafka-certificate tls-combined.pem$/, /^kafka-controller-certificate tls.key$/, /^kafka-stores password$/],

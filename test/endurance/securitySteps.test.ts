@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError } from "../../deploy/index.ts";
-import { handshake } from "../support/handshakes.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicFacts } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { loadRoles, startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING, selfMonitorTopics, TOPICS } from "../support/selfMonitor.ts";
-import type { Client } from "../support/topicReader.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicFacts } from "../support/clients/kafkaAdmin.ts";
+import { loadRoles, startLoad } from "../support/clients/load.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { tryHandshake } from "../support/security/handshakes.ts";
+import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const FORMER = { client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } };
@@ -27,7 +27,7 @@ describe("a running stack goes from logins without TLS to logins over TLS", func
 
   before(async () => {
     platform = await PlatformUnderTest.open("encrypt", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       security: { mode: "scram" },
       users: { items: { app: { roles: loadRoles(TOPIC) } } },
     });
@@ -48,22 +48,23 @@ describe("a running stack goes from logins without TLS to logins over TLS", func
     await former.more(300, 120);
     const moved = await start();
     await moved.more(300);
-    assertUnharmed(await former.stop(), 600, "TLS beside logins without it, then in use: clients without TLS");
+    assertIntactDelivery(await former.stop(), 600, "TLS beside logins without it, then in use: clients without TLS");
     await platform.up(ALONE);
     await moved.more(300, 120);
-    assertUnharmed(await moved.stop(), 600, "logins without TLS closed: clients with TLS");
+    assertIntactDelivery(await moved.stop(), 600, "logins without TLS closed: clients with TLS");
   });
 });
 
 describe("a running stack goes from plaintext to TLS", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
-  let former: Client;
+  let former: KafkaTestClient;
   const uids = async () => {
     const pods = [...(await platform.pods.list("kafka")), ...(await platform.pods.list("kafka-controller"))];
     return pods.map(({ metadata }) => metadata?.uid);
   };
-  const start = (client: Client) => startLoad({ ...client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
+  const start = (client: KafkaTestClient) =>
+    startLoad({ ...client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
   /** Connections to a port of one broker, by the command of the guide on security. */
   const connections = async (port: number) => {
     const hex = port.toString(16).toUpperCase();
@@ -85,7 +86,7 @@ describe("a running stack goes from plaintext to TLS", function () {
     const before = await brokers();
     const stop = new AbortController();
     const interrupted = assert.rejects(platform.up(change, { signal: stop.signal }), CancelledError);
-    await until("a broker has rolled", 600, async () => (await brokers()).some((uid) => !before.includes(uid)));
+    await pollUntil("a broker has rolled", 600, async () => (await brokers()).some((uid) => !before.includes(uid)));
     stop.abort();
     await interrupted;
     assert.ok(
@@ -96,7 +97,7 @@ describe("a running stack goes from plaintext to TLS", function () {
 
   before(async () => {
     platform = await PlatformUnderTest.open("steps", {
-      ...STAGING,
+      ...SELFMONITOR_STAGING,
       users: { items: { app: { roles: loadRoles(TOPIC) } } },
     });
     await platform.up();
@@ -116,7 +117,7 @@ describe("a running stack goes from plaintext to TLS", function () {
     await rolls(BESIDE);
     await load.more(300);
     assert.deepEqual(
-      await topicFacts(await platform.login("kafka-admin", platform.stack.namespace), TOPICS),
+      await topicFacts(await platform.login("kafka-admin", platform.stack.namespace), SELFMONITOR_TOPIC_NAMES),
       selfMonitorTopics(3),
     );
     await cutShort(IN_USE);
@@ -125,7 +126,7 @@ describe("a running stack goes from plaintext to TLS", function () {
     await platform.up(IN_USE);
     await load.more(300, 120);
     assert.ok((await connections(9092)) > 0, "the load is seen");
-    assertUnharmed(await load.stop(), 900, "TLS and logins beside plaintext, then in use: clients in plaintext");
+    assertIntactDelivery(await load.stop(), 900, "TLS and logins beside plaintext, then in use: clients in plaintext");
   });
 
   it("R-LSN-02 R-OPS-01 goes back and over again, and closes what was there before: clients that log in lose nothing", async () => {
@@ -136,7 +137,7 @@ describe("a running stack goes from plaintext to TLS", function () {
     assert.equal(await connections(9092), 0, "nobody is left");
     await rolls(ALONE);
     await load.more(300, 120);
-    assertUnharmed(
+    assertIntactDelivery(
       await load.stop(),
       600,
       "back to plaintext, TLS in use again, plaintext closed: clients with TLS and logins",
@@ -144,7 +145,7 @@ describe("a running stack goes from plaintext to TLS", function () {
     await assert.rejects(start(former), "nobody listens there any more");
     for (const { status } of await platform.pods.list("kafka")) {
       for (const port of [9091, 9092]) {
-        const { refused } = await handshake(status?.podIP ?? "", port, {});
+        const { refused } = await tryHandshake(status?.podIP ?? "", port, {});
         assert.match(refused ?? "", /ECONNREFUSED/);
       }
     }

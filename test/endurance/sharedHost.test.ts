@@ -14,19 +14,19 @@ import type { V1Secret, V1Service } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { layout, net } from "../../local/layout.ts";
-import { passthrough, type RunningGateway, startGateway } from "../support/gateway.ts";
-import { withAdmin } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { type MovingApp, startMovingApps } from "../support/movingApps.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { readTopic } from "../support/topicReader.ts";
+import { EMBEDDED_NETWORK, embeddedClusterPaths } from "../../local/layout.ts";
+import { type FailoverApp, startFailoverApps } from "../support/clients/failoverApps.ts";
+import { withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { readTopic } from "../support/clients/topicReader.ts";
+import { passthroughListener, type RunningGateway, startGateway } from "../support/cluster/gateway.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
 type Site = "main" | "standby";
 const TOPIC = "orders";
 const [PORT, MIRROR_PORT] = [19_443, 19_095];
 /** The standby's pods connect to the main cluster's gateway, so that one can't be on loopback. */
-const ADDRESS = { main: net.node, standby: "127.0.0.47" } as const;
+const ADDRESS = { main: EMBEDDED_NETWORK.node, standby: "127.0.0.47" } as const;
 const edgeOf = (site: Site) => `test-name-${site}-edge`;
 const hostOf = (name: string, site: Site) => `${name}.${edgeOf(site)}.svc.cluster.local`;
 const SHARED = hostOf("shared", "standby");
@@ -87,7 +87,7 @@ describe("clients outside fail over by name", function () {
   const folder = mkdtempSync(join(tmpdir(), "shared-host-"));
   const stacks = {} as Record<Site, PlatformUnderTest>;
   const gateways = {} as Record<Site, RunningGateway>;
-  let apps: MovingApp[] = [];
+  let apps: FailoverApp[] = [];
   /** How many records each application had written when both had begun to read. */
   let unread: number[] = [];
 
@@ -111,7 +111,12 @@ describe("clients outside fail over by name", function () {
   /** The state of a test's stack is in a folder of its own, so `--stack` becomes that stack's namespace. */
   async function dr(...words: readonly string[]) {
     const args = words.filter((word, index) => word !== "--stack" && words[index - 1] !== "--stack");
-    const place = ["--namespace", stacks.standby.stack.namespace, "--kubeconfig", layout(cacheFolder()).kubeconfig];
+    const place = [
+      "--namespace",
+      stacks.standby.stack.namespace,
+      "--kubeconfig",
+      embeddedClusterPaths(cacheFolder()).kubeconfig,
+    ];
     const child = spawn(process.execPath, ["deploy/command.mjs", "dr", ...args, ...place]);
     const lines: string[] = [];
     for (const input of [child.stdout, child.stderr])
@@ -126,7 +131,7 @@ describe("clients outside fail over by name", function () {
   /** Waits until each application has written further records, and has read those of both. */
   async function untilBothWork(): Promise<void> {
     const goals = apps.map(({ acked }) => acked.length + 10);
-    await until("both applications write and read", 150, () => {
+    await pollUntil("both applications write and read", 150, () => {
       const last = apps.map(({ acked }, index) => acked[goals[index] ?? 0]);
       const hasRead = apps.every(({ read }) => last.every((value) => value !== undefined && read.includes(value)));
       return Promise.resolve(hasRead || apps.some(({ failed }) => failed.length > 0));
@@ -163,7 +168,7 @@ describe("clients outside fail over by name", function () {
     const values = (await recordsAt(site)).map(({ value }) => value);
     const there = new Set(values);
     const missed = () => apps.flatMap(({ read }) => acked.filter((value) => there.has(value) && !read.includes(value)));
-    await until("groups read all", 60, () => Promise.resolve(missed().length === 0)).catch(() => undefined);
+    await pollUntil("groups read all", 60, () => Promise.resolve(missed().length === 0)).catch(() => undefined);
     const twice = (list: readonly string[]) => list.length - new Set(list).size;
     const lost = acked.filter((value) => !there.has(value));
     say(`${acked.length} acknowledged, ${lost.length} lost, ${twice(values)} written twice`);
@@ -212,7 +217,7 @@ describe("clients outside fail over by name", function () {
         name: "edge",
         namespace: edgeOf(site),
         address: ADDRESS[site],
-        listeners: ports.map((port) => passthrough(`kafka-${port}`, port, namespace)),
+        listeners: ports.map((port) => passthroughListener(`kafka-${port}`, port, namespace)),
         watches: [namespace],
       });
       // The cluster's DNS resolves such a name to the address in it.
@@ -221,8 +226,8 @@ describe("clients outside fail over by name", function () {
     }
     await lead(hostOf("kafka", "main"));
     const resolver = new Resolver();
-    resolver.setServers([net.node]);
-    await until("the shared host resolves", 30, () => resolver.resolve4(SHARED));
+    resolver.setServers([EMBEDDED_NETWORK.node]);
+    await pollUntil("the shared host resolves", 30, () => resolver.resolve4(SHARED));
     say("deploy up main");
     await stacks.main.up();
 
@@ -242,8 +247,8 @@ describe("clients outside fail over by name", function () {
     const own = await secretOf("standby", "kafka-client-shop");
     assert.equal(own["password"], shop["password"]);
 
-    apps = await startMovingApps(folder, TOPIC, shop, `${shop["ca.crt"]}${own["ca.crt"]}`);
-    await until("both applications read", 120, () => Promise.resolve(apps.every(({ read }) => read.length > 20)));
+    apps = await startFailoverApps(folder, TOPIC, shop, `${shop["ca.crt"]}${own["ca.crt"]}`);
+    await pollUntil("both applications read", 120, () => Promise.resolve(apps.every(({ read }) => read.length > 20)));
     unread = apps.map(({ acked }) => acked.length);
   });
 
@@ -280,8 +285,8 @@ describe("clients outside fail over by name", function () {
 
   it("R-DR-05 where the main site falls silent, only records from the printed offsets on are lost", async () => {
     apps[1]?.restartProducer();
-    await until("the standby is ready", 120, async () => (await dr("status")).code === 0);
-    await until("the standby has the offsets of both groups", 150, async () => {
+    await pollUntil("the standby is ready", 120, async () => (await dr("status")).code === 0);
+    await pollUntil("the standby has the offsets of both groups", 150, async () => {
       const groups = await withAdmin(await admin("standby"), (one) => one.listGroups());
       return apps.every(({ name }) => groups.has(name));
     });

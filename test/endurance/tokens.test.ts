@@ -5,16 +5,16 @@
  */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
-import { execIn } from "../../deploy/cluster/podExec.ts";
-import { keysFile } from "../../kafka/security/tokens.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { identityOf, type SigningKey, token as signed, signingKey } from "../support/jwt.ts";
-import { until } from "../support/kube.ts";
-import { loadRoles, startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING } from "../support/selfMonitor.ts";
-import { makeAccount, newToken, tokenPod } from "../support/tokenPods.ts";
-import type { Client } from "../support/topicReader.ts";
+import { execInContainer } from "../../deploy/cluster/podExec.ts";
+import { tokenKeysFilePath } from "../../kafka/security/tokens.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { loadRoles, startLoad } from "../support/clients/load.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { createServiceAccount, requestAccountToken, tokenPod } from "../support/cluster/tokenPods.ts";
+import { jwtIdentity, type SigningKey, signingKey, signJwt } from "../support/security/jwt.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const MINUTES = Number(process.env["TOKEN_MINUTES"] ?? 30);
@@ -33,21 +33,21 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
   const audience = "kafka.test-tokens";
 
   before(async () => {
-    platform = await PlatformUnderTest.open("tokens", STAGING);
+    platform = await PlatformUnderTest.open("tokens", SELFMONITOR_STAGING);
     await platform.up(BY_PASSWORD);
   });
   after(() => platform.close());
 
   /** Has every broker know these keys beside those of Kubernetes, or in their place, as after a change there. */
   const publish = async (own: SigningKey, besideOthers: boolean) => {
-    const script = `const fs = require("fs"); const file = ${JSON.stringify(keysFile("client"))};
+    const script = `const fs = require("fs"); const file = ${JSON.stringify(tokenKeysFilePath("client"))};
       const { keys } = JSON.parse(fs.readFileSync(file)); const own = ${JSON.stringify(own.jwk)};
       const others = keys.filter(({ kid }) => kid !== own.kid);
       fs.writeFileSync(file + ".test", JSON.stringify({ keys: ${besideOthers ? "[...others, own]" : "others"} }));
       fs.renameSync(file + ".test", file);`;
     for (const { metadata } of await platform.pods.list("kafka")) {
       const place = { namespace: platform.stack.namespace, pod: metadata?.name ?? "", container: "sidecar" };
-      const { code, output } = await execIn(platform.stack.kubeconfig, place, ["node", "-e", script], 60);
+      const { code, output } = await execInContainer(platform.stack.kubeconfig, place, ["node", "-e", script], 60);
       assert.equal(code, 0, output);
     }
   };
@@ -57,8 +57,8 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
     await load.more(300);
     await platform.up(SETTINGS);
     await load.more(300);
-    assertUnharmed(await load.stop(), 600, "tokens switched on");
-    await makeAccount(platform.pods.core, ACCOUNT);
+    assertIntactDelivery(await load.stop(), 600, "tokens switched on");
+    await createServiceAccount(platform.pods.core, ACCOUNT);
   });
 
   it("no write fails, while tokens end, keys change and brokers roll", async () => {
@@ -74,18 +74,18 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
 
     // The client beside it asks for a token at each login, as the file of a pod would have one.
     const own = signingKey("another");
-    const [real, rotated] = [{ text: await newToken(platform.pods.core, ACCOUNT, audience) }, { on: false }];
-    const claims = identityOf(real.text);
+    const [real, rotated] = [{ text: await requestAccountToken(platform.pods.core, ACCOUNT, audience) }, { on: false }];
+    const claims = jwtIdentity(real.text);
     const renewal = setInterval(() => {
-      void newToken(platform.pods.core, ACCOUNT, audience).then((text) => (real.text = text));
+      void requestAccountToken(platform.pods.core, ACCOUNT, audience).then((text) => (real.text = text));
     }, 480_000);
     const { data = {} } = await platform.pods.core.readNamespacedSecret({ name: "kafka-client-pods", namespace });
     const text = (key: string) => Buffer.from(data[key] ?? "", "base64").toString();
-    const client: Client = {
+    const client: KafkaTestClient = {
       brokers: text("bootstrap.servers").split(","),
       tls: { ca: text("ca.crt") },
       tlsServerName: true,
-      sasl: { mechanism: "OAUTHBEARER", token: () => (rotated.on ? signed(own, claims, 30) : real.text) },
+      sasl: { mechanism: "OAUTHBEARER", token: () => (rotated.on ? signJwt(own, claims, 30) : real.text) },
     };
     const seconds = MINUTES * 60;
     try {
@@ -104,12 +104,12 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
       assert.equal(succeeded, true, log);
       // The last line counts all that were acknowledged.
       assert.match(log, new RegExp(`^${records} records sent`, "m"), log);
-      assertUnharmed(await load.stop(), 600, "tokens that end, another key, a roll");
+      assertIntactDelivery(await load.stop(), 600, "tokens that end, another key, a roll");
     } finally {
       clearInterval(renewal);
     }
-    await until("the brokers' own keys are back", 60, async () => {
-      const found = await platform.pods.exec("kafka-0", ["cat", keysFile("client")]);
+    await pollUntil("the brokers' own keys are back", 60, async () => {
+      const found = await platform.pods.exec("kafka-0", ["cat", tokenKeysFilePath("client")]);
       return found.code === 0 && !found.output.includes(own.id);
     });
   });
@@ -123,6 +123,6 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
     assert.match((await platform.preview(BY_PASSWORD)).restartPlan.join("\n"), /security\.tokens/);
     await platform.up(BY_PASSWORD);
     await load.more(300);
-    assertUnharmed(await load.stop(), 600, "tokens switched off");
+    assertIntactDelivery(await load.stop(), 600, "tokens switched off");
   });
 });

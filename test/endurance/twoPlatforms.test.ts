@@ -6,13 +6,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { CoreV1Api, KubeConfig } from "@kubernetes/client-node";
-import { engineEnvironment } from "../../deploy/engine/engine.ts";
-import { ensureCluster, ensureEngine } from "../../local/index.ts";
+import { defaultEngineEnvironment } from "../../deploy/engine/engine.ts";
+import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { Pods } from "../support/kube.ts";
-import { SMALL } from "../support/stackUnderTest.ts";
-import type { Variant } from "../support/twoPlatformsProgram.ts";
+import { Pods } from "../support/cluster/kube.ts";
+import { SMALL_STACK_SETTINGS } from "../support/engine/stackUnderTest.ts";
+import type { Variant } from "../support/engine/twoPlatformsProgram.ts";
 
 /** An empty folder with a backend of its own, and a shell in it. Its `after` deletes the namespaces. */
 function project(namespaces: readonly string[]) {
@@ -21,12 +21,12 @@ function project(namespaces: readonly string[]) {
   const kubeconfig = new KubeConfig();
   let env: NodeJS.ProcessEnv;
   before(async () => {
-    const [cluster, engine] = [await ensureCluster(), await ensureEngine()];
+    const [cluster, engine] = [await ensureEmbeddedCluster(), await ensurePulumiEngine()];
     kubeconfig.loadFromFile(cluster.kubeconfig);
     mkdirSync(folder);
     env = {
       ...process.env,
-      ...engineEnvironment(process.env),
+      ...defaultEngineEnvironment(process.env),
       ...engine.env,
       KUBECONFIG: cluster.kubeconfig,
       PULUMI_BACKEND_URL: `file://${home}`,
@@ -55,11 +55,11 @@ describe("a program with two platforms", function () {
   const NAMESPACES = ["test-east", "test-west"];
   const { folder, kubeconfig, shell } = project(NAMESPACES);
   const pulumi = (command: string, variant: Omit<Variant, "settings"> = {}) =>
-    shell(`pulumi ${command}`, { VARIANT: JSON.stringify({ settings: SMALL, ...variant }) });
+    shell(`pulumi ${command}`, { VARIANT: JSON.stringify({ settings: SMALL_STACK_SETTINGS, ...variant }) });
 
   before(async () => {
     symlinkSync(join(PROJECT_ROOT, "node_modules"), join(folder, "node_modules"));
-    const program = JSON.stringify(join(PROJECT_ROOT, "test", "support", "twoPlatformsProgram.ts"));
+    const program = JSON.stringify(join(PROJECT_ROOT, "test", "support", "engine", "twoPlatformsProgram.ts"));
     writeFileSync(join(folder, "index.mjs"), `export { default } from ${program};\n`);
     writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
     const runtime = "runtime: { name: nodejs, options: { typescript: false } }";

@@ -2,40 +2,40 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError } from "../../deploy/index.ts";
-import { defaultVersion, versionFacts } from "../../kafka/versions.ts";
-import { mergeTrees } from "../../stacks/settings/merge.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { topicFacts, untilInSync } from "../support/kafkaFacts.ts";
-import { kafkaTool } from "../support/kafkaTool.ts";
-import { until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { LOGIN_MODES, rightsOf } from "../support/loginModes.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING, selfMonitorTopics, TOPICS } from "../support/selfMonitor.ts";
-import type { Client } from "../support/topicReader.ts";
+import { defaultKafkaVersion, findKafkaVersionInfo } from "../../kafka/versions.ts";
+import { deepMergeSettings } from "../../stacks/settings/merge.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { topicFacts, untilInSync } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import type { KafkaTestClient } from "../support/clients/topicReader.ts";
+import { kafkaTool } from "../support/cluster/kafkaTool.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { AUTH_MODES, listAclsAndCredentials } from "../support/settings/authModes.ts";
+import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
 const OLD = { kafka: { version: "3.9.2" } } as const;
 const OLD_METADATA = "3.9-IV0";
-const NEW = defaultVersion("kraft");
+const NEW = defaultKafkaVersion("kraft");
 const BACK: SettingsInput = { kafka: { ...OLD.kafka, metadataVersion: OLD_METADATA } };
 const BINARIES: SettingsInput = { kafka: { version: NEW, metadataVersion: OLD_METADATA } };
 
 const TOPIC = "user.events";
 
-for (const mode of LOGIN_MODES)
+for (const mode of AUTH_MODES)
   describe(`Kafka 3.9 becomes 4.x: ${mode.title}`, function () {
     this.timeout(1_200_000);
     let platform: PlatformUnderTest;
-    let admin: Client;
+    let admin: KafkaTestClient;
     let rights: string[];
     const start = async () => startLoad({ ...(await mode.app(platform)), topic: TOPIC });
 
     before(async () => {
-      platform = await PlatformUnderTest.open("upgrade", mergeTrees(STAGING, mode.settings(TOPIC)));
+      platform = await PlatformUnderTest.open("upgrade", deepMergeSettings(SELFMONITOR_STAGING, mode.settings(TOPIC)));
       await platform.up(OLD);
       admin = await mode.admin(platform);
-      await untilInSync(admin, TOPICS);
-      rights = await rightsOf(platform, mode);
+      await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
+      rights = await listAclsAndCredentials(platform, mode);
     });
     after(() => platform.close());
 
@@ -64,9 +64,9 @@ for (const mode of LOGIN_MODES)
         [],
         "every node was replaced",
       );
-      await untilInSync(admin, TOPICS);
+      await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
       await load.more(300);
-      assertUnharmed(await load.stop(), 900, `upgrade from ${OLD.kafka.version} to ${NEW}${mode.suffix}`);
+      assertIntactDelivery(await load.stop(), 900, `upgrade from ${OLD.kafka.version} to ${NEW}${mode.suffix}`);
       for (const pod of await platform.pods.list("kafka")) {
         const image = pod.spec?.containers[0]?.image ?? "";
         assert.ok(image.endsWith(`:${NEW}`), image);
@@ -76,18 +76,22 @@ for (const mode of LOGIN_MODES)
         new RegExp(`^${NEW.replaceAll(".", "\\.")}`, "m"),
       );
       assert.equal(await finalised(), OLD_METADATA, "the way back is open");
-      assert.deepEqual(await topicFacts(admin, TOPICS), selfMonitorTopics(3));
+      assert.deepEqual(await topicFacts(admin, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     });
 
     it("R-OPS-17 back to the old release while the metadata allows it, and forth again: nothing lost", async () => {
       const load = await start();
       await load.more(300);
       await platform.up(BACK);
-      await untilInSync(admin, TOPICS);
+      await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
       await platform.up(BINARIES);
-      await untilInSync(admin, TOPICS);
+      await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
       await load.more(300);
-      assertUnharmed(await load.stop(), 900, `from ${NEW} back to ${OLD.kafka.version}, and up again${mode.suffix}`);
+      assertIntactDelivery(
+        await load.stop(),
+        900,
+        `from ${NEW} back to ${OLD.kafka.version}, and up again${mode.suffix}`,
+      );
     });
 
     it("R-OPS-17 the metadata version is raised by an up of its own, which restarts nothing; cut short it leads on alone", async () => {
@@ -99,7 +103,7 @@ for (const mode of LOGIN_MODES)
         platform.up({ kafka: { version: NEW } }, { signal: stop.signal }),
         CancelledError,
       );
-      await until("the metadata version is raised", 240, async () => {
+      await pollUntil("the metadata version is raised", 240, async () => {
         const { succeeded, log } = await platform.pods.jobLog("kafka-topics-init");
         return succeeded && log.includes("metadata.version");
       });
@@ -112,11 +116,11 @@ for (const mode of LOGIN_MODES)
       );
       await platform.up({ kafka: { version: NEW } });
       assert.deepEqual(await uids("kafka"), before);
-      assert.equal(await finalised(), versionFacts(NEW)?.metadataVersion);
+      assert.equal(await finalised(), findKafkaVersionInfo(NEW)?.metadataVersion);
       await load.more(300);
-      assertUnharmed(await load.stop(), 600, `metadata version raised to that of ${NEW}${mode.suffix}`);
+      assertIntactDelivery(await load.stop(), 600, `metadata version raised to that of ${NEW}${mode.suffix}`);
       assert.equal((await platform.pods.jobLog("kafka-verify")).succeeded, true);
-      assert.deepEqual(await rightsOf(platform, mode), rights, "rights and logins came along");
+      assert.deepEqual(await listAclsAndCredentials(platform, mode), rights, "rights and logins came along");
     });
 
     it("R-OPS-17 nothing leads back from there", async () => {

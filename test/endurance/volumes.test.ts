@@ -1,13 +1,13 @@
 /** Brokers move to smaller volumes by the steps of docs/runbooks/volumes.md, with writes all along. */
 import assert from "node:assert/strict";
 import { AppsV1Api, type V1PersistentVolumeClaim } from "@kubernetes/client-node";
-import { assertUnharmed } from "../support/judge.ts";
-import { untilInSync } from "../support/kafkaFacts.ts";
-import { until } from "../support/kube.ts";
-import { startLoad } from "../support/load.ts";
-import { allowing } from "../support/overrides.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING, TOPICS } from "../support/selfMonitor.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { untilInSync } from "../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { allowUntilTomorrow } from "../support/settings/overrides.ts";
+import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../support/settings/selfMonitor.ts";
 
 const requested = ({ spec }: V1PersistentVolumeClaim) => spec?.resources?.requests?.["storage"];
 
@@ -16,7 +16,7 @@ describe("three brokers whose volumes are to be smaller", function () {
   let platform: PlatformUnderTest;
 
   before(async () => {
-    platform = await PlatformUnderTest.open("volumes", { ...STAGING, kafka: { storage: { data: "2Gi" } } });
+    platform = await PlatformUnderTest.open("volumes", { ...SELFMONITOR_STAGING, kafka: { storage: { data: "2Gi" } } });
     await platform.up();
   });
   after(() => platform.close());
@@ -32,25 +32,28 @@ describe("three brokers whose volumes are to be smaller", function () {
     const before = await uids();
     const sets = kubeconfig.makeApiClient(AppsV1Api);
     await sets.deleteNamespacedStatefulSet({ name: "kafka", namespace, propagationPolicy: "Orphan" });
-    await platform.up({ ...smaller, ...allowing("data are copied over", "volume-shrunk") }, { refresh: true });
+    await platform.up(
+      { ...smaller, ...allowUntilTomorrow("data are copied over", "volume-shrunk") },
+      { refresh: true },
+    );
     assert.deepEqual(await uids(), before);
     for (const ordinal of [2, 1, 0]) {
       const [pod, name] = [`kafka-${ordinal}`, `data-kafka-${ordinal}`];
       const old = (await platform.pods.get(pod)).metadata?.uid;
       await core.deleteNamespacedPersistentVolumeClaim({ name, namespace });
       await platform.pods.remove(pod);
-      await until(`${pod} is another one`, 300, async () =>
+      await pollUntil(`${pod} is another one`, 300, async () =>
         (await platform.pods.list("kafka")).some(
           ({ metadata }) => metadata?.name === pod && metadata.uid !== undefined && metadata.uid !== old,
         ),
       );
       await platform.pods.untilReady("kafka", 3, 600);
-      await untilInSync(platform.client, TOPICS);
+      await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
       const claim = await core.readNamespacedPersistentVolumeClaim({ name, namespace });
       assert.equal(claim.spec?.resources?.requests?.["storage"], "1Gi");
     }
     await load.more(300, 120);
-    assertUnharmed(await load.stop(), 600, "brokers moved to smaller volumes");
+    assertIntactDelivery(await load.stop(), 600, "brokers moved to smaller volumes");
   });
 
   it("get the current size for a replaced volume, not that of the StatefulSet's claim template", async () => {
@@ -59,7 +62,7 @@ describe("three brokers whose volumes are to be smaller", function () {
     // The local cluster's storage does not resize, so the test reports the capacity that the deployment waits for.
     const resize = async (name: string) => {
       const own = { ...claim, name };
-      await until(
+      await pollUntil(
         `${name} requests 3Gi`,
         300,
         async () => requested(await core.readNamespacedPersistentVolumeClaim(own)) === "3Gi",
@@ -72,7 +75,7 @@ describe("three brokers whose volumes are to be smaller", function () {
     const old = (await core.readNamespacedPersistentVolumeClaim(claim)).metadata?.uid;
     await core.deleteNamespacedPersistentVolumeClaim(claim);
     await platform.pods.remove("kafka-2");
-    await until("the new claim requests 3Gi", 300, async () => {
+    await pollUntil("the new claim requests 3Gi", 300, async () => {
       const found = await core.readNamespacedPersistentVolumeClaim(claim);
       return found.metadata?.uid !== old && requested(found) === "3Gi";
     });

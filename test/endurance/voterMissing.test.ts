@@ -1,10 +1,10 @@
 /** A dynamic quorum that is one voter short, as after a replacement that was cut short, where nodes authenticate. */
 import assert from "node:assert/strict";
-import { METRICS_PORT } from "../../kafka/metrics.ts";
-import { until } from "../support/kube.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { recipes } from "../support/recipes.ts";
-import { STAGING } from "../support/selfMonitor.ts";
+import { METRICS_PORT_NAME } from "../../kafka/metrics.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { readRecipes } from "../support/pages/recipes.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const POD = "kafka-controller-1";
 const REMOVE = `id=$(sed -n 's/^directory.id=//p' $(sed -n 's/^metadata.log.dir=//p' /run/kafka-platform/server.properties)/meta.properties)
@@ -23,16 +23,16 @@ describe("a quorum that is one voter short", function () {
       security: { mode: "scram" },
       monitoring: { enabled: true, operator: false },
       kafka: { replicas: 1 },
-      controllers: { ...STAGING.controllers, mode: "dedicated", replicas: 3 },
+      controllers: { ...SELFMONITOR_STAGING.controllers, mode: "dedicated", replicas: 3 },
     });
     await platform.up();
   });
   after(() => platform.close());
 
   const untilVoters = (count: number) =>
-    until(`the metric says ${count} voters`, 120, async () => {
+    pollUntil(`the metric says ${count} voters`, 120, async () => {
       const { spec, status } = await platform.pods.get("kafka-controller-0");
-      const port = spec?.containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === METRICS_PORT);
+      const port = spec?.containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === METRICS_PORT_NAME);
       const text = await (await fetch(`http://${status?.podIP}:${port?.containerPort}/metrics`)).text();
       return Number(/^kafka_server_raft_metrics_number_of_voters\S* (\S+)/m.exec(text)?.[1]) === count;
     });
@@ -42,7 +42,7 @@ describe("a quorum that is one voter short", function () {
     const removed = await platform.pods.exec(POD, ["sh", "-c", REMOVE], 120);
     assert.equal(removed.code, 0, removed.output);
     await untilVoters(2);
-    const recipe = recipes("coordination").find(({ text }) => text.includes("add-controller"))?.text ?? "";
+    const recipe = readRecipes("coordination").find(({ text }) => text.includes("add-controller"))?.text ?? "";
     const [, pod = "", script = ""] = /exec (\S+) -c kafka -- sh -c '([^']*)'/.exec(recipe) ?? [];
     const added = await platform.pods.exec(pod, ["sh", "-c", script], 120);
     assert.equal(added.code, 0, added.output);

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, ResourceFailedError } from "../../deploy/index.ts";
-import { until } from "../support/kube.ts";
-import { allowing } from "../support/overrides.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { STAGING } from "../support/selfMonitor.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { allowUntilTomorrow } from "../support/settings/overrides.ts";
+import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 /** The registry is a closed port on loopback. */
 const MISSPELT = "127.0.0.1:1/apache/kafak:4.3.2";
@@ -24,7 +24,7 @@ const tooLittleMemory = (section: "kafka" | "controllers", heap: number): Settin
     jvmOptions: ["-XX:+AlwaysPreTouch"],
     resources: { requests: { memory: `${heap + 1}Mi` }, limits: { memory: `${heap + 1}Mi` } },
   },
-  ...allowing("the crash is what is tested", "heap-over-limit"),
+  ...allowUntilTomorrow("the crash is what is tested", "heap-over-limit"),
 });
 
 /** Deploys until the expected remedy is printed, and then interrupts the deployment as a user would. */
@@ -48,7 +48,7 @@ describe("the way back with one controller", function () {
   const nodes = () => Promise.all(["kafka-controller-0", "kafka-0"].map(uidOf));
 
   before(async () => {
-    const controllers = { ...STAGING.controllers, mode: "dedicated", replicas: 1 } as const;
+    const controllers = { ...SELFMONITOR_STAGING.controllers, mode: "dedicated", replicas: 1 } as const;
     platform = await PlatformUnderTest.open("way-back", { ...BARE, controllers });
     await platform.up();
   });
@@ -63,7 +63,7 @@ describe("the way back with one controller", function () {
       assert.doesNotMatch(error.message, /API server does not answer/);
       return true;
     });
-    await until(
+    await pollUntil(
       "the pod of the image check is gone",
       30,
       async () => (await platform.pods.list("kafka-image-check")).length === 0,

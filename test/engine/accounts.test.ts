@@ -1,14 +1,14 @@
 /** What the accounts of a stack may do, by a real API server's word: the rendered Roles and bindings without any pod. */
 import assert from "node:assert/strict";
 import { KubeConfig, KubernetesObjectApi, PatchStrategy } from "@kubernetes/client-node";
-import { ensureCluster } from "../../local/index.ts";
-import { platform } from "../../stacks/platform.ts";
-import { providers } from "../../stacks/provider.ts";
-import { type Asked, mayAccount } from "../support/accounts.ts";
-import { record } from "../support/record.ts";
-import { manifests } from "../support/recordedManifests.ts";
-import { load } from "../support/settings.ts";
-import { PROGRAMS } from "../support/stacks.ts";
+import { ensureEmbeddedCluster } from "../../local/index.ts";
+import { registerPlatform } from "../../stacks/platform.ts";
+import { createProviders } from "../../stacks/provider.ts";
+import { type AccessQuery, isAccountAllowed } from "../support/cluster/accounts.ts";
+import { recordProgram } from "../support/mocks/record.ts";
+import { recordedManifests } from "../support/mocks/recordedManifests.ts";
+import { STUB_PROGRAMS } from "../support/mocks/stacks.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
 const HOME = "test-accounts";
 const APP = "test-accounts-app";
@@ -77,7 +77,7 @@ const CASES: Readonly<Record<string, Case>> = {
   },
 };
 
-const asked = (text: string): Asked => {
+const asked = (text: string): AccessQuery => {
   const [verb = "", resource = "", name] = text.split(" ");
   return { verb, resource, namespace: HOME, ...(name === undefined ? {} : { name }) };
 };
@@ -89,17 +89,19 @@ describe("accounts against a real API server", function () {
   const made: Parameters<KubernetesObjectApi["delete"]>[0][] = [];
 
   before(async () => {
-    kubeconfig.loadFromFile((await ensureCluster()).kubeconfig);
+    kubeconfig.loadFromFile((await ensureEmbeddedCluster()).kubeconfig);
     objects = KubernetesObjectApi.makeApiClient(kubeconfig);
-    const { settings } = load({
+    const { settings } = loadTestSettings({
       namespace: { name: HOME },
       deletionProtection: false,
       rackAwareness: { enabled: true },
       security: { mode: "scram-tls" },
       clients: { namespaces: { [APP]: { create: true, serviceAccount: "kafka-user" } } },
     });
-    const run = () => platform(settings, providers(settings), PROGRAMS);
-    const rendered = manifests((await record(run, { stack: "dev" })).resources).map(({ object }) => object);
+    const run = () => registerPlatform(settings, createProviders(settings), STUB_PROGRAMS);
+    const rendered = recordedManifests((await recordProgram(run, { stack: "dev" })).resources).map(
+      ({ object }) => object,
+    );
     for (const kind of KINDS) {
       for (const object of rendered.filter((one) => one.kind === kind)) {
         made.unshift(object);
@@ -114,7 +116,9 @@ describe("accounts against a real API server", function () {
   for (const [what, { account, may, mayNot }] of Object.entries(CASES)) {
     it(`${what}, and nothing else`, async () => {
       const answers = await Promise.all(
-        [...may, ...mayNot].map(async (text) => [text, await mayAccount(kubeconfig, account, asked(text))] as const),
+        [...may, ...mayNot].map(
+          async (text) => [text, await isAccountAllowed(kubeconfig, account, asked(text))] as const,
+        ),
       );
       assert.deepEqual(
         answers.filter(([, allowed]) => allowed).map(([text]) => text),
@@ -126,7 +130,7 @@ describe("accounts against a real API server", function () {
   it("R-USR-08 an application's rights end at the platform's namespace", async () => {
     for (const namespace of [APP, "kube-system"]) {
       for (const resource of ["services", "secrets"]) {
-        const allowed = await mayAccount(kubeconfig, `${APP}/kafka-user`, { verb: "list", resource, namespace });
+        const allowed = await isAccountAllowed(kubeconfig, `${APP}/kafka-user`, { verb: "list", resource, namespace });
         assert.equal(allowed, false, `${namespace} ${resource}`);
       }
     }

@@ -1,27 +1,41 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { ruleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
-import { DASHBOARDS, type Dashboard } from "../../components/monitoring/dashboards/dashboards.ts";
-import { PANELS, type Panel } from "../../components/monitoring/dashboards/panels.ts";
-import { neverProven } from "../parts/backup.ts";
-import { INSTALL, OTHER_LEADER, ROLL, STUCK_ROLL, served, WELL, WRONG } from "../support/alertCases.ts";
-import { alertStack, IDENTITY } from "../support/alertStack.ts";
-import { checkConfig, type RuleTest, testRules } from "../support/promtool.ts";
-import { ASKED, type Series } from "../support/series.ts";
+import { prometheusRuleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
+import { DASHBOARD_LAYOUTS, type DashboardLayout } from "../../components/monitoring/dashboards/dashboards.ts";
+import { DASHBOARD_PANELS, type DashboardPanelSpec } from "../../components/monitoring/dashboards/panels.ts";
+import { neverProven } from "../cases/backup.ts";
+import {
+  FAULT_SERIES_BY_ALERT,
+  FRESH_INSTALL_SERIES,
+  HEALTHY_SERIES,
+  LEADER_CHANGE_SERIES,
+  ROLLING_RESTART_SERIES,
+  STUCK_RESTART_SERIES,
+  servedCertificateSeries,
+} from "../support/monitoring/alertCases.ts";
+import { ALERT_STACK_IDENTITY, alertStack } from "../support/monitoring/alertStack.ts";
+import { checkConfig, type RuleTest, testRules } from "../support/monitoring/promtool.ts";
+import { EVALUATION_MINUTE, type PromtoolSeries } from "../support/monitoring/series.ts";
 
 const ROWS: Readonly<Record<string, string>> = {
   KafkaAvailabilityLow: "R-BRK-32 ",
   KafkaBackupJobFailed: "R-BKP-08 ",
   KafkaDiskUsageHigh: "R-MON-16 ",
 };
-const groups = ruleGroups(alertStack(), IDENTITY);
+const groups = prometheusRuleGroups(alertStack(), ALERT_STACK_IDENTITY);
 
 /** @param times minutes at which nothing but `samples` is expected */
-function asked(name: string, different: Series, expr: string, samples: readonly number[], times = [ASKED]): RuleTest {
+function asked(
+  name: string,
+  different: PromtoolSeries,
+  expr: string,
+  samples: readonly number[],
+  times = [EVALUATION_MINUTE],
+): RuleTest {
   return {
     name,
     interval: "1m",
-    input_series: Object.entries({ ...WELL, ...different }).flatMap(([series, values]) =>
+    input_series: Object.entries({ ...HEALTHY_SERIES, ...different }).flatMap(([series, values]) =>
       values === null ? [] : [{ series: series.replace("{", '{namespace="kafka",').replace(",}", "}"), values }],
     ),
     promql_expr_test: times.map((minute) => ({
@@ -33,7 +47,7 @@ function asked(name: string, different: Series, expr: string, samples: readonly 
 }
 
 describe("R-ALR-07 alerts, as Prometheus judges them", () => {
-  for (const [name, different] of Object.entries(WRONG)) {
+  for (const [name, different] of Object.entries(FAULT_SERIES_BY_ALERT)) {
     it(`${ROWS[name] ?? ""}${name} fires for what it is about`, async () => {
       const alone = groups.map((group) => ({
         ...group,
@@ -49,24 +63,24 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
     Array.from({ length: Math.floor((last - first) / 2) + 1 }, (_, index) => first + 2 * index);
 
   it("none fires while all is well", async () => {
-    await testRules(groups, [asked("well", {}, firing, [], [30, 59, 60, ASKED])]);
+    await testRules(groups, [asked("well", {}, firing, [], [30, 59, 60, EVALUATION_MINUTE])]);
   });
   it("none fires while brokers restart one after another, each for minutes", async () => {
-    await testRules(groups, [asked("roll", ROLL, firing, [], between(58, ASKED))]);
+    await testRules(groups, [asked("roll", ROLLING_RESTART_SERIES, firing, [], between(58, EVALUATION_MINUTE))]);
   });
   it("a restart that stands still is told", async () => {
     const down = 'count(ALERTS{alertname="KafkaBrokerDown",alertstate="firing"}) > bool 0';
-    await testRules(groups, [asked("stuck", STUCK_ROLL, down, [1])]);
+    await testRules(groups, [asked("stuck", STUCK_RESTART_SERIES, down, [1])]);
   });
   it("none fires after an install, though rules are there before the first scrape", async () => {
-    await testRules(groups, [asked("install", INSTALL, firing, [], between(0, 20))]);
+    await testRules(groups, [asked("install", FRESH_INSTALL_SERIES, firing, [], between(0, 20))]);
   });
   it("a served certificate that lives longer than was asked for is told only once its renewal is late", async () => {
     const told = 'count(ALERTS{alertname="KafkaServedCertificateExpiring"}) or vector(0)';
     await testRules(groups, [
-      asked("not due", served(-325, 40, "client"), told, [0]),
-      asked("late", served(-355, 10, "client"), told, [1]),
-      asked("outside, renewed with a third left", served(-325, 40), told, [1]),
+      asked("not due", servedCertificateSeries(-325, 40, "client"), told, [0]),
+      asked("late", servedCertificateSeries(-355, 10, "client"), told, [1]),
+      asked("outside, renewed with a third left", servedCertificateSeries(-325, 40), told, [1]),
     ]);
   });
   it("R-DR-05 a restore that was never proven is told once the first drill is overdue", async () => {
@@ -77,12 +91,15 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
     ]);
   });
   it("none fires where the leading controller restarts between two scrapes that are far apart", async () => {
-    const rare = ruleGroups(alertStack({ interval: "2m" }), IDENTITY);
-    await testRules(rare, [asked("another leads", OTHER_LEADER, firing, [], between(48, 60))]);
+    const rare = prometheusRuleGroups(alertStack({ interval: "2m" }), ALERT_STACK_IDENTITY);
+    await testRules(rare, [asked("another leads", LEADER_CHANGE_SERIES, firing, [], between(48, 60))]);
   });
 
   it("KafkaProducerLatencyHigh fires for nodes that tell by the JMX exporter, which has averages and no sums", async () => {
-    const jmx = ruleGroups(alertStack({ nodes: { exporter: "jmx", jmx: { image: "jmx:1" } } }), IDENTITY);
+    const jmx = prometheusRuleGroups(
+      alertStack({ nodes: { exporter: "jmx", jmx: { image: "jmx:1" } } }),
+      ALERT_STACK_IDENTITY,
+    );
     const of = (what: string) =>
       `kafka_network_requestmetrics_totaltimems_${what}{job="kafka",request="Produce",pod="kafka-0"}`;
     const slow = (ms: number) => ({ [of("sum")]: null, [of("mean")]: `${ms}x120`, [of("count")]: "0+10x120" });
@@ -103,22 +120,22 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
   });
 
   it("R-DSH-04 reads the query of every panel", async () => {
-    const queries = Object.values<Panel>(PANELS).flatMap(({ queries: own }) => Object.keys(own));
-    const typed = Object.values<Dashboard>(DASHBOARDS).flatMap(({ numbers = {} }) => Object.keys(numbers));
+    const queries = Object.values<DashboardPanelSpec>(DASHBOARD_PANELS).flatMap(({ queries: own }) => Object.keys(own));
+    const typed = Object.values<DashboardLayout>(DASHBOARD_LAYOUTS).flatMap(({ numbers = {} }) => Object.keys(numbers));
     const filled = (text: string) =>
       typed.reduce((query, name) => query.replaceAll(`$${name}`, "2"), text.replaceAll("$namespace", "kafka"));
     const rules = queries.map((text, index) => ({
       record: `panel_${index}`,
       expr: filled(text).replaceAll("$__rate_interval", "5m"),
     }));
-    const [lag] = Object.keys(PANELS.lag.queries);
+    const [lag] = Object.keys(DASHBOARD_PANELS.lag.queries);
     const shown = `sum(panel_${queries.indexOf(lag ?? "")}{topic="orders"})`;
     await testRules([...groups.slice(0, 1), { name: "panels", rules }], [asked("panels", {}, shown, [10])]);
   });
 
   it("shows partitions of applications' topics alone, as nobody shares Kafka's own", async () => {
-    const [query = ""] = Object.keys(PANELS.topicPartitions.queries);
-    const own: Series = { 'kafka_topic_partitions{topic="__consumer_offsets"}': `50x${ASKED}` };
+    const [query = ""] = Object.keys(DASHBOARD_PANELS.topicPartitions.queries);
+    const own: PromtoolSeries = { 'kafka_topic_partitions{topic="__consumer_offsets"}': `50x${EVALUATION_MINUTE}` };
     const shown = `sum(${query.replaceAll("$namespace", "kafka")})`;
     await testRules([], [asked("partitions", own, shown, [27])]);
   });

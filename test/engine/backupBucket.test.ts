@@ -1,27 +1,29 @@
-/** The bucket and the role of backups by the real AWS provider. There is no test where a machine lacks it (test/support/terraform.ts). */
+/** The bucket and the role of backups by the real AWS provider. There is no test where a machine lacks it (test/support/engine/terraform.ts). */
 import assert from "node:assert/strict";
-import { platform } from "../../stacks/platform.ts";
-import { providers } from "../../stacks/provider.ts";
-import { record } from "../support/record.ts";
-import { load } from "../support/settings.ts";
-import { PROGRAMS } from "../support/stacks.ts";
-import { type Aws, canApplyToAws, startAws } from "../support/terraform.ts";
+import { registerPlatform } from "../../stacks/platform.ts";
+import { createProviders } from "../../stacks/provider.ts";
+import { canApplyToAws, type MockAws, startMockAws } from "../support/engine/terraform.ts";
+import { recordProgram } from "../support/mocks/record.ts";
+import { STUB_PROGRAMS } from "../support/mocks/stacks.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
 const OIDC = "arn:aws:iam::123456789012:oidc-provider/oidc.eks.eu-central-1.amazonaws.com/id/ABC";
 
 if (canApplyToAws) {
   describe("bucket and role of backups on AWS", function () {
     this.timeout(600_000);
-    let aws: Aws;
+    let aws: MockAws;
 
     before(async () => {
-      aws = await startAws();
+      aws = await startMockAws();
     });
     after(() => aws.stop());
 
     it("R-BKP-03 are taken by the AWS provider, which makes the bucket private, encrypted and versioned", async () => {
-      const { settings } = load({ backup: { enabled: true, region: "eu-central-1", oidcProvider: OIDC } });
-      const { resources } = await record(() => platform(settings, providers(settings), PROGRAMS));
+      const { settings } = loadTestSettings({ backup: { enabled: true, region: "eu-central-1", oidcProvider: OIDC } });
+      const { resources } = await recordProgram(() =>
+        registerPlatform(settings, createProviders(settings), STUB_PROGRAMS),
+      );
       const inAws = resources.filter(({ type }) => type.startsWith("aws:"));
       assert.ok(inAws.length > 0);
       await aws.apply(inAws);

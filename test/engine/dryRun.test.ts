@@ -4,10 +4,10 @@
  */
 import assert from "node:assert/strict";
 import { CoreV1Api, KubeConfig, KubernetesObjectApi, PatchStrategy, type V1Namespace } from "@kubernetes/client-node";
-import type { Manifest } from "../../deploy/render/manifests.ts";
-import { ensureCluster } from "../../local/index.ts";
-import { withOperatorKinds } from "../support/operatorKinds.ts";
-import { GOLDEN_STACKS, renderedManifests } from "../support/stacks.ts";
+import type { RenderedManifest } from "../../deploy/render/manifests.ts";
+import { ensureEmbeddedCluster } from "../../local/index.ts";
+import { GOLDEN_STACKS, renderedManifests } from "../support/mocks/stacks.ts";
+import { installOperatorCrds } from "../support/monitoring/operatorCrds.ts";
 
 describe("rendered manifests against a real API server", function () {
   this.timeout(300_000);
@@ -18,9 +18,9 @@ describe("rendered manifests against a real API server", function () {
   let removeKinds: () => void;
 
   before(async () => {
-    kubeconfig.loadFromFile((await ensureCluster()).kubeconfig);
+    kubeconfig.loadFromFile((await ensureEmbeddedCluster()).kubeconfig);
     core = kubeconfig.makeApiClient(CoreV1Api);
-    removeKinds = withOperatorKinds();
+    removeKinds = installOperatorCrds();
     objects = KubernetesObjectApi.makeApiClient(kubeconfig);
   });
   after(async () => {
@@ -38,7 +38,7 @@ describe("rendered manifests against a real API server", function () {
     made.push(name);
   }
 
-  const refusal = async ({ file, object }: Manifest): Promise<string[]> => {
+  const refusal = async ({ file, object }: RenderedManifest): Promise<string[]> => {
     try {
       await objects.patch(object, undefined, "All", "dry-run", true, PatchStrategy.ServerSideApply);
       return [];
@@ -48,7 +48,7 @@ describe("rendered manifests against a real API server", function () {
   };
 
   /** In a namespace of its own: a platform that runs here, `npm start`'s for one, may have an object of that name. */
-  const apart = (manifest: Manifest): Manifest => {
+  const apart = (manifest: RenderedManifest): RenderedManifest => {
     const metadata = manifest.object["metadata"] as { namespace?: string };
     if (metadata.namespace === undefined) return manifest;
     const elsewhere = { ...metadata, namespace: `${metadata.namespace}-dry-run` };

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { LocalWorkspace, PulumiCommand } from "@pulumi/pulumi/automation/index.js";
-import { ensureEngine } from "../../local/index.ts";
-import { beginState, type RunningBrokers } from "../../stacks/lastUp/runningPlatform.ts";
-import { load } from "../support/settings.ts";
+import { ensurePulumiEngine } from "../../local/index.ts";
+import { beginPlatformState, type RunningBrokerStatefulSet } from "../../stacks/state/runningPlatform.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
 describe("a state without outputs, and brokers in its namespace", function () {
   this.timeout(300_000);
@@ -18,13 +18,13 @@ describe("a state without outputs, and brokers in its namespace", function () {
   });
 
   const REFUSED = /platform-runs-already/;
-  const { settings } = load({ preset: "none" });
-  let running: RunningBrokers[] = [];
+  const { settings } = loadTestSettings({ preset: "none" });
+  let running: RunningBrokerStatefulSet[] = [];
   async function open(stackName: string) {
-    const { env } = await ensureEngine({ progress: () => undefined });
+    const { env } = await ensurePulumiEngine({ progress: () => undefined });
     process.env["PATH"] = env["PATH"] ?? path;
     const program = async () => {
-      await beginState({}, settings, {}, () => Promise.resolve(running));
+      await beginPlatformState({}, settings, {}, () => Promise.resolve(running));
     };
     const envVars = { ...env, PULUMI_BACKEND_URL: `file://${folder}`, PULUMI_CONFIG_PASSPHRASE: "test" };
     const options = { envVars, workDir: folder, pulumiCommand: await PulumiCommand.get() };

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { initScript } from "../../components/brokers/start/startScripts.ts";
-import { run } from "../../local/run.ts";
-import { unpacked } from "../support/debianPrograms.ts";
-import { pathsIn } from "../support/nodePaths.ts";
+import { kafkaInitScript } from "../../components/brokers/start/startScripts.ts";
+import { runHostCommand } from "../../local/run.ts";
+import { nodePathsUnder } from "../support/nodes/nodePaths.ts";
+import { unpackDebianPackages } from "../support/processes/debianPrograms.ts";
 
 /** The nodes' user may not use what ext4 keeps for root. The mount goes with the process that alone sees it. */
 const SCENARIO = `set -eu
@@ -38,8 +38,8 @@ describe("init script on a real volume that is full", () => {
       const tools = join(root, "tools");
       mkdirSync(tools);
       const program = join(tools, "busybox");
-      copyFileSync(join(await unpacked("busybox-static"), "bin/busybox"), program);
-      for (const tool of (await run(program, ["--list"])).trim().split("\n"))
+      copyFileSync(join(await unpackDebianPackages("busybox-static"), "bin/busybox"), program);
+      for (const tool of (await runHostCommand(program, ["--list"])).trim().split("\n"))
         if (tool !== "busybox") symlinkSync(program, join(tools, tool));
       return ["sh", tools];
     },
@@ -48,17 +48,20 @@ describe("init script on a real volume that is full", () => {
     it(`starts on its reserve, and then not before there is room: ${name}`, async () => {
       const root = mkdtempSync(join(tmpdir(), "full-volume-"));
       try {
-        const paths = pathsIn(root);
+        const paths = nodePathsUnder(root);
         for (const directory of Object.values(paths) as string[]) mkdirSync(directory);
         writeFileSync(join(root, "config/server.properties"), "");
         const tool =
           '#!/bin/sh\nfor d in kafka-log0 kafka-metadata; do mkdir -p data/$d; printf "cluster.id=x\\nnode.id=0\\n" > data/$d/meta.properties; done\n';
         writeFileSync(join(root, "storage.sh"), tool, { mode: 0o755 });
         const storageTool = join(root, "storage.sh");
-        writeFileSync(join(root, "init.sh"), initScript({ distribution: "apache", nodeIdBase: 0, paths, storageTool }));
+        writeFileSync(
+          join(root, "init.sh"),
+          kafkaInitScript({ distribution: "apache", nodeIdBase: 0, paths, storageTool }),
+        );
         const [shell = "", tools = ""] = await find(root);
         const env = { ...process.env, SHELL_OF_IMAGE: shell, TOOLS: tools };
-        await run("unshare", ["--mount", "sh", "-c", SCENARIO], { cwd: root, env, limitMs: 60_000 });
+        await runHostCommand("unshare", ["--mount", "sh", "-c", SCENARIO], { cwd: root, env, timeoutMs: 60_000 });
         const read = (file: string) => readFileSync(join(root, file), "utf8");
         assert.match(read("first"), /the server runs\ndata\/\.reserve/);
         assert.match(read("second"), /its reserve of 3 MiB is free now[^]*the server runs/);

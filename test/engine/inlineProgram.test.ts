@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as k8s from "@pulumi/kubernetes";
-import { openStack } from "../../deploy/engine/engine.ts";
+import { openPulumiStack } from "../../deploy/engine/engine.ts";
 import { KafkaPlatform } from "../../index.ts";
-import { ensureEngine } from "../../local/index.ts";
+import { ensurePulumiEngine } from "../../local/index.ts";
 
 describe("a platform in an inline program that does not await it", function () {
   this.timeout(300_000);
@@ -18,9 +18,9 @@ describe("a platform in an inline program that does not await it", function () {
   it("is created whole, and loses nothing when a change is refused", async () => {
     writeFileSync(join(workDir, "Pulumi.yaml"), "name: inline\nruntime: nodejs\n");
     const state = { PULUMI_BACKEND_URL: `file://${workDir}`, PULUMI_CONFIG_PASSPHRASE: "test" };
-    const { stack } = await openStack("dev", {
+    const { stack } = await openPulumiStack("dev", {
       workDir,
-      env: { ...(await ensureEngine()).env, ...state },
+      env: { ...(await ensurePulumiEngine()).env, ...state },
       create: true,
     });
     const up = (data: string) => {

@@ -6,10 +6,10 @@ import assert from "node:assert/strict";
 import { AppsV1Api, BatchV1Api } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, RefusedByRuleError, ResourceFailedError, type Step } from "../../deploy/index.ts";
-import { mergeTrees } from "../../stacks/settings/merge.ts";
-import { until } from "../support/kube.ts";
-import { allowing } from "../support/overrides.ts";
-import { StackUnderTest } from "../support/stackUnderTest.ts";
+import { deepMergeSettings } from "../../stacks/settings/merge.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { StackUnderTest } from "../support/engine/stackUnderTest.ts";
+import { allowUntilTomorrow } from "../support/settings/overrides.ts";
 
 /** One topic on one broker, in a namespace that exists before the stack, as one that is shared with applications does. */
 const ADOPTED: SettingsInput = {
@@ -20,7 +20,7 @@ const ADOPTED: SettingsInput = {
   topics: { items: { "user.events": { partitions: 12 } } },
 };
 
-const allowed = (...rules: string[]) => allowing("nothing but a preview comes of it", ...rules);
+const allowed = (...rules: string[]) => allowUntilTomorrow("nothing but a preview comes of it", ...rules);
 
 /**
  * Edits that a running stack must take without a new StatefulSet, a new claim or another cluster id, as far as they go together: each
@@ -62,7 +62,7 @@ const EDITS: readonly {
 
 const HOLDS_DATA = /:(StatefulSet|PersistentVolumeClaim|Namespace|RandomId)$/;
 const kind = (step: Step) => step.type.slice(step.type.lastIndexOf(":") + 1);
-const withEdit = (change: SettingsInput): SettingsInput => mergeTrees(ADOPTED, change);
+const withEdit = (change: SettingsInput): SettingsInput => deepMergeSettings(ADOPTED, change);
 
 describe("a stack's life on the engine", function () {
   this.timeout(600_000);
@@ -225,7 +225,9 @@ describe("a stack's life on the engine", function () {
     const before = await checks();
     const stop = new AbortController();
     const interrupted = assert.rejects(stack.up(beside(9192), { signal: stop.signal }), CancelledError);
-    await until("nodes are about to change", 240, async () => (await checks()).some((name) => !before.includes(name)));
+    await pollUntil("nodes are about to change", 240, async () =>
+      (await checks()).some((name) => !before.includes(name)),
+    );
     stop.abort();
     await interrupted;
     await assert.rejects(stack.preview(beside(9292)), (error) => {
@@ -243,7 +245,7 @@ describe("a stack's life on the engine", function () {
   it("R-PRG-15 what an up had changed when it was killed becomes what the next one says, though no state knows of it", async () => {
     const isLarger = async () => JSON.stringify((await statefulSet()).spec?.template).includes("-Xmx288m");
     const killed = assert.rejects(stack.up(withEdit({ kafka: { heap: "288m" } })));
-    await until("the StatefulSet has changed", 240, isLarger);
+    await pollUntil("the StatefulSet has changed", 240, isLarger);
     await stack.kill();
     await killed;
     await stack.up(ADOPTED);
@@ -267,7 +269,11 @@ describe("a stack's life on the engine", function () {
       ["data-kafka-0"],
     );
     // A node may take the whole of its termination grace period.
-    await until("no pod is left", 330, async () => (await core.listNamespacedPod({ namespace })).items.length === 0);
+    await pollUntil(
+      "no pod is left",
+      330,
+      async () => (await core.listNamespacedPod({ namespace })).items.length === 0,
+    );
     const [services, secrets] = await Promise.all([
       core.listNamespacedService({ namespace }),
       core.listNamespacedSecret({ namespace }),

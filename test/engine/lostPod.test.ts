@@ -1,10 +1,10 @@
 /** What the StatefulSet controller makes of a pod that is lost while a roll is under way, by small pods of no purpose. */
 import assert from "node:assert/strict";
 import { AppsV1Api, KubeConfig, type V1Namespace, type V1StatefulSet } from "@kubernetes/client-node";
-import { ROLLING_UPDATE } from "../../components/shared/pod.ts";
-import { ensureCluster } from "../../local/index.ts";
-import { imageNames } from "../../local/versions.ts";
-import { Pods, until } from "../support/kube.ts";
+import { ROLLING_UPDATE_STRATEGY } from "../../components/shared/pod.ts";
+import { ensureEmbeddedCluster } from "../../local/index.ts";
+import { EMBEDDED_IMAGE_NAMES } from "../../local/versions.ts";
+import { Pods, pollUntil } from "../support/cluster/kube.ts";
 
 const NAMESPACE = "test-lost-pod";
 const name = "kafka";
@@ -16,13 +16,13 @@ const setOf = (probe?: object): unknown => ({
     serviceName: name,
     replicas: 3,
     podManagementPolicy: "Parallel",
-    updateStrategy: ROLLING_UPDATE,
+    updateStrategy: ROLLING_UPDATE_STRATEGY,
     selector: { matchLabels: { app: name } },
     template: {
       metadata: { labels: { app: name } },
       spec: {
         terminationGracePeriodSeconds: 1,
-        containers: [{ name, image: imageNames.pause, readinessProbe: probe }],
+        containers: [{ name, image: EMBEDDED_IMAGE_NAMES.pause, readinessProbe: probe }],
       },
     },
   },
@@ -35,7 +35,7 @@ describe("a pod that is lost in mid-roll", function () {
 
   before(async () => {
     const kubeconfig = new KubeConfig();
-    kubeconfig.loadFromFile((await ensureCluster()).kubeconfig);
+    kubeconfig.loadFromFile((await ensureEmbeddedCluster()).kubeconfig);
     pods = new Pods(kubeconfig, NAMESPACE);
     apps = kubeconfig.makeApiClient(AppsV1Api);
     const body: unknown = { metadata: { name: NAMESPACE } };
@@ -50,12 +50,12 @@ describe("a pod that is lost in mid-roll", function () {
     const before = await revision("kafka-0");
     const never = { tcpSocket: { port: 1 } };
     await apps.replaceNamespacedStatefulSet({ name, namespace: NAMESPACE, body: setOf(never) as V1StatefulSet });
-    const next = await until("the roll has begun", 60, async () => {
+    const next = await pollUntil("the roll has begun", 60, async () => {
       const found = await revision("kafka-2");
       return found !== before && found;
     });
     await pods.kill("kafka-0");
-    const came = await until("kafka-0 is back", 60, async () => {
+    const came = await pollUntil("kafka-0 is back", 60, async () => {
       const { metadata } = await pods.get("kafka-0");
       return metadata?.deletionTimestamp === undefined && metadata?.labels?.["controller-revision-hash"];
     });

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import type { SettingsInput } from "../../components/schema.ts";
-import { exitCode } from "../../deploy/commands/exitCodes.ts";
+import { exitCodeForError } from "../../deploy/commands/exitCodes.ts";
 import { UnexpectedChangesError } from "../../deploy/index.ts";
 import { cacheFolder } from "../../local/cache.ts";
-import { kubectl as kubectlPath } from "../../local/embedded.ts";
-import { layout } from "../../local/layout.ts";
-import { withAdmin } from "../support/kafkaFacts.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
+import { findKubectl } from "../../local/embedded.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
+import { withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
 const STACK: SettingsInput = {
   preset: "none",
@@ -22,8 +22,13 @@ describe("changes made with kubectl", function () {
   this.timeout(600_000);
   let platform: PlatformUnderTest;
   const kubectl = (...args: string[]) => {
-    const place = ["--kubeconfig", layout(cacheFolder()).kubeconfig, "--namespace", platform.stack.namespace];
-    return execFileSync(kubectlPath(cacheFolder()), [...place, ...args], { encoding: "utf8" });
+    const place = [
+      "--kubeconfig",
+      embeddedClusterPaths(cacheFolder()).kubeconfig,
+      "--namespace",
+      platform.stack.namespace,
+    ];
+    return execFileSync(findKubectl(cacheFolder()), [...place, ...args], { encoding: "utf8" });
   };
   const replicas = (object: string) => kubectl("get", object, "--output", "jsonpath={.spec.replicas}");
   const GUARD = "deployment/kafka-disk-guard";
@@ -52,7 +57,7 @@ describe("changes made with kubectl", function () {
       );
       assert.match(error.message, /PodDisruptionBudget kafka, spec\.maxUnavailable: found 0 .*, expected 1$/m);
       assert.match(error.message, /create kubernetes:core\/v1:Service /);
-      assert.equal(exitCode(error), 4);
+      assert.equal(exitCodeForError(error), 4);
       return true;
     });
     await platform.up({}, { refresh: true });

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import type { V1ConfigMap, V1Namespace, V1Service } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
-import { ownPods } from "../../components/shared/labels.ts";
-import { StackUnderTest } from "../support/stackUnderTest.ts";
+import { platformPodSelector } from "../../components/shared/labels.ts";
+import { StackUnderTest } from "../support/engine/stackUnderTest.ts";
 
 describe("a namespace of applications that another platform has made", function () {
   this.timeout(300_000);
@@ -16,7 +16,7 @@ describe("a namespace of applications that another platform has made", function 
 
   before(async () => {
     stack = await StackUnderTest.open("owners");
-    const labels = ownPods({ app: "kafka" });
+    const labels = platformPodSelector({ app: "kafka" });
     const namespace: unknown = { metadata: { name: clients, labels } };
     await stack.core.createNamespace({ body: namespace as V1Namespace });
     const data = { KAFKA_BOOTSTRAP_SERVERS: "kafka.first.svc.cluster.local:9092" };

@@ -16,7 +16,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { INLINED } from "../../tools/release/inline.ts";
+import { INLINED_LIBRARIES } from "../../tools/release/inline.ts";
 
 const run = promisify(execFile);
 const ROOT = join(import.meta.dirname, "../..");
@@ -95,7 +95,8 @@ describe("the package", function () {
 
   it("renders from its archive what a checkout does, without the large libraries and the bundler", async () => {
     const folder = join(home, "components");
-    for (const name of [...INLINED, "esbuild"]) assert.ok(!existsSync(join(folder, "node_modules", name)), name);
+    for (const name of [...INLINED_LIBRARIES, "esbuild"])
+      assert.ok(!existsSync(join(folder, "node_modules", name)), name);
     const script = join(folder, "node_modules", "kafka-platform", "deploy", "command.mjs");
     const command = (cwd: string, file: string, ...args: string[]) => run(process.execPath, [file, ...args], { cwd });
     await command(folder, script, "init");

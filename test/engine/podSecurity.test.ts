@@ -4,11 +4,11 @@
  */
 import assert from "node:assert/strict";
 import { CoreV1Api, KubeConfig, type V1Namespace, type V1Pod } from "@kubernetes/client-node";
-import { ensureCluster } from "../../local/index.ts";
-import { nameOf, pods } from "../support/invariants.ts";
-import { until } from "../support/kube.ts";
-import { ALL_STACKS, recordedStack } from "../support/stacks.ts";
-import { at, kindOf } from "../support/world.ts";
+import { ensureEmbeddedCluster } from "../../local/index.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
+import { recordedName, workloadsWithPods } from "../support/mocks/invariants.ts";
+import { ALL_STACKS, recordedStack } from "../support/mocks/stacks.ts";
+import { inputAt, resourceKind } from "../support/mocks/world.ts";
 
 const NAMESPACE = "test-restricted";
 
@@ -35,8 +35,8 @@ const FORBIDDEN: Readonly<
  * A pod as a StatefulSet makes it, with its claims. Its account and priority have to exist before a pod that names them, and
  * are nothing to Pod Security.
  */
-const standalone = ({ resource, pod }: ReturnType<typeof pods>[number]) => {
-  const claims = (at(resource, "spec.volumeClaimTemplates") ?? []) as { metadata: { name: string } }[];
+const standalone = ({ resource, pod }: ReturnType<typeof workloadsWithPods>[number]) => {
+  const claims = (inputAt(resource, "spec.volumeClaimTemplates") ?? []) as { metadata: { name: string } }[];
   const claimed = claims.map(({ metadata: { name } }) => ({ name, persistentVolumeClaim: { claimName: name } }));
   const volumes: readonly object[] = [...(pod.volumes ?? []), ...claimed];
   return { ...pod, volumes, serviceAccountName: undefined, priorityClassName: undefined };
@@ -48,13 +48,13 @@ describe("pods where the restricted standard is enforced", function () {
 
   before(async () => {
     const kubeconfig = new KubeConfig();
-    kubeconfig.loadFromFile((await ensureCluster()).kubeconfig);
+    kubeconfig.loadFromFile((await ensureEmbeddedCluster()).kubeconfig);
     core = kubeconfig.makeApiClient(CoreV1Api);
     const labels = { "pod-security.kubernetes.io/enforce": "restricted" };
     const body: unknown = { metadata: { name: NAMESPACE, labels } };
     await core.createNamespace({ body: body as V1Namespace }).catch(() => undefined);
     const account = { namespace: NAMESPACE, name: "default" };
-    await until("the account of pods that name none", 30, () => core.readNamespacedServiceAccount(account));
+    await pollUntil("the account of pods that name none", 30, () => core.readNamespacedServiceAccount(account));
   });
   after(() => core.deleteNamespace({ name: NAMESPACE }));
 
@@ -72,9 +72,12 @@ describe("pods where the restricted standard is enforced", function () {
     const refused: string[] = [];
     const seen = new Map<string, string>();
     for (const stack of ALL_STACKS) {
-      for (const made of pods((await recordedStack(stack)).resources)) {
+      for (const made of workloadsWithPods((await recordedStack(stack)).resources)) {
         const { resource } = made;
-        seen.set(JSON.stringify(standalone(made)), `${stack.title}: ${kindOf(resource)} ${nameOf(resource)}`);
+        seen.set(
+          JSON.stringify(standalone(made)),
+          `${stack.title}: ${resourceKind(resource)} ${recordedName(resource)}`,
+        );
       }
     }
     for (const [pod, name] of seen) {
@@ -94,7 +97,7 @@ describe("pods where the restricted standard is enforced", function () {
     it(`refuses ${what}`, async () => {
       const [stack] = ALL_STACKS;
       assert.ok(stack);
-      const [made] = pods((await recordedStack(stack)).resources);
+      const [made] = workloadsWithPods((await recordedStack(stack)).resources);
       assert.ok(made);
       const taken = standalone(made);
       const [first, ...others] = taken.containers;

@@ -1,15 +1,15 @@
 /** A stack that a release made goes on under today's program. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
-import { versions } from "../../local/versions.ts";
-import { assertUnharmed } from "../support/judge.ts";
-import { startLoad } from "../support/load.ts";
-import { PlatformUnderTest } from "../support/platformUnderTest.ts";
-import { RELEASES, type Released, released } from "../support/released.ts";
+import { EMBEDDED_VERSIONS } from "../../local/versions.ts";
+import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { startLoad } from "../support/clients/load.ts";
+import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { checkOutRelease, RELEASES, type ReleasedProgram } from "../support/engine/released.ts";
 
 const TOPIC = "user.events";
 const STACK: SettingsInput = {
-  kafka: { version: versions.kafka.at(-1) },
+  kafka: { version: EMBEDDED_VERSIONS.kafka.at(-1) },
   topics: { items: { sessions: { partitions: 2, retention: "1h" } } },
 };
 
@@ -17,11 +17,11 @@ for (const commit of RELEASES)
   describe(`a stack of the released commit ${commit}`, function () {
     this.timeout(900_000);
     let platform: PlatformUnderTest;
-    let release: Released;
+    let release: ReleasedProgram;
     const uids = async () => (await platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
 
     before(async () => {
-      release = await released(commit);
+      release = await checkOutRelease(commit);
       platform = await PlatformUnderTest.open(`released-${commit}`, STACK);
       await platform.up({}, {}, release.deploy);
     });
@@ -45,7 +45,7 @@ for (const commit of RELEASES)
         restartPlan.join("\n"),
       );
       await load.more(300);
-      assertUnharmed(await load.stop(), 600);
+      assertIntactDelivery(await load.stop(), 600);
     });
 
     it("has nothing left to change then", async () => {

@@ -4,13 +4,14 @@ import { spawnSync } from "node:child_process";
 import { globSync } from "node:fs";
 import { join } from "node:path";
 import { findExecutable } from "../../local/host.ts";
-import { unpacked } from "../support/debianPrograms.ts";
+import { unpackDebianPackages } from "../support/processes/debianPrograms.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 
 describe("shell that pods run", () => {
   it("gives shellcheck nothing to say, each file on its own and with those that it sources", async () => {
-    const program = findExecutable("shellcheck") ?? join(await unpacked("shellcheck"), "usr/bin/shellcheck");
+    const program =
+      findExecutable("shellcheck") ?? join(await unpackDebianPackages("shellcheck"), "usr/bin/shellcheck");
     const files = globSync("{components,deploy}/**/*.sh", { cwd: ROOT });
     assert.ok(files.includes(join("components", "brokers", "start", "shell", "init.sh")));
     const { status, stdout, stderr } = spawnSync(program, files, { cwd: ROOT, encoding: "utf8" });

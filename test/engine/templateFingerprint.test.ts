@@ -4,16 +4,16 @@
  */
 import assert from "node:assert/strict";
 import { AppsV1Api, KubeConfig, type V1StatefulSet } from "@kubernetes/client-node";
-import { type NodeTemplate, templateFingerprint } from "../../components/rollout/preflight/podTemplate.ts";
+import { type NodePodTemplate, podTemplateFingerprint } from "../../components/rollout/job/preflight/podTemplate.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { Learned } from "../../components/shared/learned.ts";
-import { ensureCluster } from "../../local/index.ts";
-import { podSets } from "../../stacks/podSets.ts";
-import { ALL_PARTS } from "../support/allParts.ts";
-import { load } from "../support/settings.ts";
+import { DeferredValue } from "../../components/shared/deferred.ts";
+import { ensureEmbeddedCluster } from "../../local/index.ts";
+import { describePodSets } from "../../stacks/podSets.ts";
+import { ALL_COMPONENTS_ENABLED } from "../support/settings/allComponents.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
 const STACKS: Readonly<Record<string, SettingsInput>> = {
-  "a stack with every component": ALL_PARTS,
+  "a stack with every component": ALL_COMPONENTS_ENABLED,
   "a stack on ZooKeeper with TLS": { coordination: { mode: "zookeeper" }, security: { mode: "scram-tls" } },
   "a stack with additions, tolerations and unusual quantities": {
     controllers: { mode: "combined" },
@@ -38,15 +38,17 @@ describe("the fingerprint of a node's pod template", function () {
 
   before(async () => {
     const kubeconfig = new KubeConfig();
-    kubeconfig.loadFromFile((await ensureCluster({ progress: () => undefined })).kubeconfig);
+    kubeconfig.loadFromFile((await ensureEmbeddedCluster({ progress: () => undefined })).kubeconfig);
     apps = kubeconfig.makeApiClient(AppsV1Api);
   });
 
   for (const [title, input] of Object.entries(STACKS)) {
     it(`is the same after the API server has stored ${title}`, async () => {
-      for (const { name, template: planned } of podSets(load(input).settings)) {
-        const text = JSON.stringify(planned, (_, value: unknown) => (value instanceof Learned ? "learned" : value));
-        const template = JSON.parse(text) as NodeTemplate;
+      for (const { name, template: planned } of describePodSets(loadTestSettings(input).settings)) {
+        const text = JSON.stringify(planned, (_, value: unknown) =>
+          value instanceof DeferredValue ? "learned" : value,
+        );
+        const template = JSON.parse(text) as NodePodTemplate;
         const selector = { matchLabels: template.metadata?.labels };
         const volumeClaimTemplates = ["data", "logs"].map((claim) => ({
           metadata: { name: claim },
@@ -55,7 +57,11 @@ describe("the fingerprint of a node's pod template", function () {
         const body: unknown = { metadata: { name }, spec: { selector, template, volumeClaimTemplates } };
         const request = { namespace: "default", dryRun: "All", body: body as V1StatefulSet };
         const stored: unknown = (await apps.createNamespacedStatefulSet(request)).spec?.template;
-        assert.equal(templateFingerprint(stored as NodeTemplate), templateFingerprint(planned as NodeTemplate), name);
+        assert.equal(
+          podTemplateFingerprint(stored as NodePodTemplate),
+          podTemplateFingerprint(planned as NodePodTemplate),
+          name,
+        );
       }
     });
   }

@@ -6,10 +6,10 @@ import assert from "node:assert/strict";
 import { AppsV1Api } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { RefusedByRuleError } from "../../deploy/index.ts";
-import { mergeTrees } from "../../stacks/settings/merge.ts";
-import { mayAccount } from "../support/accounts.ts";
-import { Pods } from "../support/kube.ts";
-import { StackUnderTest } from "../support/stackUnderTest.ts";
+import { deepMergeSettings } from "../../stacks/settings/merge.ts";
+import { isAccountAllowed } from "../support/cluster/accounts.ts";
+import { Pods } from "../support/cluster/kube.ts";
+import { StackUnderTest } from "../support/engine/stackUnderTest.ts";
 
 const BASE: SettingsInput = {
   preset: "none",
@@ -71,7 +71,7 @@ describe("volumes that grow", function () {
 
   it("a larger volume grows the claim in place: no StatefulSet, no pod and no claim is replaced", async () => {
     const [set, [pod]] = await Promise.all([statefulSet(), pods.list("kafka")]);
-    const { steps } = await resizing(() => stack.up(mergeTrees(BASE, LARGER)));
+    const { steps } = await resizing(() => stack.up(deepMergeSettings(BASE, LARGER)));
     assert.deepEqual(
       steps.filter(({ op, type }) => /replace|delete/.test(op) && !type.endsWith(":Job")).map(({ name }) => name),
       [],
@@ -80,11 +80,11 @@ describe("volumes that grow", function () {
     assert.equal((await statefulSet()).metadata?.uid, set.metadata?.uid);
     assert.equal((await pods.list("kafka"))[0]?.metadata?.uid, pod?.metadata?.uid);
     assert.match((await pods.jobLog("kafka-volumes")).log, /~ grow data-kafka-0 {2}1Gi → 2Gi/);
-    await stack.preview(mergeTrees(BASE, LARGER), { expectNoChanges: true });
+    await stack.preview(deepMergeSettings(BASE, LARGER), { expectNoChanges: true });
   });
 
   it("a broker that joins later gets the new size too, though claim templates keep the old one", async () => {
-    const two = mergeTrees(mergeTrees(BASE, LARGER), { kafka: { replicas: 2 } });
+    const two = deepMergeSettings(deepMergeSettings(BASE, LARGER), { kafka: { replicas: 2 } });
     await resizing(() => stack.up(two));
     const template = (await statefulSet()).spec?.volumeClaimTemplates?.[0]?.spec?.resources?.requests?.["storage"];
     assert.equal(template, "1Gi");
@@ -94,7 +94,7 @@ describe("volumes that grow", function () {
   it("the account may read and patch these claims, and may do nothing else", async () => {
     const { namespace } = stack;
     const may = (verb: string, name: string, resource = "persistentvolumeclaims") =>
-      mayAccount(stack.kubeconfig, `${namespace}/kafka-volumes`, { verb, name, resource });
+      isAccountAllowed(stack.kubeconfig, `${namespace}/kafka-volumes`, { verb, name, resource });
     assert.deepEqual(
       await Promise.all([
         may("get", "data-kafka-0"),

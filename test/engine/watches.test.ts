@@ -1,7 +1,7 @@
 /** How operators begin to watch: their libraries differ in it, and each has to see what is there already. */
 import assert from "node:assert/strict";
 import { KubeConfig, Watch } from "@kubernetes/client-node";
-import { ensureCluster } from "../../local/index.ts";
+import { ensureEmbeddedCluster } from "../../local/index.ts";
 
 const PATH = "/api/v1/namespaces/default/services";
 
@@ -21,7 +21,7 @@ describe("watches of the embedded cluster", function () {
   this.timeout(180_000);
   const kubeconfig = new KubeConfig();
   before(async () => {
-    kubeconfig.loadFromFile((await ensureCluster()).kubeconfig);
+    kubeconfig.loadFromFile((await ensureEmbeddedCluster()).kubeconfig);
   });
 
   for (const [title, parameters] of Object.entries({

@@ -1,8 +1,8 @@
 /** What runs at each start of a Kafka pod, written out: a changed line shows where it lands. */
 import assert from "node:assert/strict";
 import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
-import { lineDiff } from "../support/golden.ts";
-import { initScripts } from "../support/initScripts.ts";
+import { lineDiff } from "../support/mocks/golden.ts";
+import { initScripts } from "../support/nodes/initScripts.ts";
 
 const EXPECTED = new URL("scripts/", import.meta.url);
 const SOURCES = new URL("../../components/brokers/start/shell/", import.meta.url);

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { ALL_PARTS } from "../support/allParts.ts";
-import { goldenText, lineDiff } from "../support/golden.ts";
-import { load } from "../support/settings.ts";
-import { ALL_PARTS_STACK, GOLDEN_STACKS, recordedStack } from "../support/stacks.ts";
+import { goldenText, lineDiff } from "../support/mocks/golden.ts";
+import { ALL_COMPONENTS_STACK, GOLDEN_STACKS, recordedStack } from "../support/mocks/stacks.ts";
+import { ALL_COMPONENTS_ENABLED } from "../support/settings/allComponents.ts";
+import { loadTestSettings } from "../support/settings/load.ts";
 
 const EXPECTED = new URL("expected/", import.meta.url);
 
 describe("what a stack registers", () => {
-  for (const stack of [...GOLDEN_STACKS, ALL_PARTS_STACK]) {
+  for (const stack of [...GOLDEN_STACKS, ALL_COMPONENTS_STACK]) {
     it(`is as expected: ${stack.title}`, async () => {
       const file = new URL(stack.file, EXPECTED);
       const expected = existsSync(file) ? readFileSync(file, "utf8") : "";
@@ -22,13 +22,19 @@ describe("what a stack registers", () => {
   }
 
   it("has no expected file that no stack makes", () => {
-    assert.deepEqual(readdirSync(EXPECTED).sort(), [...GOLDEN_STACKS, ALL_PARTS_STACK].map(({ file }) => file).sort());
+    assert.deepEqual(
+      readdirSync(EXPECTED).sort(),
+      [...GOLDEN_STACKS, ALL_COMPONENTS_STACK].map(({ file }) => file).sort(),
+    );
   });
 
   it("shows no trace of a setting that changes no object, such as one of a part that is off", async () => {
     const texts = [];
     for (const tag of ["1", "2"]) {
-      const { settings } = load({ ...ALL_PARTS, ksqldb: { enabled: false, image: `ksqldb:${tag}` } });
+      const { settings } = loadTestSettings({
+        ...ALL_COMPONENTS_ENABLED,
+        ksqldb: { enabled: false, image: `ksqldb:${tag}` },
+      });
       texts.push(goldenText("", await recordedStack({ title: "", settings: () => settings })));
     }
     assert.equal(

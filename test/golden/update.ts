@@ -1,12 +1,12 @@
 /** `npm run golden:update`: writes what each stack registers now, and the init scripts of nodes; the difference is for the review. */
 import { mkdirSync, writeFileSync } from "node:fs";
-import { goldenText } from "../support/golden.ts";
-import { initScripts } from "../support/initScripts.ts";
-import { ALL_PARTS_STACK, GOLDEN_STACKS, recordedStack } from "../support/stacks.ts";
+import { goldenText } from "../support/mocks/golden.ts";
+import { ALL_COMPONENTS_STACK, GOLDEN_STACKS, recordedStack } from "../support/mocks/stacks.ts";
+import { initScripts } from "../support/nodes/initScripts.ts";
 
 const folder = new URL("expected/", import.meta.url);
 mkdirSync(folder, { recursive: true });
-for (const stack of [...GOLDEN_STACKS, ALL_PARTS_STACK]) {
+for (const stack of [...GOLDEN_STACKS, ALL_COMPONENTS_STACK]) {
   writeFileSync(new URL(stack.file, folder), goldenText(stack.title, await recordedStack(stack)));
   console.log(`test/golden/expected/${stack.file}`);
 }

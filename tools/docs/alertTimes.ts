@@ -1,37 +1,40 @@
-/** "Time to alert" of docs/monitoring.md, from what `npm run alerts` has measured. */
+/** Renders the "Time to alert" table of docs/monitoring.md from the measurements of `npm run alerts`. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { table } from "./table.ts";
+import { renderMarkdownTable } from "./table.ts";
 
-export interface AlertTime {
+export interface AlertLatency {
   readonly cause: string;
   readonly alert: string;
-  /** Seconds from the cause until Alertmanager knows, and from its end until that is over. */
+  /** The seconds from the start of the fault until Alertmanager receives the alert. */
   readonly fires: number;
+  /** The seconds from the end of the fault until the alert resolves. */
   readonly over: number;
 }
 
-/** A time in which all was well, and nothing fired. */
-export interface QuietTime {
+/** A period in which the platform was healthy and no alert fired. */
+export interface AlertFreePeriod {
   readonly cause: string;
   readonly minutes: number;
 }
 
-export interface AlertTimes {
-  /** Seconds for which a cause had to last. */
+export interface AlertMeasurements {
+  /** The number of seconds for which a fault had to last before an alert fired. */
   readonly lasting: number;
-  /** Minutes after which the last backup was too old. */
+  /** The age in minutes at which the last backup counted as too old. */
   readonly backup: number;
-  /** Seconds between two scrapes. */
+  /** The scrape interval in seconds. */
   readonly interval: number;
-  readonly quiet: readonly QuietTime[];
-  readonly times: readonly AlertTime[];
+  readonly quiet: readonly AlertFreePeriod[];
+  readonly times: readonly AlertLatency[];
 }
 
-export const ALERT_TIMES = join(import.meta.dirname, "alertTimes.json");
+export const ALERT_MEASUREMENTS_FILE = join(import.meta.dirname, "alertTimes.json");
 
-export function alertTimesTable(): string {
-  const { lasting, backup, interval, quiet, times } = JSON.parse(readFileSync(ALERT_TIMES, "utf8")) as AlertTimes;
+export function renderAlertTimesTable(): string {
+  const { lasting, backup, interval, quiet, times } = JSON.parse(
+    readFileSync(ALERT_MEASUREMENTS_FILE, "utf8"),
+  ) as AlertMeasurements;
   const rows = [
     ...times.map(({ cause, alert, fires, over }) => [cause, `\`${alert}\``, `${fires} s`, `${over} s`]),
     ...quiet.map(({ cause, minutes }) => [`${cause} (default thresholds)`, `none in ${minutes} min`, "", ""]),
@@ -39,5 +42,5 @@ export function alertTimesTable(): string {
   return `Measured with \`npm run alerts\` on three brokers, with a real Prometheus and Alertmanager. A cause had to last only ${lasting} s there, a backup
 was too old after ${backup} minutes, and pods were scraped every ${interval} s: add the difference to your settings. No other critical alert fired.
 
-${table(["cause", "alert", "fires after", "resolves after"], rows)}`;
+${renderMarkdownTable(["cause", "alert", "fires after", "resolves after"], rows)}`;
 }

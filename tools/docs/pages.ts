@@ -1,23 +1,26 @@
-/** What pages say that follows from the code: whole pages, and tables in hand-written ones. `npm run docs` writes them. */
+/**
+ * Generates the documentation that is derived from the code, both whole pages and tables within hand-written pages.
+ * `npm run docs` runs this file.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Alert } from "../../components/monitoring/alerts/alert.ts";
-import { ALERTS } from "../../components/monitoring/alerts/catalogue.ts";
-import { DASHBOARDS, type Dashboard } from "../../components/monitoring/dashboards/dashboards.ts";
-import { defaultVersion, requireVersion, VERSION_LINES } from "../../kafka/versions.ts";
-import { writeResults } from "../endurance/run.ts";
-import { alertTimesTable } from "./alertTimes.ts";
-import { flowsTable, ownPoliciesTable } from "./policies.ts";
-import { rulesPage } from "./rules.ts";
-import { settingsPage } from "./settings.ts";
-import { table, withPlace } from "./table.ts";
+import type { MonitoringAlert } from "../../components/monitoring/alerts/alert.ts";
+import { ALL_ALERTS } from "../../components/monitoring/alerts/catalogue.ts";
+import { DASHBOARD_LAYOUTS, type DashboardLayout } from "../../components/monitoring/dashboards/dashboards.ts";
+import { defaultKafkaVersion, KAFKA_VERSION_LINES, requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { writeEnduranceResults } from "../endurance/run.ts";
+import { renderAlertTimesTable } from "./alertTimes.ts";
+import { renderComponentPoliciesTable, renderNetworkFlowsTable } from "./policies.ts";
+import { renderRulesPage } from "./rules.ts";
+import { renderSettingsPage } from "./settings.ts";
+import { renderMarkdownTable, replaceMarkedSection } from "./table.ts";
 
 const DOCS = join(import.meta.dirname, "..", "..", "docs");
 
-type Text = () => string | Promise<string>;
+type Renderer = () => string | Promise<string>;
 
 function alertsTable(): string {
-  const rows = Object.entries<Alert>(ALERTS).map(([name, alert]) => {
+  const rows = Object.entries<MonitoringAlert>(ALL_ALERTS).map(([name, alert]) => {
     const { summary, threshold, unit, below, for: lasting, severity, runbook } = alert;
     const sign = below ? "<" : ">";
     return [
@@ -28,13 +31,13 @@ function alertsTable(): string {
       severity,
     ];
   });
-  return table(["alert", "says", "fires at", "after", "severity"], rows);
+  return renderMarkdownTable(["alert", "says", "fires at", "after", "severity"], rows);
 }
 
 const dashboardsTable = (): string =>
-  table(
+  renderMarkdownTable(
     ["key", "title", "rows"],
-    Object.entries<Dashboard>(DASHBOARDS).map(([key, { title, rows }]) => [
+    Object.entries<DashboardLayout>(DASHBOARD_LAYOUTS).map(([key, { title, rows }]) => [
       `\`${key}\``,
       title,
       Object.keys(rows).join(", "),
@@ -42,49 +45,51 @@ const dashboardsTable = (): string =>
   );
 
 function versionsTable(): string {
-  const rows = VERSION_LINES.map((line) => {
-    const { newest, untried, coordination, dynamicQuorum, shareGroups } = requireVersion(`${line}.0`);
+  const rows = KAFKA_VERSION_LINES.map((line) => {
+    const { newest, untried, coordination, dynamicQuorum, shareGroups } = requireKafkaVersionInfo(`${line}.0`);
     const note = untried
       ? " (only if `kafka.version` names it)"
-      : newest === defaultVersion("kraft")
+      : newest === defaultKafkaVersion("kraft")
         ? " (default)"
         : "";
-    const has = [coordination.includes("zookeeper"), dynamicQuorum, shareGroups];
-    return [line, `${newest}${note}`, ...has.map((one) => (one ? "yes" : "no"))];
+    const features = [coordination.includes("zookeeper"), dynamicQuorum, shareGroups];
+    return [line, `${newest}${note}`, ...features.map((isSupported) => (isSupported ? "yes" : "no"))];
   });
-  return table(["line", "newest patch", "ZooKeeper", "dynamic quorum", "share groups"], rows);
+  return renderMarkdownTable(["line", "newest patch", "ZooKeeper", "dynamic quorum", "share groups"], rows);
 }
 
-/** A hand-written page with its generated tables, by the names of their places. */
-const filled =
-  (file: string, places: Readonly<Record<string, Text>>): Text =>
+/** Returns a renderer for a hand-written page that fills in its generated tables, which are keyed by marker name. */
+const withGeneratedTables =
+  (file: string, renderers: Readonly<Record<string, Renderer>>): Renderer =>
   async () => {
     let page = readFileSync(join(DOCS, file), "utf8");
-    for (const [name, write] of Object.entries(places)) {
-      const text = await write();
-      page = withPlace(page, name, () => text);
+    for (const [name, render] of Object.entries(renderers)) {
+      const text = await render();
+      page = replaceMarkedSection(page, name, () => text);
     }
     return page;
   };
 
-const TABLES: Readonly<Record<string, Readonly<Record<string, Text>>>> = {
-  "monitoring.md": { dashboards: dashboardsTable, "alert-times": alertTimesTable },
+const TABLES: Readonly<Record<string, Readonly<Record<string, Renderer>>>> = {
+  "monitoring.md": { dashboards: dashboardsTable, "alert-times": renderAlertTimesTable },
   "runbooks/alerts.md": { alerts: alertsTable },
-  "security/network-policies.md": { flows: flowsTable, "own-policies": ownPoliciesTable },
+  "security/network-policies.md": { flows: renderNetworkFlowsTable, "own-policies": renderComponentPoliciesTable },
   "upgrading.md": { versions: versionsTable },
 };
 
-/** The text that each page below docs/ is to have. */
-export const PAGES: Readonly<Record<string, Text>> = {
-  "settings.md": settingsPage,
-  "rules.md": rulesPage,
-  ...Object.fromEntries(Object.entries(TABLES).map(([file, places]) => [file, filled(file, places)])),
+/** The renderer of each generated page, keyed by its path below docs/. */
+export const GENERATED_DOC_PAGES: Readonly<Record<string, Renderer>> = {
+  "settings.md": renderSettingsPage,
+  "rules.md": renderRulesPage,
+  ...Object.fromEntries(
+    Object.entries(TABLES).map(([file, renderers]) => [file, withGeneratedTables(file, renderers)]),
+  ),
 };
 
 if (import.meta.main) {
-  for (const [file, page] of Object.entries(PAGES)) {
+  for (const [file, page] of Object.entries(GENERATED_DOC_PAGES)) {
     writeFileSync(join(DOCS, file), await page());
     console.log(`docs/${file}`);
   }
-  writeResults(join(DOCS, ".."));
+  writeEnduranceResults(join(DOCS, ".."));
 }

@@ -1,43 +1,47 @@
-/** The tables of docs/security/network-policies.md, for a stack with every component on. */
-import { accessTo, FLOWS, PLATFORM_ACCESS } from "../../components/networkPolicies/flows.ts";
-import { DEFAULT_DENY, type NetworkPolicy } from "../../components/networkPolicies/policies.ts";
-import { partPods } from "../../components/parts.ts";
-import { renderStack } from "../../deploy/render/objects.ts";
-import { mergeTrees } from "../../stacks/settings/merge.ts";
-import { ALL_PARTS } from "../../test/support/allParts.ts";
-import { load } from "../../test/support/settings.ts";
-import { table } from "./table.ts";
+/** Renders the tables of docs/security/network-policies.md for a stack with every component enabled. */
+import { accessPolicyName, NETWORK_FLOWS, PLATFORM_ACCESS_POLICY } from "../../components/networkPolicies/flows.ts";
+import { DEFAULT_DENY_POLICY, type NetworkPolicy } from "../../components/networkPolicies/policies.ts";
+import { enabledComponentPods } from "../../components/optionalComponents.ts";
+import { renderStackManifests } from "../../deploy/render/objects.ts";
+import { deepMergeSettings } from "../../stacks/settings/merge.ts";
+import { ALL_COMPONENTS_ENABLED } from "../../test/support/settings/allComponents.ts";
+import { loadTestSettings } from "../../test/support/settings/load.ts";
+import { renderMarkdownTable } from "./table.ts";
 
-const ONLY: Readonly<Record<string, string>> = {
+const ZOOKEEPER_CONDITION_NOTES: Readonly<Record<string, string>> = {
   true: " Only with ZooKeeper.",
   plain: " Only while ZooKeeper accepts unauthenticated clients.",
 };
 
-/** What `security.networkPolicies` allows. */
-export function flowsTable(): string {
-  const parts = partPods(load(ALL_PARTS).settings);
-  const clients = parts.filter(({ usesBrokers = true }) => usesBrokers).map(({ app }) => app);
+/** Renders the table of the traffic that `security.networkPolicies` allows. */
+export function renderNetworkFlowsTable(): string {
+  const components = enabledComponentPods(loadTestSettings(ALL_COMPONENTS_ENABLED).settings);
+  const clients = components.filter(({ usesBrokers = true }) => usesBrokers).map(({ app }) => app);
   const rows = [
-    ...FLOWS.map(({ from, to, ports, policy, withZooKeeper, whileJoining, why }) => {
-      const when = whileJoining ? " Only with `controllers.joining`." : (ONLY[String(withZooKeeper)] ?? "");
+    ...NETWORK_FLOWS.map(({ from, to, ports, policy, withZooKeeper, whileJoining, why }) => {
+      const when = whileJoining
+        ? " Only with `controllers.joining`."
+        : (ZOOKEEPER_CONDITION_NOTES[String(withZooKeeper)] ?? "");
       return [policy, from.join(", "), to, ports.join(", "), `${why}${when}`];
     }),
-    [PLATFORM_ACCESS, clients.join(", "), "kafka", "client", "The other components are clients of the brokers."],
-    ...parts.flatMap(({ app, ports }) =>
-      ports.map(({ port, from, why }) => [accessTo(app), from.join(", "), app, String(port), why]),
+    [PLATFORM_ACCESS_POLICY, clients.join(", "), "kafka", "client", "The other components are clients of the brokers."],
+    ...components.flatMap(({ app, ports }) =>
+      ports.map(({ port, from, why }) => [accessPolicyName(app), from.join(", "), app, String(port), why]),
     ),
   ].toSorted(([left = ""], [right = ""]) => left.localeCompare(right, "en"));
-  const deny = [DEFAULT_DENY, "nobody", "every pod", "all", "Denies what no other policy allows."];
-  return table(
+  const deny = [DEFAULT_DENY_POLICY, "nobody", "every pod", "all", "Denies what no other policy allows."];
+  return renderMarkdownTable(
     ["policy", "from", "to", "ports", "why"],
     [...rows, deny].map(([policy = "", ...rest]) => [`\`${policy}\``, ...rest]),
   );
 }
 
-/** Policies that components bring themselves: those that are rendered without `security.networkPolicies`. */
-export async function ownPoliciesTable(): Promise<string> {
+/** Renders the table of the policies that components create even if `security.networkPolicies` is disabled. */
+export async function renderComponentPoliciesTable(): Promise<string> {
   const changes = { security: { networkPolicies: false }, schemaRegistry: { distribution: "confluent" } } as const;
-  const rendered = await renderStack(load(mergeTrees(ALL_PARTS, changes)).settings);
+  const rendered = await renderStackManifests(
+    loadTestSettings(deepMergeSettings(ALL_COMPONENTS_ENABLED, changes)).settings,
+  );
   const rows = rendered
     .filter(({ kind }) => kind === "NetworkPolicy")
     .map(({ object }) => {
@@ -48,5 +52,5 @@ export async function ownPoliciesTable(): Promise<string> {
       });
       return [`\`${metadata.name}\``, spec.podSelector.matchLabels?.["app"] ?? "", allowed.join("; ") || "nobody"];
     });
-  return table(["policy", "pods", "allows"], rows);
+  return renderMarkdownTable(["policy", "pods", "allows"], rows);
 }

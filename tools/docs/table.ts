@@ -1,31 +1,40 @@
-/** Markdown tables, and the places in hand-written pages that programs write into: between `<!-- name -->` and `<!-- /name -->`. */
+/**
+ * Renders Markdown tables, and updates the generated sections of hand-written pages, which lie between `<!-- name -->`
+ * and `<!-- /name -->`.
+ */
 
-export const MADE = "<!-- Made by `npm run docs`; not written by hand. -->";
+export const GENERATED_PAGE_NOTICE = "<!-- Made by `npm run docs`; not written by hand. -->";
 
-export function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {
+export function renderMarkdownTable(titles: readonly string[], rows: readonly (readonly string[])[]): string {
   const cell = (text: string): string => text.replaceAll("|", "\\|").replaceAll("\n", " ");
   const line = (cells: readonly string[]): string => `| ${cells.map(cell).join(" | ")} |`;
   return [line(titles), `|${"---|".repeat(titles.length)}`, ...rows.map(line)].join("\n");
 }
 
 /**
- * Replaces what a page has at a place.
- * @throws Error where the text has no such place
+ * Replaces the content of a marked section of a page.
+ * @throws Error if the text has no such section
  */
-export function withPlace(text: string, name: string, write: (before: string) => string): string {
-  const place = new RegExp(`(<!-- ${name} -->\n)([\\s\\S]*?)(<!-- /${name} -->)`);
-  if (!place.test(text)) throw new Error(`expected a table between <!-- ${name} --> and <!-- /${name} -->`);
-  return text.replace(place, (_, open: string, before: string, close: string) => `${open}${write(before)}\n${close}`);
+export function replaceMarkedSection(text: string, name: string, write: (before: string) => string): string {
+  const sectionPattern = new RegExp(`(<!-- ${name} -->\n)([\\s\\S]*?)(<!-- /${name} -->)`);
+  if (!sectionPattern.test(text)) throw new Error(`expected a table between <!-- ${name} --> and <!-- /${name} -->`);
+  return text.replace(
+    sectionPattern,
+    (_, open: string, before: string, close: string) => `${open}${write(before)}\n${close}`,
+  );
 }
 
-/** Puts measured rows into the table at a place. A row's first cell is its key; rows that were not measured stay. */
-export function withRows(
+/**
+ * Adds or replaces rows in the table of a marked section. A row is identified by its first cell, and all other rows are
+ * kept.
+ */
+export function upsertMarkedTableRows(
   text: string,
   name: string,
   head: readonly [titles: string, rule: string],
   rows: Iterable<readonly string[]>,
 ): string {
-  return withPlace(text, name, (before) => {
+  return replaceMarkedSection(text, name, (before) => {
     const lines = new Map<string, string>();
     for (const line of before.split("\n").slice(head.length)) {
       const [key] = line.split("|").slice(1);

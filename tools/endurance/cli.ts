@@ -2,7 +2,7 @@
 /** The command line of `npm run test:endurance`. */
 import { join } from "node:path";
 import { Command } from "commander";
-import { runEndurance, UsageError } from "./run.ts";
+import { EnduranceUsageError, runEndurance } from "./run.ts";
 
 const program = new Command("npm run test:endurance --")
   .description("Run endurance tests and record their results in test/endurance.md.")
@@ -22,6 +22,6 @@ try {
     mochaArguments: program.args.slice(split),
   });
 } catch (error) {
-  if (!(error instanceof UsageError)) throw error;
+  if (!(error instanceof EnduranceUsageError)) throw error;
   program.error(error.message, { exitCode: 2 });
 }

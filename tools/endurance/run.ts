@@ -3,23 +3,28 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { keepResults, keptResults } from "../../test/support/results.ts";
-import { type FileResult, formatResults, parseResults, type Results } from "./table.ts";
+import { loadTestResults, saveTestResults } from "../../test/support/reporting/results.ts";
+import {
+  type EnduranceFileResult,
+  type EnduranceResults,
+  formatEnduranceResults,
+  parseEnduranceResults,
+} from "./table.ts";
 
-export interface RunOptions {
+export interface EnduranceOptions {
   /** The checkout whose `test/endurance/` is run. */
   readonly root: string;
-  /** Names or paths of the files to run. If there is none, all files run. */
+  /** The names or paths of the files to run. If the list is empty, all files run. */
   readonly files: readonly string[];
   /** Skips the files that have passed on this commit or on one of its descendants. */
   readonly since?: string | undefined;
   /** Only prints the files that would run. */
   readonly list?: boolean | undefined;
-  /** These may select single tests, so a run with any of them is not recorded. */
+  /** Extra arguments for mocha. They may select individual tests, so a run with any such arguments is not recorded. */
   readonly mochaArguments: readonly string[];
 }
 
-export class UsageError extends Error {}
+export class EnduranceUsageError extends Error {}
 
 const FOLDER = "test/endurance";
 const PAGE = "test/endurance.md";
@@ -29,9 +34,9 @@ const MOCHA = join(import.meta.dirname, "../../node_modules/mocha/bin/mocha.js")
 const INTERRUPTED = 130;
 
 /** @returns the exit code */
-export function runEndurance(options: RunOptions): number {
+export function runEndurance(options: EnduranceOptions): number {
   const { root, mochaArguments } = options;
-  const chosen = chooseFiles(testFiles(root), options);
+  const chosen = chooseFiles(listEnduranceTests(root), options);
   if (options.list) {
     for (const name of chosen) console.log(name);
     return 0;
@@ -43,35 +48,37 @@ export function runEndurance(options: RunOptions): number {
     if (result === undefined) return INTERRUPTED;
     total.passed += result.passed;
     total.failed += result.failed;
-    if (mochaArguments.length === 0) writeResults(root, readResults(root).set(name, result));
+    if (mochaArguments.length === 0) writeEnduranceResults(root, readResults(root).set(name, result));
   }
   if (mochaArguments.length > 0) console.log(`\n${PAGE} was not changed, because options for mocha were given.`);
   console.log(`\n${total.passed} passed, ${total.failed} failed`);
   return total.failed === 0 ? 0 : 1;
 }
 
-export const testFiles = (root: string): string[] =>
+export const listEnduranceTests = (root: string): string[] =>
   readdirSync(join(root, FOLDER))
     .filter((file) => file.endsWith(SUFFIX))
     .map((file) => basename(file, SUFFIX))
     .sort();
 
-const readResults = (root: string): Map<string, FileResult> =>
-  parseResults(existsSync(join(root, PAGE)) ? readFileSync(join(root, PAGE), "utf8") : "");
+const readResults = (root: string): Map<string, EnduranceFileResult> =>
+  parseEnduranceResults(existsSync(join(root, PAGE)) ? readFileSync(join(root, PAGE), "utf8") : "");
 
 /** Without `results`, this only adds the rows of new files and removes those of deleted files. */
-export function writeResults(root: string, results: Results = readResults(root)): void {
-  writeFileSync(join(root, PAGE), formatResults(testFiles(root), results));
+export function writeEnduranceResults(root: string, results: EnduranceResults = readResults(root)): void {
+  writeFileSync(join(root, PAGE), formatEnduranceResults(listEnduranceTests(root), results));
 }
 
-function chooseFiles(all: readonly string[], { root, files, since }: RunOptions): string[] {
+function chooseFiles(all: readonly string[], { root, files, since }: EnduranceOptions): string[] {
   const names = files.length === 0 ? all : [...new Set(files.map((file) => basename(file, SUFFIX)))];
   const unknown = names.filter((name) => !all.includes(name));
   if (unknown.length > 0)
-    throw new UsageError(`${FOLDER}/ has no test file named ${unknown.join(" or ")}. Choose from: ${all.join(" ")}`);
+    throw new EnduranceUsageError(
+      `${FOLDER}/ has no test file named ${unknown.join(" or ")}. Choose from: ${all.join(" ")}`,
+    );
   if (since === undefined) return [...names];
   if (!gitSucceeds(root, "cat-file", "-e", `${since}^{commit}`))
-    throw new UsageError(`--since: "${since}" is not a commit of this repository. Try --since HEAD.`);
+    throw new EnduranceUsageError(`--since: "${since}" is not a commit of this repository. Try --since HEAD.`);
   const results = readResults(root);
   return names.filter((name) => {
     const result = results.get(name);
@@ -81,7 +88,7 @@ function chooseFiles(all: readonly string[], { root, files, since }: RunOptions)
 }
 
 /** @returns undefined if the run was interrupted, because that shows nothing about the file */
-function runFile(root: string, name: string, mochaArguments: readonly string[]): FileResult | undefined {
+function runFile(root: string, name: string, mochaArguments: readonly string[]): EnduranceFileResult | undefined {
   const before = checkoutState(root);
   const folder = mkdtempSync(join(tmpdir(), "kafka-platform-endurance-"));
   const options = ["--reporter-option", `record=${folder}`, "--timeout", String(TIMEOUT_MS), ...mochaArguments];
@@ -92,9 +99,9 @@ function runFile(root: string, name: string, mochaArguments: readonly string[]):
       stdio: "inherit",
     });
     if (signal === "SIGINT" || signal === "SIGTERM" || status === INTERRUPTED) return undefined;
-    const tests = keptResults(folder);
+    const tests = loadTestResults(folder);
     // test/conformance.md is generated from this folder.
-    keepResults(tests, join(root, "dist/test-results"));
+    saveTestResults(tests, join(root, "dist/test-results"));
     const failed = tests.filter(({ state }) => state === "failed").length;
     const isBroken = status !== 0 || (tests.length === 0 && mochaArguments.length === 0);
     const after = checkoutState(root);
@@ -111,7 +118,7 @@ function runFile(root: string, name: string, mochaArguments: readonly string[]):
   }
 }
 
-function checkoutState(root: string): Pick<FileResult, "commit" | "modified"> {
+function checkoutState(root: string): Pick<EnduranceFileResult, "commit" | "modified"> {
   const git = (...args: string[]): string => execFileSync("git", args, { cwd: root, encoding: "utf8" }).trim();
   return {
     commit: git("rev-parse", "--short=8", "HEAD"),

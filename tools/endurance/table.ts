@@ -1,8 +1,8 @@
 /** Reads and writes test/endurance.md, which is the only record of which endurance tests have run. */
-import { table } from "../docs/table.ts";
+import { renderMarkdownTable } from "../docs/table.ts";
 
 /** The latest run of one test file. */
-export interface FileResult {
+export interface EnduranceFileResult {
   readonly passed: number;
   /** A file that crashes or runs no test counts as one failure. */
   readonly failed: number;
@@ -12,8 +12,8 @@ export interface FileResult {
   readonly seconds: number;
 }
 
-/** By the file's name without `.test.ts`. */
-export type Results = ReadonlyMap<string, FileResult>;
+/** The results, keyed by file name without `.test.ts`. */
+export type EnduranceResults = ReadonlyMap<string, EnduranceFileResult>;
 
 const INTRODUCTION = `# Endurance test results
 
@@ -24,7 +24,7 @@ The tests in \`test/endurance/\` take too long for CI, so this table shows the l
 
 const ROW = /^\| (\S+) \| (?:passed|\*\*failed\*\*) \| (\d+) of (\d+) \| `(\w+)`( with changes)? \| (\d+) s \|$/gm;
 
-export function parseResults(page: string): Map<string, FileResult> {
+export function parseEnduranceResults(page: string): Map<string, EnduranceFileResult> {
   const rows = [...page.replaceAll("\r\n", "\n").matchAll(ROW)];
   return new Map(
     rows.map(([, name = "", passed, total, commit = "", modified, seconds]) => [
@@ -41,7 +41,7 @@ export function parseResults(page: string): Map<string, FileResult> {
 }
 
 /** The page has one row for each of `names`, so a new file shows as not run and a deleted file disappears. */
-export function formatResults(names: readonly string[], results: Results): string {
+export function formatEnduranceResults(names: readonly string[], results: EnduranceResults): string {
   const rows = names.map((name) => {
     const result = results.get(name);
     if (result === undefined) return [name, "not run", "–", "–", "–"];
@@ -54,5 +54,5 @@ export function formatResults(names: readonly string[], results: Results): strin
       `${seconds} s`,
     ];
   });
-  return `${INTRODUCTION}\n\n${table(["file", "result", "tests passed", "commit", "duration"], rows)}\n`;
+  return `${INTRODUCTION}\n\n${renderMarkdownTable(["file", "result", "tests passed", "commit", "duration"], rows)}\n`;
 }

@@ -1,37 +1,40 @@
-/** A browser without a window, which draws dashboards with Grafana's own panels. */
+/** Renders dashboards in a headless browser, using Grafana's own panel components. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { cacheFolder, type Progress } from "../../local/cache.ts";
-import { installPackages } from "../../local/host.ts";
-import { run } from "../../local/run.ts";
-import { bundlePage } from "./bundle.ts";
-import { GAP, LINE, PADDING } from "./layout.ts";
-import { grafanaPackages } from "./packages.ts";
-import { serve } from "./serve.ts";
-import type { Shown } from "./shown.ts";
+import { cacheFolder, type ProgressCallback } from "../../local/cache.ts";
+import { installDebianPackages } from "../../local/host.ts";
+import { runHostCommand } from "../../local/run.ts";
+import { bundleDashboardPage } from "./bundle.ts";
+import type { DashboardWithData } from "./dashboardData.ts";
+import { DASHBOARD_PADDING_PX, GRID_ROW_HEIGHT_PX, PANEL_GAP_PX } from "./layout.ts";
+import { installGrafanaPackages } from "./packages.ts";
+import { serveDashboardPage } from "./serve.ts";
 
-const PROGRAM = "/usr/bin/chromium-headless-shell";
+const CHROMIUM_PATH = "/usr/bin/chromium-headless-shell";
 const FONT = "/usr/share/fonts/opentype/inter";
-/** Narrow, as README.md shows it at three quarters of this: in six columns the titles just fit. */
+/**
+ * The picture is narrow because README.md shows it at three quarters of this width. The titles just fit into panels
+ * that are six columns wide.
+ */
 const WIDTH = 1160;
-const PIXELS = 1.5;
+const DEVICE_SCALE_FACTOR = 1.5;
 
-export interface Browser {
-  draw(shown: Shown, file: string): Promise<void>;
+export interface DashboardBrowser {
+  draw(dashboard: DashboardWithData, file: string): Promise<void>;
 }
 
-/** Installs the browser, its font and Grafana's panels where they are missing. */
-export async function openBrowser(progress: Progress): Promise<Browser> {
+/** Installs the browser, its font and Grafana's packages if they are missing. */
+export async function prepareDashboardBrowser(progress: ProgressCallback): Promise<DashboardBrowser> {
   const log = join(cacheFolder(), "packages.log");
-  await installPackages({ "chromium-headless-shell": PROGRAM, "fonts-inter": FONT }, log, progress);
-  const packages = await grafanaPackages(progress);
-  const page = await bundlePage(packages);
+  await installDebianPackages({ "chromium-headless-shell": CHROMIUM_PATH, "fonts-inter": FONT }, log, progress);
+  const packages = await installGrafanaPackages(progress);
+  const page = await bundleDashboardPage(packages);
   return {
-    draw: async (shown, file) => {
-      const server = await serve(page, packages, shown);
+    draw: async (dashboard, file) => {
+      const server = await serveDashboardPage(page, packages, dashboard);
       try {
-        await photograph(server.url, heightOf(shown), file);
+        await takeScreenshot(server.url, dashboardHeight(dashboard), file);
       } finally {
         await server.close();
       }
@@ -39,20 +42,20 @@ export async function openBrowser(progress: Progress): Promise<Browser> {
   };
 }
 
-const heightOf = ({ panels }: Shown): number => {
+const dashboardHeight = ({ panels }: DashboardWithData): number => {
   const ends = panels.map(({ panel: { gridPos } }) => (gridPos ? gridPos.y + gridPos.h : 0));
-  return Math.max(...ends) * LINE - GAP + 2 * PADDING;
+  return Math.max(...ends) * GRID_ROW_HEIGHT_PX - PANEL_GAP_PX + 2 * DASHBOARD_PADDING_PX;
 };
 
-/** @throws Error with what the page wrote to the browser's console: where all is well, it writes nothing */
-async function photograph(url: string, height: number, file: string): Promise<void> {
+/** @throws Error if the page writes anything to the browser's console, which only happens when something is wrong */
+async function takeScreenshot(url: string, height: number, file: string): Promise<void> {
   const profile = mkdtempSync(join(tmpdir(), "browser-"));
   const problems: string[] = [];
   const args = [
-    // As root it starts without its sandbox alone.
+    // Chromium only starts as root if its sandbox is disabled.
     ...(process.getuid?.() === 0 ? ["--no-sandbox"] : []),
     "--disable-gpu",
-    // Else it asks its maker's servers this and that.
+    // These flags stop Chromium from contacting its vendor's servers.
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
@@ -60,9 +63,9 @@ async function photograph(url: string, height: number, file: string): Promise<vo
     "--no-first-run",
     `--user-data-dir=${profile}`,
     "--hide-scrollbars",
-    `--force-device-scale-factor=${PIXELS}`,
+    `--force-device-scale-factor=${DEVICE_SCALE_FACTOR}`,
     `--window-size=${WIDTH},${height}`,
-    // Milliseconds of a clock of its own, which stands still while something loads.
+    // The budget is in milliseconds of virtual time, which pauses while a resource is loading.
     "--virtual-time-budget=10000",
     "--enable-logging=stderr",
     `--screenshot=${file}`,
@@ -73,7 +76,7 @@ async function photograph(url: string, height: number, file: string): Promise<vo
     if (message !== undefined) problems.push(message);
   };
   try {
-    await run(PROGRAM, args, { limitMs: 300_000, onLine });
+    await runHostCommand(CHROMIUM_PATH, args, { timeoutMs: 300_000, onLine });
   } finally {
     rmSync(profile, { recursive: true, force: true });
   }

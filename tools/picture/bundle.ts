@@ -1,15 +1,15 @@
-/** What the page runs, in one script and one style sheet. */
+/** Bundles the page's code into one script and one style sheet. */
 import { join } from "node:path";
 import { build } from "esbuild";
 
-export interface Page {
+export interface DashboardPageBundle {
   readonly script: string;
   readonly style: string;
 }
 
-/** @param packages folder `node_modules` with Grafana's */
-export async function bundlePage(packages: string): Promise<Page> {
-  // Their ES modules import others in a way that Node and bundlers understand differently; CommonJS has one meaning.
+/** @param packages the `node_modules` folder that contains Grafana's packages */
+export async function bundleDashboardPage(packages: string): Promise<DashboardPageBundle> {
+  // Use the CommonJS builds, because Node and bundlers interpret the imports in Grafana's ES modules differently.
   const commonJs = (name: string, file: string) => join(packages, "@grafana", name, "dist", "cjs", `${file}.cjs`);
   const { outputFiles } = await build({
     entryPoints: [join(import.meta.dirname, "page", "page.ts")],
@@ -25,6 +25,6 @@ export async function bundlePage(packages: string): Promise<Page> {
     define: { "process.env.NODE_ENV": '"production"', global: "window" },
     loader: { ".ttf": "empty" },
   });
-  const textOf = (end: string) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? "";
-  return { script: textOf(".js"), style: textOf(".css") };
+  const outputText = (extension: string) => outputFiles.find(({ path }) => path.endsWith(extension))?.text ?? "";
+  return { script: outputText(".js"), style: outputText(".css") };
 }

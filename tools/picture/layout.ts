@@ -1,5 +1,5 @@
-/** Measures of Grafana's dashboards, in pixels. */
-export const GAP = 8;
-/** One unit of a panel's height, with the gap below it. */
-export const LINE = 30 + GAP;
-export const PADDING = 16;
+/** The dimensions of Grafana's dashboard grid, in pixels. */
+export const PANEL_GAP_PX = 8;
+/** One unit of a panel's height, including the gap below it. */
+export const GRID_ROW_HEIGHT_PX = 30 + PANEL_GAP_PX;
+export const DASHBOARD_PADDING_PX = 16;

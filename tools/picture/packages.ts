@@ -1,25 +1,30 @@
-/** Grafana's panels, which it publishes for plugins: installed when a picture is drawn, as they are larger than all of this project. */
+/**
+ * Installs the panel components that Grafana publishes for plugins. They are only installed when a picture is rendered,
+ * because they are larger than this whole project.
+ */
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { cacheFolder, cacheKey, once, type Progress } from "../../local/cache.ts";
-import { run } from "../../local/run.ts";
+import { buildFolderOnce, cacheFolder, cacheKey, type ProgressCallback } from "../../local/cache.ts";
+import { runHostCommand } from "../../local/run.ts";
 
-const LOCKED = join(import.meta.dirname, "packages");
+const MANIFEST_FOLDER = join(import.meta.dirname, "packages");
 
 interface Manifest {
   readonly dependencies: Readonly<Record<string, string>>;
 }
 
-/** @returns their folder `node_modules` */
-export async function grafanaPackages(progress: Progress): Promise<string> {
-  const lock = readFileSync(join(LOCKED, "package-lock.json"), "utf8");
-  const { dependencies } = JSON.parse(readFileSync(join(LOCKED, "package.json"), "utf8")) as Manifest;
+/** @returns the `node_modules` folder that contains the packages */
+export async function installGrafanaPackages(progress: ProgressCallback): Promise<string> {
+  const lock = readFileSync(join(MANIFEST_FOLDER, "package-lock.json"), "utf8");
+  const { dependencies } = JSON.parse(readFileSync(join(MANIFEST_FOLDER, "package.json"), "utf8")) as Manifest;
   const name = cacheKey("grafana-ui", dependencies["@grafana/ui"] ?? "", lock);
-  const folder = await once(join(cacheFolder(), "tools", name), async (temporary) => {
+  const folder = await buildFolderOnce(join(cacheFolder(), "tools", name), async (temporary) => {
     progress("installing Grafana's panels");
-    cpSync(LOCKED, temporary, { recursive: true });
-    // Some of them name only older releases of React, and work with this one.
-    await run("npm", ["ci", "--ignore-scripts", "--legacy-peer-deps", "--no-audit", "--no-fund"], { cwd: temporary });
+    cpSync(MANIFEST_FOLDER, temporary, { recursive: true });
+    // Some packages only list older React releases as peer dependencies, but they work with this release.
+    await runHostCommand("npm", ["ci", "--ignore-scripts", "--legacy-peer-deps", "--no-audit", "--no-fund"], {
+      cwd: temporary,
+    });
   });
   return join(folder, "node_modules");
 }

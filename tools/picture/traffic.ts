@@ -1,32 +1,38 @@
-/** Applications of an imagined company: some write events of their own size and number, and groups read them. */
+/**
+ * Simulates the applications of an example company. Producers write events of different sizes and rates, and consumer
+ * groups read them.
+ */
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { startGroupReader } from "../../test/support/groupReader.ts";
-import type { Client } from "../../test/support/topicReader.ts";
+import { startGroupReader } from "../../test/support/clients/groupReader.ts";
+import type { KafkaTestClient } from "../../test/support/clients/topicReader.ts";
 
-interface Events {
+interface EventStream {
   readonly topic: string;
-  /** Records a second, on average. */
+  /** The average number of records per second. */
   readonly rate: number;
-  /** Of a record. */
+  /** The size of one record. */
   readonly bytes: number;
   readonly groups: readonly string[];
 }
 
-const EVENTS: readonly Events[] = [
+const EVENT_STREAMS: readonly EventStream[] = [
   { topic: "user.events", rate: 240, bytes: 400, groups: ["analytics"] },
   { topic: "transaction.events", rate: 160, bytes: 900, groups: ["analytics", "fraud-detection"] },
   { topic: "ml.predictions", rate: 60, bytes: 600, groups: ["analytics"] },
 ];
-/** As most applications do: more often, the commits would be among the busiest topics. */
+/**
+ * This is the commit interval of most applications. With a shorter interval, the offsets topic would be among the
+ * busiest topics.
+ */
 const COMMIT_MS = 5000;
 const TICK_MS = 250;
-/** Of the slow rise and fall of each rate, in seconds. */
-const PERIOD = 600;
+/** Each rate slowly rises and falls with this period. */
+const WAVE_PERIOD_SECONDS = 600;
 
-/** Writes and reads for so many seconds, and then ends by itself. */
-export async function sendTraffic(client: Client, seconds: number): Promise<void> {
+/** Produces and consumes records for the given number of seconds. */
+export async function sendSampleTraffic(client: KafkaTestClient, seconds: number): Promise<void> {
   const { brokers, ...access } = client;
   const producer = new Producer({
     clientId: "events",
@@ -34,28 +40,30 @@ export async function sendTraffic(client: Client, seconds: number): Promise<void
     serializers: stringSerializers,
     ...access,
   });
-  const readers = EVENTS.flatMap(({ topic, groups }) =>
+  const readers = EVENT_STREAMS.flatMap(({ topic, groups }) =>
     groups.map((group) => startGroupReader(client, topic, `${group}-${topic}`, COMMIT_MS)),
   );
   try {
-    await Promise.all(EVENTS.map((events, index) => write(producer, events, index / EVENTS.length, seconds)));
+    await Promise.all(
+      EVENT_STREAMS.map((stream, index) => produce(producer, stream, index / EVENT_STREAMS.length, seconds)),
+    );
   } finally {
     await Promise.all([producer.close(true), ...readers.map((reader) => reader.stop())]);
   }
 }
 
-/** @param phase of the rise and fall, from 0 to 1 */
-async function write(
+/** @param phase the offset within the rate's rise and fall, from 0 to 1 */
+async function produce(
   producer: Producer<string, string, string, string>,
-  { topic, rate, bytes }: Events,
+  { topic, rate, bytes }: EventStream,
   phase: number,
   seconds: number,
 ): Promise<void> {
   const begin = Date.now();
-  // What a busy machine does not write in time is left out.
+  // If a busy machine falls behind, the missed ticks are skipped.
   for (let due = begin; due < begin + seconds * 1000; due = Math.max(due + TICK_MS, Date.now())) {
     await sleep(Math.max(0, due - Date.now()));
-    const wave = 1 + Math.sin(2 * Math.PI * ((due - begin) / 1000 / PERIOD + phase)) / 3;
+    const wave = 1 + Math.sin(2 * Math.PI * ((due - begin) / 1000 / WAVE_PERIOD_SECONDS + phase)) / 3;
     const messages = Array.from({ length: Math.round((rate * wave * TICK_MS) / 1000) }, () => ({
       topic,
       key: randomBytes(4).toString("hex"),

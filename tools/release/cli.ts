@@ -1,8 +1,8 @@
-/** `npm run release`, for maintainers. */
+/** The command line of `npm run release`, which maintainers use. */
 import { join } from "node:path";
 import { Command } from "commander";
-import { runProgram } from "../../deploy/commands/arguments.ts";
-import { release, releaseNotes } from "./release.ts";
+import { runCliProgram } from "../../deploy/commands/arguments.ts";
+import { createRelease, readReleaseNotes } from "./release.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 
@@ -14,8 +14,8 @@ const program = new Command("release")
   .option("--notes", "only print the release's entry; fails unless this checkout has that version")
   .exitOverride()
   .action(async (version: string, { notes }: { readonly notes?: true }) => {
-    if (notes) console.log(releaseNotes(ROOT, version));
-    else console.log(`${await release(ROOT, version)} To publish it: git push --atomic origin HEAD v${version}`);
+    if (notes) console.log(readReleaseNotes(ROOT, version));
+    else console.log(`${await createRelease(ROOT, version)} To publish it: git push --atomic origin HEAD v${version}`);
   });
 
-await runProgram(program);
+await runCliProgram(program);

@@ -1,36 +1,48 @@
-/** Puts into a compiled package the little that it uses of some large libraries, so that nobody has to install them. */
+/**
+ * Bundles the few parts of some large libraries that the compiled package uses, so that users need not install those
+ * libraries.
+ */
 import { globSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build, type Plugin } from "esbuild";
 
-/** No public type names them, and none of their objects comes from a user's program or goes to one. */
-export const INLINED = ["@kubernetes/client-node", "@pulumi/aws"];
+/**
+ * These libraries are safe to inline because no public type refers to them, and none of their objects is exchanged with
+ * a user's program.
+ */
+export const INLINED_LIBRARIES = ["@kubernetes/client-node", "@pulumi/aws"];
 
-const isInlined = (specifier: string) => INLINED.some((name) => `${specifier}/`.startsWith(`${name}/`));
+const isInlined = (specifier: string) => INLINED_LIBRARIES.some((name) => `${specifier}/`.startsWith(`${name}/`));
 
-/** Every module of the package stays a file of its own, and the Pulumi SDK has to be the one of the user's program. */
-const others: Plugin = {
+/**
+ * Marks all other imports as external, because each module of the package must remain a separate file, and the Pulumi
+ * SDK must be the copy that the user's program uses.
+ */
+const externalizeOthers: Plugin = {
   name: "all but the inlined libraries and their dependencies",
   setup: (bundler) => {
     bundler.onResolve({ filter: /./ }, ({ path, importer, kind }) => {
       if (kind === "entry-point" || isInlined(path)) return undefined;
-      const isOfLibrary = /[\\/]node_modules[\\/]/.test(importer);
-      return isOfLibrary && !path.startsWith("@pulumi/pulumi") ? undefined : { path, external: true };
+      const isImportedByLibrary = /[\\/]node_modules[\\/]/.test(importer);
+      return isImportedByLibrary && !path.startsWith("@pulumi/pulumi") ? undefined : { path, external: true };
     });
   },
 };
 
-/** Rewrites the modules that import such a library to import files in vendor/, which also gets the libraries' licences. */
-export async function inline(folder: string): Promise<void> {
+/**
+ * Rewrites the modules that import an inlined library so that they import files in vendor/ instead. The libraries'
+ * licences are also written there.
+ */
+export async function inlineLibraries(folder: string): Promise<void> {
   const modules = globSync("**/*.js", { cwd: folder });
-  const users = () =>
+  const findImporters = () =>
     modules.filter((file) => {
       const strings = readFileSync(join(folder, file), "utf8").match(/(?<=["`])@[\w/-]+/g) ?? [];
       return strings.some(isInlined);
     });
   const { metafile } = await build({
     absWorkingDir: folder,
-    entryPoints: users(),
+    entryPoints: findImporters(),
     outbase: ".",
     outdir: ".",
     allowOverwrite: true,
@@ -41,23 +53,25 @@ export async function inline(folder: string): Promise<void> {
     format: "esm",
     metafile: true,
     logLevel: "error",
-    plugins: [others],
-    // For the libraries that are CommonJS.
+    plugins: [externalizeOthers],
+    // The CommonJS libraries need `require`.
     banner: {
       js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
     },
   });
-  const left = users();
-  if (left.length > 0)
-    throw new Error(`${left.join(", ")}: found one of ${INLINED.join(", ")} loaded at run time, expected an import.`);
+  const remaining = findImporters();
+  if (remaining.length > 0)
+    throw new Error(
+      `${remaining.join(", ")}: found one of ${INLINED_LIBRARIES.join(", ")} loaded at run time, expected an import.`,
+    );
   const libraries = Object.keys(metafile.inputs).flatMap(
     (file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? [],
   );
-  const notices = [...new Set(libraries)].sort().map((library) => notice(resolve(folder, library)));
+  const notices = [...new Set(libraries)].sort().map((library) => licenseNotice(resolve(folder, library)));
   writeFileSync(join(folder, "vendor", "LICENSES.txt"), notices.join("\n\n"));
 }
 
-function notice(library: string): string {
+function licenseNotice(library: string): string {
   const { name, version, license } = JSON.parse(readFileSync(join(library, "package.json"), "utf8")) as Record<
     string,
     string

@@ -1,13 +1,16 @@
-/** Disks that are still nearly full after a balance. Even brokers can all be full, and a balance cannot move foreign files. */
-import { humanBytes } from "../../../kafka/values/units.ts";
-import { type Broker, type Move } from "../../rollout/planner/model.ts";
-import { partitionName } from "../../rollout/reassign/state.ts";
-import { replicaBytes, type Volume } from "../../rollout/reassign/volumes.ts";
+/**
+ * Finds disks that are still nearly full after a rebalance. Evenly loaded brokers can all be full, and a rebalance
+ * cannot move files that do not belong to Kafka.
+ */
+import { formatBytes } from "../../../kafka/values/units.ts";
+import { type BrokerCapacity, type PartitionMove } from "../../rollout/job/planner/model.ts";
+import { formatTopicPartition } from "../../rollout/job/reassign/state.ts";
+import { type BrokerVolume, totalReplicaBytes } from "../../rollout/job/reassign/volumes.ts";
 
 /** A disk is reported if less than this share of it is free, or less than the share that copies must leave free. */
-const LITTLE_FREE = 0.2;
+const MIN_FREE_RATIO = 0.2;
 
-export interface FullDisk {
+export interface NearlyFullDisk {
   readonly broker: number;
   readonly capacity: number;
   /** The bytes that are free once the moves are done. */
@@ -16,34 +19,35 @@ export interface FullDisk {
   readonly other: number;
 }
 
-/** @param keepFree the share of a volume that no copy may take */
-export function fullDisks(
-  brokers: readonly Broker[],
-  volumes: readonly Volume[],
-  moves: readonly Move[],
+/** @param keepFree the fraction of each volume that copies must leave free */
+export function findNearlyFullDisks(
+  brokers: readonly BrokerCapacity[],
+  volumes: readonly BrokerVolume[],
+  moves: readonly PartitionMove[],
   keepFree: number,
-): FullDisk[] {
+): NearlyFullDisk[] {
   return brokers.flatMap(({ id, capacity, other }) => {
-    const volume = volumes.find((one) => one.id === id);
+    const volume = volumes.find((candidate) => candidate.id === id);
     if (!volume) return [];
     let gained = 0;
     for (const { topic, partition, from, replicas, bytes } of moves) {
-      if (from.includes(id) && !replicas.includes(id)) gained -= volume.sizes.get(partitionName(topic, partition)) ?? 0;
+      if (from.includes(id) && !replicas.includes(id))
+        gained -= volume.sizes.get(formatTopicPartition(topic, partition)) ?? 0;
       if (replicas.includes(id) && !from.includes(id))
-        gained += bytes / replicas.filter((one) => !from.includes(one)).length;
+        gained += bytes / replicas.filter((replica) => !from.includes(replica)).length;
     }
     // On a shared disk, both the declared size and the disk itself can run out.
-    const free = Math.max(0, Math.min(volume.free, capacity - other - replicaBytes(volume)) - gained);
-    const size = Math.min(capacity, volume.free + other + replicaBytes(volume));
-    const isFull = free < Math.max(LITTLE_FREE, keepFree) * size;
+    const free = Math.max(0, Math.min(volume.free, capacity - other - totalReplicaBytes(volume)) - gained);
+    const size = Math.min(capacity, volume.free + other + totalReplicaBytes(volume));
+    const isFull = free < Math.max(MIN_FREE_RATIO, keepFree) * size;
     return isFull ? [{ broker: id, capacity, free, other }] : [];
   });
 }
 
-export function fullDiskLine({ broker, capacity, free, other }: FullDisk): string {
-  const foreign = other > 0.1 * capacity ? `, and ${humanBytes(other)} belong to no replica` : "";
+export function describeNearlyFullDisk({ broker, capacity, free, other }: NearlyFullDisk): string {
+  const foreign = other > 0.1 * capacity ? `, and ${formatBytes(other)} belong to no replica` : "";
   return (
-    `The disk of broker ${broker} stays nearly full: ${humanBytes(Math.round(free))} of ${humanBytes(capacity)} are free${foreign}. ` +
+    `The disk of broker ${broker} stays nearly full: ${formatBytes(Math.round(free))} of ${formatBytes(capacity)} are free${foreign}. ` +
     `${foreign === "" ? "Raise" : "Remove those files, raise"} kafka.storage.data, add brokers, or shorten retention.`
   );
 }

@@ -1,34 +1,45 @@
-/** How a balance paces its moves: a few copies at a time, and none while the cluster is unhealthy or somebody else needs it. */
-import type { Cluster } from "../../../kafka/client/connection.ts";
-import { explain, isTransient, type RetryOptions } from "../../../kafka/client/retry.ts";
-import { humanBytes } from "../../../kafka/values/units.ts";
-import { count, some } from "../../../kafka/values/words.ts";
-import { added, type BrokerPlace, type Move } from "../../rollout/planner/model.ts";
-import { beginMoves, cancelMoves, UnfinishedError, untilMoved } from "../../rollout/reassign/mover.ts";
-import { type ClusterState, observeCluster, partitionName } from "../../rollout/reassign/state.ts";
-import { ratesOf, type ThrottleRun } from "../../rollout/reassign/throttle.ts";
-import { readVolume } from "../../rollout/reassign/volumes.ts";
-import { electPreferred } from "../../rollout/settle/leaders.ts";
-import { foreignThrottle } from "./otherThrottles.ts";
+/**
+ * Executes the moves of a rebalance. It runs a few copies at a time, and starts none while the cluster is unhealthy or
+ * another operation needs it.
+ */
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import { describeError, isTransientError, type RetryOptions } from "../../../kafka/client/retry.ts";
+import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
+import { formatBytes } from "../../../kafka/values/units.ts";
+import { addedReplicaIds, type BrokerLocation, type PartitionMove } from "../../rollout/job/planner/model.ts";
+import {
+  cancelReassignments,
+  ReassignmentTimeoutError,
+  runReassignmentLoop,
+  startReassignments,
+} from "../../rollout/job/reassign/mover.ts";
+import { type ClusterState, formatTopicPartition, readClusterState } from "../../rollout/job/reassign/state.ts";
+import { readThrottleRates, type ThrottleContext } from "../../rollout/job/reassign/throttle.ts";
+import { readBrokerVolume } from "../../rollout/job/reassign/volumes.ts";
+import { electPreferredLeaders } from "../../rollout/job/settle/leaders.ts";
+import { findForeignThrottle } from "./otherThrottles.ts";
 import { MoveQueue } from "./queue.ts";
 
-export interface MoverOptions {
+export interface BalanceExecutionOptions {
   readonly retry: RetryOptions;
-  /** Those that the plan was made for. */
-  readonly brokers: readonly BrokerPlace[];
-  /** Bytes a second and broker; null for no limit. */
+  /** The brokers that the plan was made for. */
+  readonly brokers: readonly BrokerLocation[];
+  /** The replication throttle in bytes per second per broker, or null for no limit. */
   readonly throttle: number | null;
-  /** Bytes that no copy may take of a broker's free space. */
+  /** Returns the bytes that copies must leave free on a broker. */
   readonly keepFree: (broker: number) => number;
-  /** Whether these copies can catch up under the throttle if they run at the same time; default always. */
-  readonly fitsThrottle?: (copies: readonly Move[]) => boolean;
-  /** Why somebody else needs the cluster now, if so. */
+  /**
+   * Returns whether these copies can catch up under the throttle if they run at the same time. By default they always
+   * can.
+   */
+  readonly fitsThrottle?: (copies: readonly PartitionMove[]) => boolean;
+  /** Returns the reason why the rebalance must yield to another operation, or undefined if it can continue. */
   readonly giveWay: () => Promise<string | undefined>;
-  /** How long the cluster may be unhealthy before running copies are cancelled, in milliseconds; default 30 s. */
+  /** How long the cluster may be unhealthy before running copies are cancelled, in milliseconds. Defaults to 30 s. */
   readonly tolerance?: number;
 }
 
-export interface Moved {
+export interface BalanceExecutionResult {
   readonly outcome: "done" | "paused" | "cancelled";
   readonly reason?: string;
   readonly partitions: number;
@@ -36,98 +47,118 @@ export interface Moved {
 }
 
 const TOLERANCE_MS = 30_000;
-/** A replica that has left frees its space a minute later (`file.delete.delay.ms`). */
-const ROOM_MS = 120_000;
+/** The space of a moved replica becomes free only a minute later (`file.delete.delay.ms`). */
+const FREE_SPACE_WAIT_MS = 120_000;
 
-/** Ends a balance at once. Throttles stay for the copies that run; whoever comes next waits for those and removes them. */
+/**
+ * Stops a rebalance immediately. Running copies keep their throttles, and the next Job waits for the copies and removes
+ * the throttles.
+ */
 class PausedError extends Error {}
 
-/** Why no copy should run now: it would compete with replicas that have to catch up. */
-export function unhealthy({ brokers, partitions }: ClusterState, replicas: number): string | undefined {
-  if (brokers.length !== replicas) return `${count(brokers.length, "broker")} up, expected ${replicas}`;
+/**
+ * Returns the reason why no copy should run now, or undefined if the cluster is healthy. A copy would compete with
+ * replicas that have to catch up.
+ */
+export function findBalanceHealthProblem({ brokers, partitions }: ClusterState, replicas: number): string | undefined {
+  if (brokers.length !== replicas) return `${pluralize(brokers.length, "broker")} up, expected ${replicas}`;
   const behind = partitions
     .filter(({ moving, isr, target }) => !moving && isr.length < target.length)
-    .map(({ topic, partition }) => partitionName(topic, partition));
-  return behind.length > 0 ? `${count(behind.length, "partition")} under-replicated: ${some(behind)}` : undefined;
+    .map(({ topic, partition }) => formatTopicPartition(topic, partition));
+  return behind.length > 0
+    ? `${pluralize(behind.length, "partition")} under-replicated: ${summarizeList(behind)}`
+    : undefined;
 }
 
-/** Without moves it waits for those that run, elects preferred leaders and removes throttles. */
-export async function executePlan(cluster: Cluster, moves: readonly Move[], options: MoverOptions): Promise<Moved> {
+/**
+ * Executes the moves. Even with no moves, it waits for running reassignments, elects the preferred leaders and removes
+ * the throttles.
+ */
+export async function executeBalancePlan(
+  cluster: KafkaClusterClient,
+  moves: readonly PartitionMove[],
+  options: BalanceExecutionOptions,
+): Promise<BalanceExecutionResult> {
   const { retry, tolerance = TOLERANCE_MS } = options;
   const queue = new MoveQueue(moves, options.brokers, Date.now());
-  const end = (outcome: Moved["outcome"], reason?: string): Moved => {
-    if (queue.skipped.length > 0) retry.say(`left alone, as others changed them meanwhile: ${some(queue.skipped)}`);
+  const finish = (outcome: BalanceExecutionResult["outcome"], reason?: string): BalanceExecutionResult => {
+    if (queue.skipped.length > 0)
+      retry.say(`left alone, as others changed them meanwhile: ${summarizeList(queue.skipped)}`);
     return { outcome, ...(reason === undefined ? {} : { reason }), partitions: queue.moved, bytes: queue.copied };
   };
   let [healthyAt, busyAt] = [Date.now(), Date.now()];
-  let said: string | undefined;
+  let lastProblem: string | undefined;
   let cancelled: string | undefined;
-  const step = async (state: ClusterState, run: ThrottleRun) => {
+  const step = async (state: ClusterState, run: ThrottleContext) => {
     if (cancelled !== undefined) return [];
     const now = Date.now();
     queue.update(state, now);
-    const other = await options.giveWay();
-    if (other !== undefined) throw new PausedError(other);
+    const yieldReason = await options.giveWay();
+    if (yieldReason !== undefined) throw new PausedError(yieldReason);
 
-    // Not retried on this state: a broker that has crashed is listed for some seconds more, and may never answer again.
+    // A failure is not retried with the same state, because a crashed broker stays listed for a few seconds and may
+    // never answer again.
     const problem =
-      unhealthy(state, options.brokers.length) ?? (await failureOf(beginNext(cluster, state, queue, options, run)));
-    if (problem !== undefined && problem !== said) retry.say(problem);
-    said = problem;
+      findBalanceHealthProblem(state, options.brokers.length) ??
+      (await catchTransientError(startNextMoves(cluster, state, queue, options, run)));
+    if (problem !== undefined && problem !== lastProblem) retry.say(problem);
+    lastProblem = problem;
     if (problem === undefined) healthyAt = now;
     else if (now - healthyAt > tolerance) {
-      await cancelMoves(cluster, queue.cancellable(await observeCluster(cluster)));
+      await cancelReassignments(cluster, queue.cancellable(await readClusterState(cluster)));
       cancelled = problem;
     }
-    const open = queue.open(state);
+    const pending = queue.open(state);
     if (problem !== undefined || queue.running.length > 0 || state.partitions.some(({ moving }) => moving))
       busyAt = now;
-    else if (now - busyAt > ROOM_MS && open.length > 0)
-      cancelled = `no room for ${count(open.length, "partition")} beside what is there; raise kafka.storage.data`;
-    return open;
+    else if (now - busyAt > FREE_SPACE_WAIT_MS && pending.length > 0)
+      cancelled = `no room for ${pluralize(pending.length, "partition")} beside what is there; raise kafka.storage.data`;
+    return pending;
   };
   try {
-    await untilMoved(cluster, { retry, throttle: options.throttle, keepsForeignRates: true }, step);
+    await runReassignmentLoop(cluster, { retry, throttle: options.throttle, keepsForeignRates: true }, step);
   } catch (error) {
-    if (error instanceof PausedError) return end("paused", error.message);
-    if (error instanceof UnfinishedError) return end("paused", "kafka.rebalance.timeout is over");
+    if (error instanceof PausedError) return finish("paused", error.message);
+    if (error instanceof ReassignmentTimeoutError) return finish("paused", "kafka.rebalance.timeout is over");
     throw error;
   }
-  if (cancelled !== undefined) return end("cancelled", cancelled);
-  await electPreferred(cluster, retry);
-  return end("done");
+  if (cancelled !== undefined) return finish("cancelled", cancelled);
+  await electPreferredLeaders(cluster, retry);
+  return finish("done");
 }
 
-/** Why an attempt has failed, where a later one may succeed. */
-async function failureOf(attempt: Promise<void>): Promise<string | undefined> {
+/** Returns the message of a transient error, or undefined if the attempt succeeded. Other errors are rethrown. */
+async function catchTransientError(attempt: Promise<void>): Promise<string | undefined> {
   try {
     await attempt;
     return undefined;
   } catch (error) {
-    if (!isTransient(error)) throw error;
-    return explain(error);
+    if (!isTransientError(error)) throw error;
+    return describeError(error);
   }
 }
 
-async function beginNext(
-  cluster: Cluster,
+async function startNextMoves(
+  cluster: KafkaClusterClient,
   state: ClusterState,
   queue: MoveQueue,
-  options: MoverOptions,
-  run: ThrottleRun,
+  options: BalanceExecutionOptions,
+  run: ThrottleContext,
 ): Promise<void> {
-  const volumes = await Promise.all(state.brokers.map((broker) => readVolume(cluster, broker, false)));
-  const room = volumes.flatMap((one) => (one ? [[one.id, one.free - options.keepFree(one.id)] as const] : []));
+  const volumes = await Promise.all(state.brokers.map((broker) => readBrokerVolume(cluster, broker, false)));
+  const room = volumes.flatMap((volume) =>
+    volume ? [[volume.id, volume.free - options.keepFree(volume.id)] as const] : [],
+  );
   const steps = queue.next(state, new Map(room), options.fitsThrottle);
-  if (steps.some((step) => added(step).length > 0)) {
+  if (steps.some((step) => addedReplicaIds(step).length > 0)) {
     // An administrator may have changed the rate since the balance began.
-    const foreign = foreignThrottle(await ratesOf(cluster, state.brokers), options.throttle);
+    const foreign = findForeignThrottle(await readThrottleRates(cluster, state.brokers), options.throttle);
     if (foreign !== undefined) throw new PausedError(foreign);
   }
-  await beginMoves(cluster, state, steps, options.throttle, run);
+  await startReassignments(cluster, state, steps, options.throttle, run);
   queue.begun(steps, Date.now());
-  for (const { topic, partition, from, replicas, bytes } of steps.filter((step) => added(step).length > 0))
+  for (const { topic, partition, from, replicas, bytes } of steps.filter((step) => addedReplicaIds(step).length > 0))
     options.retry.say(
-      `~ ${partitionName(topic, partition)}  [${from.join(", ")}] → [${replicas.join(", ")}]  ${humanBytes(bytes)}`,
+      `~ ${formatTopicPartition(topic, partition)}  [${from.join(", ")}] → [${replicas.join(", ")}]  ${formatBytes(bytes)}`,
     );
 }

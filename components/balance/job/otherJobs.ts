@@ -1,9 +1,12 @@
-/** Whether an `up`, a rolling restart or another balance needs the cluster: two that move replicas at once could put one on a broker that is about to go. */
-import type { PreflightOrder } from "../../rollout/job.ts";
-import type { BalanceOrder } from "../order.ts";
+/**
+ * Detects a deployment, a rolling restart or another rebalance that a rebalance must yield to. If two operations moved
+ * replicas at once, a replica could land on a broker that is being removed.
+ */
+import type { PreflightInput } from "../../rollout/job/index.ts";
+import type { BalanceInput } from "./input.ts";
 
-/** What is read of a Job. */
-export interface Job {
+/** The fields of a Job that this module reads. */
+export interface JobSummary {
   readonly metadata: { readonly name: string; readonly creationTimestamp: string; readonly deletionTimestamp?: string };
   readonly spec: {
     readonly template: { readonly spec: { readonly containers: readonly { readonly command?: readonly string[] }[] } };
@@ -11,79 +14,86 @@ export interface Job {
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
 }
 
-/** What is read of a StatefulSet. */
-export interface NodeSet {
+/** The fields of a StatefulSet that this module reads. */
+export interface StatefulSetSummary {
   readonly metadata: { readonly name: string; readonly generation: number };
   readonly spec: { readonly replicas: number };
   readonly status?: { readonly observedGeneration?: number; readonly updatedReplicas?: number };
 }
 
-/** The name, before its suffix, of the Job that replaces the brokers' volumes one at a time. */
+/** The name prefix of the Job that replaces the brokers' volumes one at a time. */
 const NEW_VOLUMES_JOB = "kafka-new-volumes";
 
-/** The Job that looks for renewed certificates ends within seconds, unless it has nodes to restart. */
-const RENEWAL_LOOK_MS = 60_000;
+/** The Job that checks for renewed certificates finishes within seconds, unless it has nodes to restart. */
+const RENEWAL_CHECK_MS = 60_000;
 
-/** The first of each pair comes as soon as its pod has ended. */
+/** Kubernetes sets the first condition of each pair as soon as the Job's pod has exited. */
 const [SUCCEEDED, FAILED] = [
   ["SuccessCriteriaMet", "Complete"],
   ["FailureTarget", "Failed"],
 ];
 
-const has = ({ status }: Job, types: readonly string[]): boolean =>
-  (status?.conditions ?? []).some((one) => one.status === "True" && types.includes(one.type));
-const isActive = (job: Job): boolean =>
-  job.metadata.deletionTimestamp === undefined && !has(job, [...SUCCEEDED, ...FAILED]);
-const age = ({ metadata }: Job): string => `${metadata.creationTimestamp} ${metadata.name}`;
+const hasCondition = ({ status }: JobSummary, types: readonly string[]): boolean =>
+  (status?.conditions ?? []).some((condition) => condition.status === "True" && types.includes(condition.type));
+const isActive = (job: JobSummary): boolean =>
+  job.metadata.deletionTimestamp === undefined && !hasCondition(job, [...SUCCEEDED, ...FAILED]);
+const creationSortKey = ({ metadata }: JobSummary): string => `${metadata.creationTimestamp} ${metadata.name}`;
 
-/** Brokers that the `up` of a preflight Job leads to. */
-function brokersAfter({ spec }: Job): number | undefined {
-  const order = spec.template.spec.containers[0]?.command?.find((arg) => arg.startsWith("{"));
-  return (JSON.parse(order ?? "{}") as Partial<PreflightOrder>).replicas;
+/** Returns the number of brokers that the deployment of a preflight Job scales to. */
+function targetBrokerCount({ spec }: JobSummary): number | undefined {
+  const input = spec.template.spec.containers[0]?.command?.find((arg) => arg.startsWith("{"));
+  return (JSON.parse(input ?? "{}") as Partial<PreflightInput>).replicas;
 }
 
 /** Whether a Job reconciles topics and may change their replication factors. Most topic Jobs move nothing. */
-function changesReplicationFactors({ spec }: Job): boolean {
-  const [, program = "", role, order = ""] = spec.template.spec.containers[0]?.command ?? [];
-  if (!program.endsWith("agent.mjs") || role !== "reconcile" || !order.startsWith("{")) return false;
-  return (JSON.parse(order) as { readonly replication?: unknown }).replication !== undefined;
+function changesReplicationFactors({ spec }: JobSummary): boolean {
+  const [, program = "", command, input = ""] = spec.template.spec.containers[0]?.command ?? [];
+  if (!program.endsWith("agent.mjs") || command !== "reconcile" || !input.startsWith("{")) return false;
+  return (JSON.parse(input) as { readonly replication?: unknown }).replication !== undefined;
 }
 
 /**
- * @param pod name of the pod that asks, which begins with that of its Job
- * @returns why it has to give way; undefined where it need not
+ * Looks for a Job that the rebalance must yield to.
+ * @param pod the name of the calling pod, which starts with the name of its Job
+ * @returns the reason to yield, or undefined if there is none
  */
-export function reasonToGiveWay(
-  jobs: readonly Job[],
-  names: NonNullable<BalanceOrder["jobs"]>,
+export function findConflictingJob(
+  jobs: readonly JobSummary[],
+  names: NonNullable<BalanceInput["jobs"]>,
   replicas: number,
   pod: string,
 ): string | undefined {
-  const named = (name: string) => jobs.filter(({ metadata }) => metadata.name.startsWith(`${name}-`));
-  // Brokers that were drained still run for a while, with no Job at work. The `up` gives the CronJob their new number afterwards.
-  const hasDrained = (job: Job) => has(job, SUCCEEDED) && (brokersAfter(job) ?? replicas) < replicas;
-  const up =
-    [...named(names.preflight), ...named(names.settle)].find(isActive) ?? named(names.preflight).find(hasDrained);
-  if (up) return `an \`up\` is under way (Job ${up.metadata.name})`;
+  const withPrefix = (name: string) => jobs.filter(({ metadata }) => metadata.name.startsWith(`${name}-`));
+  // Drained brokers keep running for a while when no Job is active. The deployment gives the CronJob the new broker
+  // count only afterwards.
+  const hasDrained = (job: JobSummary) =>
+    hasCondition(job, SUCCEEDED) && (targetBrokerCount(job) ?? replicas) < replicas;
+  const deploymentJob =
+    [...withPrefix(names.preflight), ...withPrefix(names.settle)].find(isActive) ??
+    withPrefix(names.preflight).find(hasDrained);
+  if (deploymentJob) return `an \`up\` is under way (Job ${deploymentJob.metadata.name})`;
   const topics = jobs.filter(isActive).find(changesReplicationFactors);
   if (topics) return `a deployment is changing replication factors (Job ${topics.metadata.name})`;
-  const volumes = named(NEW_VOLUMES_JOB).find(isActive);
+  const volumes = withPrefix(NEW_VOLUMES_JOB).find(isActive);
   if (volumes) return `brokers are getting new volumes (Job ${volumes.metadata.name})`;
-  const renewal = named(names.renewals).find(
-    (job) => isActive(job) && Date.now() - Date.parse(job.metadata.creationTimestamp) > RENEWAL_LOOK_MS,
+  const renewal = withPrefix(names.renewals).find(
+    (job) => isActive(job) && Date.now() - Date.parse(job.metadata.creationTimestamp) > RENEWAL_CHECK_MS,
   );
   if (renewal) return `nodes restart for renewed certificates (Job ${renewal.metadata.name})`;
-  const [first] = named(names.balance)
+  const [first] = withPrefix(names.balance)
     .filter(isActive)
-    .sort((a, b) => (age(a) < age(b) ? -1 : 1));
+    .sort((a, b) => (creationSortKey(a) < creationSortKey(b) ? -1 : 1));
   return first && !pod.startsWith(`${first.metadata.name}-`)
     ? `Job ${first.metadata.name} balances already`
     : undefined;
 }
 
-/** Between two brokers of a rolling restart Kafka looks healthy, and no Job runs: only the StatefulSet shows that more are to come. */
-export function rollingRestart(sets: readonly (NodeSet | undefined)[]): string | undefined {
-  const isRolling = ({ metadata, spec, status }: NodeSet) =>
+/**
+ * Describes a rolling restart that is in progress, if there is one. Between two broker restarts Kafka looks healthy and
+ * no Job runs, so only the StatefulSet shows that more restarts will follow.
+ */
+export function findRollingRestart(sets: readonly (StatefulSetSummary | undefined)[]): string | undefined {
+  const isRolling = ({ metadata, spec, status }: StatefulSetSummary) =>
     (status?.observedGeneration ?? 0) < metadata.generation || (status?.updatedReplicas ?? 0) < spec.replicas;
   const rolling = sets.find((set) => set && isRolling(set));
   return rolling && `a rolling restart is under way (StatefulSet ${rolling.metadata.name})`;

@@ -1,35 +1,47 @@
-/** Whether a balance would interfere with somebody else's reassignment or throttle. */
-import { count, some } from "../../../kafka/values/words.ts";
-import { type ClusterState, partitionName } from "../../rollout/reassign/state.ts";
-import { type BrokerRate, describeRates, foreignRates, removalCommand } from "../../rollout/reassign/throttle.ts";
+/** Checks whether a rebalance would interfere with somebody else's reassignment or throttle. */
+import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
+import { type ClusterState, formatTopicPartition } from "../../rollout/job/reassign/state.ts";
+import {
+  type BrokerThrottleRate,
+  describeThrottleRates,
+  foreignThrottleRates,
+  throttleRemovalCommand,
+} from "../../rollout/job/reassign/throttle.ts";
 
 /**
- * Kafka does not record who began a reassignment. Copies that run at the stack's rate are left from an earlier balance or deployment,
- * and a balance continues them. All others are somebody else's.
- * @param own the stack's rate, or null if it has none
+ * Describes a reassignment that somebody else is running, if there is one. Kafka does not record who started a
+ * reassignment. Copies that run at the stack's rate are left from an earlier rebalance or deployment, and a rebalance
+ * continues them. All other copies are somebody else's.
+ * @param stackRate the stack's rate, or null if it has none
  */
-export function foreignReassignment(
+export function findForeignReassignment(
   { partitions }: ClusterState,
-  rates: readonly BrokerRate[],
-  own: number | null,
+  rates: readonly BrokerThrottleRate[],
+  stackRate: number | null,
 ): string | undefined {
   const names = partitions
     .filter(({ moving }) => moving)
-    .map(({ topic, partition }) => partitionName(topic, partition));
-  const foreign = foreignRates(rates, own);
-  const isOwn = foreign.length === 0 && (own === null || rates.length > 0);
+    .map(({ topic, partition }) => formatTopicPartition(topic, partition));
+  const foreign = foreignThrottleRates(rates, stackRate);
+  const isOwn = foreign.length === 0 && (stackRate === null || rates.length > 0);
   if (names.length === 0 || isOwn) return undefined;
-  const how = foreign.length > 0 ? `with ${describeRates(foreign)}` : "without a throttle";
-  return `somebody else is reassigning ${count(names.length, "partition")} (${some(names)}) ${how}`;
+  const throttleDescription = foreign.length > 0 ? `with ${describeThrottleRates(foreign)}` : "without a throttle";
+  return `somebody else is reassigning ${pluralize(names.length, "partition")} (${summarizeList(names)}) ${throttleDescription}`;
 }
 
-/** Why no copy may begin, with the remedy: copies would need the rates that somebody else has set. */
-export function foreignThrottle(rates: readonly BrokerRate[], own: number | null): string | undefined {
-  const foreign = foreignRates(rates, own);
+/**
+ * Returns a message with the remedy if somebody else has set throttle rates. No copy may start then, because it would
+ * have to overwrite those rates.
+ */
+export function findForeignThrottle(
+  rates: readonly BrokerThrottleRate[],
+  stackRate: number | null,
+): string | undefined {
+  const foreign = foreignThrottleRates(rates, stackRate);
   const [first] = foreign;
   if (!first) return undefined;
   return (
-    `somebody else has set ${describeRates(foreign)}, and kafka.rebalance.throttle is ${own ?? "unlimited"}; ` +
-    `if that throttle is no longer needed, remove it from each broker, for example with ${removalCommand(first.broker)}`
+    `somebody else has set ${describeThrottleRates(foreign)}, and kafka.rebalance.throttle is ${stackRate ?? "unlimited"}; ` +
+    `if that throttle is no longer needed, remove it from each broker, for example with ${throttleRemovalCommand(first.broker)}`
   );
 }

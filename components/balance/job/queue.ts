@@ -1,81 +1,102 @@
-/** Which moves of a plan may begin now, and which are through: pure bookkeeping, fed with each look at the cluster. */
-import { added, type BrokerPlace, type Move, type Placement } from "../../rollout/planner/model.ts";
-import { type ClusterState, type PartitionState, partitionName } from "../../rollout/reassign/state.ts";
+/**
+ * Tracks which moves of a plan can start and which have finished. It sends no requests, and the caller passes in each
+ * new cluster state.
+ */
+import {
+  addedReplicaIds,
+  type BrokerLocation,
+  type PartitionMove,
+  type PartitionPlacement,
+} from "../../rollout/job/planner/model.ts";
+import { type ClusterState, formatTopicPartition, type PartitionState } from "../../rollout/job/reassign/state.ts";
 
-/** Copies that a broker takes part in at once: with few, each gets there soon and a pause takes effect soon. */
-const AT_ONCE = 4;
-/** How late a broker's metadata may show what the controller has done. */
+/** With few concurrent copies per broker, each copy finishes quickly and a pause takes effect quickly. */
+const MAX_COPIES_PER_BROKER = 4;
+/** How far a broker's metadata may lag behind the controller. */
 const LAG_MS = 15_000;
 
 interface Entry {
-  /** What is left of a partition's move, the next first. */
-  readonly steps: Move[];
+  /** The remaining steps of a partition's move, in order. */
+  readonly steps: PartitionMove[];
   isBegun: boolean;
-  /** When the partition was last seen as expected. */
+  /** The time at which the partition was last seen in the expected state. */
   expectedAt: number;
 }
 
-const nameOf = ({ topic, partition }: Placement) => partitionName(topic, partition);
+const partitionKey = ({ topic, partition }: PartitionPlacement) => formatTopicPartition(topic, partition);
 const without = (ids: readonly number[], others: readonly number[]) => ids.filter((id) => !others.includes(id));
 
 /**
- * One replica at a time, so that a leader never feeds several new followers of a partition. A balance may end after any step, so each
- * is the one that keeps the most racks.
+ * Splits a move into steps of one replica each, so that a leader never feeds several new followers of a partition. A
+ * rebalance may stop after any step, so each step is chosen to keep the most racks.
  */
-export function stepsOf(move: Move, brokers: readonly BrokerPlace[]): Move[] {
-  const [coming, leaving] = [added(move), without(move.from, move.replicas)];
+export function splitMoveIntoSteps(move: PartitionMove, brokers: readonly BrokerLocation[]): PartitionMove[] {
+  const [coming, leaving] = [addedReplicaIds(move), without(move.from, move.replicas)];
   if (coming.length < 2) return [move];
-  const racks = (ids: readonly number[]) => new Set(ids.map((id) => brokers.find((one) => one.id === id)?.rack ?? id));
+  const racks = (ids: readonly number[]) =>
+    new Set(ids.map((id) => brokers.find((broker) => broker.id === id)?.rack ?? id));
   const [replicas = move.replicas] = leaving
     .flatMap((from) => coming.map((to) => move.from.map((id) => (id === from ? to : id))))
     .sort((a, b) => racks(b).size - racks(a).size);
   const bytes = move.bytes / coming.length;
-  return [{ ...move, replicas, bytes }, ...stepsOf({ ...move, from: replicas, bytes: move.bytes - bytes }, brokers)];
+  return [
+    { ...move, replicas, bytes },
+    ...splitMoveIntoSteps({ ...move, from: replicas, bytes: move.bytes - bytes }, brokers),
+  ];
 }
 
 export class MoveQueue {
-  readonly #open: Map<string, Entry>;
+  readonly #pending: Map<string, Entry>;
   /** Partitions that somebody else has reassigned or deleted since the plan was made. */
   readonly skipped: string[] = [];
   moved = 0;
   copied = 0;
 
-  constructor(moves: readonly Move[], brokers: readonly BrokerPlace[], now: number) {
-    this.#open = new Map(
-      moves.map((move) => [nameOf(move), { steps: stepsOf(move, brokers), isBegun: false, expectedAt: now }]),
+  constructor(moves: readonly PartitionMove[], brokers: readonly BrokerLocation[], now: number) {
+    this.#pending = new Map(
+      moves.map((move) => [
+        partitionKey(move),
+        { steps: splitMoveIntoSteps(move, brokers), isBegun: false, expectedAt: now },
+      ]),
     );
   }
 
-  /** Partitions that are not where the plan wants them yet, and those that somebody else moves. */
-  open({ partitions }: ClusterState): Placement[] {
-    return partitions.filter((one) => one.moving || this.#open.has(nameOf(one)));
+  /**
+   * Returns the partitions that have not reached their planned placement, and the partitions that somebody else is
+   * moving.
+   */
+  open({ partitions }: ClusterState): PartitionPlacement[] {
+    return partitions.filter((state) => state.moving || this.#pending.has(partitionKey(state)));
   }
 
-  get running(): Move[] {
-    return [...this.#open.values()].flatMap(({ steps, isBegun }) => (isBegun ? steps.slice(0, 1) : []));
+  get running(): PartitionMove[] {
+    return [...this.#pending.values()].flatMap(({ steps, isBegun }) => (isBegun ? steps.slice(0, 1) : []));
   }
 
-  /** Running copies but those whose new replica is in sync already: cancelling takes that out of the ISR, even if it is the last. */
-  cancellable({ partitions }: ClusterState): Move[] {
-    const isrs = new Map(partitions.map((one) => [nameOf(one), one.isr]));
-    return this.running.filter((step) => without(isrs.get(nameOf(step)) ?? [], step.from).length === 0);
+  /**
+   * Returns the running copies that are safe to cancel. A copy whose new replica is already in sync is left out,
+   * because cancelling removes that replica from the ISR even if it is the last member.
+   */
+  cancellable({ partitions }: ClusterState): PartitionMove[] {
+    const isrs = new Map(partitions.map((state) => [partitionKey(state), state.isr]));
+    return this.running.filter((step) => without(isrs.get(partitionKey(step)) ?? [], step.from).length === 0);
   }
 
   update({ partitions }: ClusterState, now: number): void {
-    const found = new Map(partitions.map((one) => [nameOf(one), one]));
-    for (const [name, entry] of this.#open) {
+    const found = new Map(partitions.map((state) => [partitionKey(state), state]));
+    for (const [name, entry] of this.#pending) {
       if (this.#advance(entry, found.get(name), now) && entry.steps.length > 0) continue;
-      this.#open.delete(name);
+      this.#pending.delete(name);
       if (entry.steps.length > 0) this.skipped.push(name);
       else this.moved += 1;
     }
   }
 
-  /** @returns false where the partition has not been as the plan expects for longer than a broker's metadata may be late */
+  /** @returns false if the partition has differed from the plan for longer than metadata lag can explain */
   #advance(entry: Entry, partition: PartitionState | undefined, now: number): boolean {
     const [step] = entry.steps;
     if (!partition || !step) return false;
-    // A request that failed may have been carried out all the same.
+    // A request that failed may still have taken effect.
     entry.isBegun ||= partition.target.join() === step.replicas.join();
     const expected = entry.isBegun ? step.replicas : step.from;
     if (partition.target.join() !== expected.join()) return now - entry.expectedAt < LAG_MS;
@@ -89,44 +110,45 @@ export class MoveQueue {
   }
 
   /**
-   * @param room bytes that may still be copied to each broker, were nothing running
-   * @param fitsThrottle whether these copies can catch up if they run at the same time
+   * Returns the steps that can start now.
+   * @param room the bytes that each broker can still receive, not counting running copies
+   * @param fitsThrottle returns whether these copies can catch up if they run at the same time
    */
   next(
     { partitions }: ClusterState,
     room: ReadonlyMap<number, number>,
-    fitsThrottle: (copies: readonly Move[]) => boolean = () => true,
-  ): Move[] {
-    const found = new Map(partitions.map((one) => [nameOf(one), one]));
-    const [busy, left] = [new Map<number, number>(), new Map(room)];
-    const involved = (step: Move) => [...added(step), found.get(nameOf(step))?.leader ?? -1];
-    const together: Move[] = [];
-    const count = (step: Move) => {
+    fitsThrottle: (copies: readonly PartitionMove[]) => boolean = () => true,
+  ): PartitionMove[] {
+    const found = new Map(partitions.map((state) => [partitionKey(state), state]));
+    const [busy, remainingRoom] = [new Map<number, number>(), new Map(room)];
+    const involved = (step: PartitionMove) => [...addedReplicaIds(step), found.get(partitionKey(step))?.leader ?? -1];
+    const together: PartitionMove[] = [];
+    const reserve = (step: PartitionMove) => {
       together.push(step);
       for (const id of involved(step)) busy.set(id, (busy.get(id) ?? 0) + 1);
-      for (const id of added(step)) left.set(id, (left.get(id) ?? 0) - step.bytes);
+      for (const id of addedReplicaIds(step)) remainingRoom.set(id, (remainingRoom.get(id) ?? 0) - step.bytes);
     };
-    const copies = (step: Move) => added(step).length > 0;
-    for (const step of this.running.filter(copies)) count(step);
-    const chosen: Move[] = [];
-    for (const [name, { steps, isBegun }] of this.#open) {
+    const copiesData = (step: PartitionMove) => addedReplicaIds(step).length > 0;
+    for (const step of this.running.filter(copiesData)) reserve(step);
+    const chosen: PartitionMove[] = [];
+    for (const [name, { steps, isBegun }] of this.#pending) {
       const [step, partition] = [steps[0], found.get(name)];
       if (!step || isBegun || partition?.moving !== false) continue;
       if (partition.replicas.join() !== step.from.join()) continue;
-      if (copies(step)) {
-        const fits = added(step).every((id) => (left.get(id) ?? 0) >= step.bytes);
-        if (!fits || involved(step).some((id) => (busy.get(id) ?? 0) >= AT_ONCE)) continue;
+      if (copiesData(step)) {
+        const fits = addedReplicaIds(step).every((id) => (remainingRoom.get(id) ?? 0) >= step.bytes);
+        if (!fits || involved(step).some((id) => (busy.get(id) ?? 0) >= MAX_COPIES_PER_BROKER)) continue;
         if (!fitsThrottle([...together, step])) continue;
-        count(step);
+        reserve(step);
       }
       chosen.push(step);
     }
     return chosen;
   }
 
-  begun(steps: readonly Move[], now: number): void {
+  begun(steps: readonly PartitionMove[], now: number): void {
     for (const step of steps) {
-      const entry = this.#open.get(nameOf(step));
+      const entry = this.#pending.get(partitionKey(step));
       if (entry) [entry.isBegun, entry.expectedAt] = [true, now];
     }
   }

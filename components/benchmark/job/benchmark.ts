@@ -1,95 +1,99 @@
-/** A benchmark: threads that write on a schedule and threads that read along, and what the figures say about the stack's target. */
+/**
+ * Runs a benchmark. Producer threads write on a fixed schedule, consumer threads read the records back, and the results
+ * are compared with the stack's target.
+ */
 import { EventEmitter, once } from "node:events";
 import { Worker } from "node:worker_threads";
-import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
-import type { Compression } from "../../../kafka/compressions.ts";
-import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
-import type { Output } from "../../shared/runtime/output.ts";
-import { volumeSum } from "../volumeLoad.ts";
-import { type Answer, type Figures, judge, type Target } from "./judge.ts";
-import { LatencyCount } from "./latencies.ts";
-import { READY, THREAD } from "./names.ts";
-import { shares } from "./schedule.ts";
-import { type BenchmarkTopic, prepare } from "./testTopic.ts";
-import type { Done, Task } from "./thread.ts";
+import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
+import type { CompressionCodec } from "../../../kafka/compressions.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
+import type { Reporter } from "../../shared/runtime/reporter.ts";
+import { describeVolumeLoad } from "../volumeLoad.ts";
+import { type BenchmarkMeasurements, type BenchmarkOutcome, type BenchmarkTarget, evaluateBenchmark } from "./judge.ts";
+import { LatencyHistogram } from "./latencies.ts";
+import { BENCHMARK_THREAD_COMMAND, THREAD_READY_MESSAGE } from "./names.ts";
+import { splitByWeight } from "./schedule.ts";
+import { type BenchmarkTopic, createBenchmarkTopic } from "./testTopic.ts";
+import type { BenchmarkThreadResult, BenchmarkThreadTask } from "./thread.ts";
 
-export interface Asked {
-  /** Topic whose partitions, replicas and settings the benchmark's gets. */
+export interface BenchmarkRequest {
+  /** The topic whose partition count, replication factor and configs the benchmark topic copies. */
   readonly like: string;
-  /** Records a second. */
+  /** The records per second. */
   readonly rate: number;
   readonly records: number;
-  /** Bytes of each value. */
+  /** The size of each record value, in bytes. */
   readonly size: number;
-  /** Threads that write; as many read. */
+  /** The number of producer threads. There are as many consumer threads. */
   readonly threads: number;
-  readonly acks: Task["acks"];
-  /** One run each. */
-  readonly compression: readonly Compression[];
-  readonly target: Target;
-  /** Bytes a second that each broker's volume takes; default unknown. */
+  readonly acks: BenchmarkThreadTask["acks"];
+  /** The codecs to test, with one run for each codec. */
+  readonly compression: readonly CompressionCodec[];
+  readonly target: BenchmarkTarget;
+  /** The throughput of each broker's volume in bytes per second, if known. */
   readonly throughput?: number | undefined;
-  /** When it no longer waits for brokers before a run, in milliseconds since the epoch. */
+  /** The time until which a run waits for the brokers before it starts, in milliseconds since the epoch. */
   readonly deadline: number;
 }
 
-/** Of the figures that people read. */
-export interface Report extends Figures {
-  readonly compression: Compression;
-  readonly answer: Answer;
+/** The result of one run, as it is reported to the user. */
+export interface BenchmarkReport extends BenchmarkMeasurements {
+  readonly compression: CompressionCodec;
+  readonly answer: BenchmarkOutcome;
   readonly why: string;
-  readonly reading: Figures["writing"];
+  readonly reading: BenchmarkMeasurements["writing"];
 }
 
-export const EXITS: Readonly<Record<Answer, ExitCode>> = {
-  met: EXIT.ok,
-  missed: EXIT.drift,
-  inconclusive: EXIT.refused,
+export const EXIT_CODE_BY_OUTCOME: Readonly<Record<BenchmarkOutcome, AgentExitCode>> = {
+  met: AGENT_EXIT_CODES.ok,
+  missed: AGENT_EXIT_CODES.drift,
+  inconclusive: AGENT_EXIT_CODES.refused,
 };
 
-/** Nanoseconds in which all threads hear when they begin. */
-const HEAD_START = 200_000_000n;
+/** This delay gives all threads time to receive the start time. */
+const START_DELAY_NS = 200_000_000n;
 const WARM_UP_MS = 5_000;
-/** A warm-up is no longer than this share of the run. */
+/** The warm-up takes at most this fraction of the run. */
 const WARM_UP_SHARE = 0.2;
 const ACK_TIMEOUT_MS = 15_000;
-/** Milliseconds that count as late where the stack has no target for them. */
+/** A record that takes longer than this counts as late, unless the stack has a latency target. */
 const LATE_MS = 1_000;
 
-export async function benchmark(
-  cluster: Cluster,
-  options: ClusterOptions,
-  asked: Asked,
+export async function benchmarkCluster(
+  cluster: KafkaClusterClient,
+  options: KafkaClusterClientOptions,
+  request: BenchmarkRequest,
   stopped: AbortSignal,
-  out: Output,
-): Promise<ExitCode> {
-  const reports: Report[] = [];
-  const retry = { deadline: asked.deadline, say: out.progress };
-  for (const compression of asked.compression) {
-    const testTopic = await prepare(cluster, options, asked.like, retry);
+  out: Reporter,
+): Promise<AgentExitCode> {
+  const reports: BenchmarkReport[] = [];
+  const retry = { deadline: request.deadline, say: out.progress };
+  for (const compression of request.compression) {
+    const testTopic = await createBenchmarkTopic(cluster, options, request.like, retry);
     const { partitions, replicationFactor, brokers } = testTopic;
     out.progress(
-      `${asked.records} records at ${asked.rate}/s, ${asked.size} B each, ${compression}, on ${partitions.length} partitions with replication factor ${replicationFactor}, as ${asked.like} has them`,
+      `${request.records} records at ${request.rate}/s, ${request.size} B each, ${compression}, on ${partitions.length} partitions with replication factor ${replicationFactor}, as ${request.like} has them`,
     );
     try {
-      const figures = await measure(testTopic, asked, compression, stopped);
-      const volumes = { brokers, replicationFactor, recordBytes: asked.size, throughput: asked.throughput };
-      const verdict = judge(asked.target, figures, volumes);
+      const figures = await measure(testTopic, request, compression, stopped);
+      const volumes = { brokers, replicationFactor, recordBytes: request.size, throughput: request.throughput };
+      const verdict = evaluateBenchmark(request.target, figures, volumes);
       reports.push({ ...figures, ...verdict, compression });
-      tell(reports.at(-1) as Report, out);
-      out.line(`  ${volumeSum({ ...volumes, rate: asked.rate })}`);
+      printReport(reports.at(-1) as BenchmarkReport, out);
+      out.line(`  ${describeVolumeLoad({ ...volumes, rate: request.rate })}`);
     } finally {
       await testTopic.clear();
     }
   }
   out.document({ runs: reports });
-  return worst(reports.map(({ answer }) => EXITS[answer]));
+  return worstExitCode(reports.map(({ answer }) => EXIT_CODE_BY_OUTCOME[answer]));
 }
 
-const worst = (codes: readonly ExitCode[]): ExitCode =>
-  [EXITS.missed, EXITS["inconclusive"]].find((code) => codes.includes(code)) ?? EXIT.ok;
+const worstExitCode = (codes: readonly AgentExitCode[]): AgentExitCode =>
+  [EXIT_CODE_BY_OUTCOME.missed, EXIT_CODE_BY_OUTCOME["inconclusive"]].find((code) => codes.includes(code)) ??
+  AGENT_EXIT_CODES.ok;
 
-function tell({ compression, answer, why, writing, reading }: Report, out: Output): void {
+function printReport({ compression, answer, why, writing, reading }: BenchmarkReport, out: Reporter): void {
   (answer === "missed" ? out.error : out.line)(`${answer}  ${compression}: ${why}`);
   for (const [name, { p50, p99, p999, max, late }] of [
     ["written", writing] as const,
@@ -101,20 +105,20 @@ function tell({ compression, answer, why, writing, reading }: Report, out: Outpu
 
 async function measure(
   testTopic: BenchmarkTopic,
-  { rate, records, size, threads, acks, target }: Asked,
-  compression: Compression,
+  { rate, records, size, threads, acks, target }: BenchmarkRequest,
+  compression: CompressionCodec,
   stopped: AbortSignal,
-): Promise<Figures & { readonly reading: Figures["writing"] }> {
-  const own = Array.from({ length: Math.min(threads, testTopic.partitions.length) }, (_, index) =>
+): Promise<BenchmarkMeasurements & { readonly reading: BenchmarkMeasurements["writing"] }> {
+  const partitionsByThread = Array.from({ length: Math.min(threads, testTopic.partitions.length) }, (_, index) =>
     testTopic.partitions.filter(
       ({ partition }) => partition % Math.min(threads, testTopic.partitions.length) === index,
     ),
   );
-  const weights = own.map(({ length }) => length);
-  const span = (records / rate) * 1_000;
-  const warmUp = Math.min(WARM_UP_MS, span * WARM_UP_SHARE);
-  const counts = shares(records, weights);
-  const tasks = own.flatMap((partitions, index) => {
+  const weights = partitionsByThread.map(({ length }) => length);
+  const durationMs = (records / rate) * 1_000;
+  const warmUp = Math.min(WARM_UP_MS, durationMs * WARM_UP_SHARE);
+  const counts = splitByWeight(records, weights);
+  const tasks = partitionsByThread.flatMap((partitions, index) => {
     const task = {
       options: testTopic.options,
       topic: testTopic.topic,
@@ -131,21 +135,23 @@ async function measure(
   });
   const running = tasks.map((task) => startThread(task, stopped));
   await Promise.all(running.map(({ ready }) => ready));
-  const at = process.hrtime.bigint() + HEAD_START;
-  for (const { begin } of running) begin(at);
+  const startTime = process.hrtime.bigint() + START_DELAY_NS;
+  for (const { begin } of running) begin(startTime);
   const done = await Promise.all(running.map((thread) => thread.done));
-  const of = (does: Task["does"]) => done.filter((_, index) => tasks[index]?.does === does);
-  const [writers, readers] = [of("write"), of("read")];
-  const sum = (all: readonly Done[], key: "records" | "failed") => all.reduce((total, one) => total + one[key], 0);
-  const merged = (all: readonly Done[], key: "latencies" | "own") => {
-    const count = new LatencyCount();
-    for (const one of all) count.merge(one[key]);
+  const resultsFor = (action: BenchmarkThreadTask["does"]) => done.filter((_, index) => tasks[index]?.does === action);
+  const [writers, readers] = [resultsFor("write"), resultsFor("read")];
+  const sum = (results: readonly BenchmarkThreadResult[], key: "records" | "failed") =>
+    results.reduce((total, result) => total + result[key], 0);
+  const merged = (results: readonly BenchmarkThreadResult[], key: "latencies" | "own") => {
+    const count = new LatencyHistogram();
+    for (const result of results) count.merge(result[key]);
     return count.summary(target.p99 ?? LATE_MS);
   };
   const written = sum(writers, "records");
-  // The last records may take as long as all others; what comes later was more than the brokers, or this client, could do in time.
-  const end = Math.max(...writers.map((one) => one.end / 1e6));
-  const seconds = (end - span > (target.p99 ?? LATE_MS) ? end : span) / 1_000;
+  // The last records get the same latency allowance as all others. If they finish later than that, the brokers or this
+  // client could not keep up, so the actual duration is used.
+  const end = Math.max(...writers.map((result) => result.end / 1e6));
+  const seconds = (end - durationMs > (target.p99 ?? LATE_MS) ? end : durationMs) / 1_000;
   return {
     asked: rate,
     rate: written / seconds,
@@ -160,41 +166,43 @@ async function measure(
 }
 
 interface Thread {
-  /** Fulfilled when it only waits for the others. */
+  /** Resolves when the thread is ready and waits for the start time. */
   readonly ready: Promise<void>;
-  readonly begin: (at: bigint) => void;
-  readonly done: Promise<Done>;
+  readonly begin: (startTime: bigint) => void;
+  readonly done: Promise<BenchmarkThreadResult>;
 }
 
-/** Runs this very program in another thread. */
-function startThread(task: Task, stopped: AbortSignal): Thread {
+/** Runs this same program in a worker thread. */
+function startThread(task: BenchmarkThreadTask, stopped: AbortSignal): Thread {
   const worker = new Worker(process.argv[1] ?? "", {
-    argv: [THREAD, "--brokers", task.options.brokers.join(",")],
+    argv: [BENCHMARK_THREAD_COMMAND, "--brokers", task.options.brokers.join(",")],
     workerData: task,
   });
   const stop = () => void worker.terminate();
   stopped.addEventListener("abort", stop);
-  const heard = new EventEmitter();
-  worker.on("message", (said: typeof READY | Done) => heard.emit(said === READY ? READY : "done", said));
-  worker.on("error", (error) => heard.emit("error", error));
+  const events = new EventEmitter();
+  worker.on("message", (message: typeof THREAD_READY_MESSAGE | BenchmarkThreadResult) =>
+    events.emit(message === THREAD_READY_MESSAGE ? THREAD_READY_MESSAGE : "done", message),
+  );
+  worker.on("error", (error) => events.emit("error", error));
   worker.on("exit", () => {
     stopped.removeEventListener("abort", stop);
-    // What it has posted was heard before.
-    heard.emit(
+    // Any result that the thread posted has already been received, so this error only matters if there was none.
+    events.emit(
       "error",
       new Error(stopped.aborted ? "stopped before its end" : `a thread that ${task.does}s ended early`),
     );
   });
-  const ready = once(heard, READY).then(() => undefined);
-  const done = once(heard, "done").then(([found]) => found as Done);
-  // Whoever waits for the one is told; the other would be an error that nobody hears.
-  for (const one of [ready, done]) one.catch(() => undefined);
-  heard.on("error", () => undefined);
+  const ready = once(events, THREAD_READY_MESSAGE).then(() => undefined);
+  const done = once(events, "done").then(([result]) => result as BenchmarkThreadResult);
+  // The caller awaits only one promise at a time, so the other promise would cause an unhandled rejection.
+  for (const promise of [ready, done]) promise.catch(() => undefined);
+  events.on("error", () => undefined);
   return {
     ready,
     done,
-    begin: (at) => {
-      worker.postMessage(at);
+    begin: (startTime) => {
+      worker.postMessage(startTime);
     },
   };
 }

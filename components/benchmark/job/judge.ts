@@ -1,77 +1,85 @@
-/** What the figures of a run say about the target of the stack: met, missed, or that this run could not tell, with the reason. */
-import { humanBytes } from "../../../kafka/values/units.ts";
-import { type VolumeLoad, volumeNeed, volumeSum } from "../volumeLoad.ts";
-import type { Latencies } from "./latencies.ts";
+/** Decides whether a benchmark run met the stack's target, missed it or was inconclusive, and gives the reason. */
+import { formatBytes } from "../../../kafka/values/units.ts";
+import { describeVolumeLoad, requiredVolumeThroughput, type VolumeWriteLoad } from "../volumeLoad.ts";
+import type { LatencySummary } from "./latencies.ts";
 
-export interface Target {
-  /** Records a second; default: the rate of the run. */
+export interface BenchmarkTarget {
+  /** The target in records per second. Defaults to the rate of the run. */
   readonly rate?: number | undefined;
-  /** Milliseconds within which 99 of 100 records are written; default: any time will do. */
+  /** The target for the 99th percentile of the write latency, in milliseconds. By default any latency is accepted. */
   readonly p99?: number | undefined;
 }
 
-export interface Figures {
-  /** Records a second that were asked for, and those that were written. */
+export interface BenchmarkMeasurements {
+  /** The requested rate, in records per second. */
   readonly asked: number;
+  /** The achieved rate, in records per second. */
   readonly rate: number;
   readonly failed: number;
-  /** What the brokers, or the way to them, said to the first that was not written or read. */
+  /** The first error that occurred while writing or reading a record. */
   readonly problem?: string | undefined;
-  /** Records that were not read back. */
+  /** The number of records that were not read back. */
   readonly unread: number;
-  readonly writing: Latencies;
-  /** 99th percentile of the time for which records waited for the client alone, in milliseconds. */
+  readonly writing: LatencySummary;
+  /** The 99th percentile of the delay that the client itself caused, in milliseconds. */
   readonly ownDelay: number;
-  /** Share of its time that the busiest thread had work. */
+  /** The fraction of its time that the busiest thread was working. */
   readonly busy: number;
 }
 
-/** What the volumes have to take. */
-export interface Volumes extends Omit<VolumeLoad, "rate"> {
-  /** Bytes a second that each takes; default unknown. */
+/** The load on the brokers' volumes, and their throughput. */
+export interface BenchmarkVolumes extends Omit<VolumeWriteLoad, "rate"> {
+  /** The throughput of each volume in bytes per second, if known. */
   readonly throughput?: number | undefined;
 }
 
-export type Answer = "met" | "missed" | "inconclusive";
-export interface Verdict {
-  readonly answer: Answer;
+export type BenchmarkOutcome = "met" | "missed" | "inconclusive";
+export interface BenchmarkVerdict {
+  readonly answer: BenchmarkOutcome;
   readonly why: string;
 }
 
-/** Timers and garbage collection cost a little; what is short by less was written on time. */
-const ENOUGH = 0.98;
-const BUSY = 0.9;
+/** Timers and garbage collection cost a little time, so this fraction of the requested rate counts as reaching it. */
+const MIN_RATE_RATIO = 0.98;
+const MAX_CLIENT_UTILIZATION = 0.9;
 
-const count = (value: number): string => value.toLocaleString("en-US", { maximumFractionDigits: 1 });
+const formatNumber = (value: number): string => value.toLocaleString("en-US", { maximumFractionDigits: 1 });
 
-export function judge(target: Target, figures: Figures, volumes: Volumes): Verdict {
-  const { asked, rate, failed, problem, unread, writing, ownDelay, busy } = figures;
+export function evaluateBenchmark(
+  target: BenchmarkTarget,
+  measurements: BenchmarkMeasurements,
+  volumes: BenchmarkVolumes,
+): BenchmarkVerdict {
+  const { asked, rate, failed, problem, unread, writing, ownDelay, busy } = measurements;
   const { rate: wanted = asked, p99 } = target;
-  const slow = p99 !== undefined && writing.p99 > p99;
-  const short = rate < asked * ENOUGH;
-  const said = [
-    `${count(rate)} records/s`,
-    `99 of 100 written within ${count(writing.p99)} ms`,
-    ...(failed > 0 ? [`${count(failed)} not written`] : []),
-    ...(unread > 0 ? [`${count(unread)} not read back`] : []),
+  const isTooSlow = p99 !== undefined && writing.p99 > p99;
+  const isBelowRate = rate < asked * MIN_RATE_RATIO;
+  const summary = [
+    `${formatNumber(rate)} records/s`,
+    `99 of 100 written within ${formatNumber(writing.p99)} ms`,
+    ...(failed > 0 ? [`${formatNumber(failed)} not written`] : []),
+    ...(unread > 0 ? [`${formatNumber(unread)} not read back`] : []),
     ...((failed > 0 || unread > 0) && problem !== undefined ? [`first of all: ${problem}`] : []),
   ].join(", ");
-  const goal = [`${count(wanted)} records/s`, ...(p99 === undefined ? [] : [`within ${count(p99)} ms`])].join(" ");
-  if (!slow && !short && failed === 0 && unread === 0) {
-    if (asked >= wanted * ENOUGH) return { answer: "met", why: `${said}; the target is ${goal}` };
-    return { answer: "inconclusive", why: `${said}, but the target is ${goal}: run it with --rate ${wanted}` };
+  const goal = [
+    `${formatNumber(wanted)} records/s`,
+    ...(p99 === undefined ? [] : [`within ${formatNumber(p99)} ms`]),
+  ].join(" ");
+  if (!isTooSlow && !isBelowRate && failed === 0 && unread === 0) {
+    if (asked >= wanted * MIN_RATE_RATIO) return { answer: "met", why: `${summary}; the target is ${goal}` };
+    return { answer: "inconclusive", why: `${summary}, but the target is ${goal}: run it with --rate ${wanted}` };
   }
   const load = { ...volumes, rate: asked };
-  if (volumes.throughput !== undefined && volumeNeed(load) > volumes.throughput) {
-    const sum = `${volumeSum(load)}, which take ${humanBytes(volumes.throughput)}/s`;
-    return { answer: "inconclusive", why: `${said}; the volumes were the limit: ${sum}` };
+  if (volumes.throughput !== undefined && requiredVolumeThroughput(load) > volumes.throughput) {
+    const sum = `${describeVolumeLoad(load)}, which take ${formatBytes(volumes.throughput)}/s`;
+    return { answer: "inconclusive", why: `${summary}; the volumes were the limit: ${sum}` };
   }
-  if (busy > BUSY || ownDelay > (p99 ?? 1_000) / 2) {
-    const why = `its busiest thread had work for ${Math.round(busy * 100)} % of the time, and records waited up to ${count(ownDelay)} ms for it`;
+  if (busy > MAX_CLIENT_UTILIZATION || ownDelay > (p99 ?? 1_000) / 2) {
+    const why = `its busiest thread had work for ${Math.round(busy * 100)} % of the time, and records waited up to ${formatNumber(ownDelay)} ms for it`;
     return {
       answer: "inconclusive",
-      why: `${said}; the client was the limit: ${why}. Give it more --threads, or processors`,
+      why: `${summary}; the client was the limit: ${why}. Give it more --threads, or processors`,
     };
   }
-  return { answer: "missed", why: `${said}; the target is ${goal}` };
+  return { answer: "missed", why: `${summary}; the target is ${goal}` };
 }

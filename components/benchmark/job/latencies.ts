@@ -1,25 +1,25 @@
-/** How long records took, counted in steps of a tenth of a millisecond, so that millions of them take no more room than one. */
+/** A latency histogram with buckets of 0.1 ms, so that its size does not depend on the number of records. */
 
 const STEPS_PER_MS = 10;
-/** What takes longer is counted as this. */
-const LONGEST_MS = 120_000;
+/** Longer latencies are counted as this value. */
+const MAX_LATENCY_MS = 120_000;
 
-export interface Latencies {
+export interface LatencySummary {
   readonly records: number;
   readonly p50: number;
   readonly p99: number;
   readonly p999: number;
   readonly max: number;
-  /** Records that took longer than the limit. */
+  /** The number of records that took longer than the limit. */
   readonly late: number;
 }
 
-export class LatencyCount {
+export class LatencyHistogram {
   readonly #counts: Uint32Array;
   #max: number;
 
-  /** @param counts of another thread, to go on with */
-  constructor(counts = new Uint32Array(LONGEST_MS * STEPS_PER_MS + 1), max = 0) {
+  /** @param counts existing bucket counts to continue from, for example those of another thread */
+  constructor(counts = new Uint32Array(MAX_LATENCY_MS * STEPS_PER_MS + 1), max = 0) {
     this.#counts = counts;
     this.#max = max;
   }
@@ -37,24 +37,31 @@ export class LatencyCount {
     this.#max = Math.max(this.#max, other.max);
   }
 
-  /** For another thread. */
+  /** The raw data, in a form that can be sent to another thread. */
   get raw(): { readonly counts: Uint32Array; readonly max: number } {
     return { counts: this.#counts, max: this.#max };
   }
 
-  /** @param limit milliseconds; what takes longer is late */
-  summary(limit: number): Latencies {
+  /** @param limit the latency in milliseconds above which a record counts as late */
+  summary(limit: number): LatencySummary {
     const records = this.#counts.reduce((sum, count) => sum + count, 0);
     const late = this.#counts.subarray(Math.floor(limit * STEPS_PER_MS) + 1).reduce((sum, count) => sum + count, 0);
-    const at = (share: number) => this.#at(share * records);
-    return { records, p50: at(0.5), p99: at(0.99), p999: at(0.999), max: Math.round(this.#max * 10) / 10, late };
+    const percentile = (fraction: number) => this.#latencyAtRank(fraction * records);
+    return {
+      records,
+      p50: percentile(0.5),
+      p99: percentile(0.99),
+      p999: percentile(0.999),
+      max: Math.round(this.#max * 10) / 10,
+      late,
+    };
   }
 
-  #at(rank: number): number {
-    let seen = 0;
+  #latencyAtRank(rank: number): number {
+    let cumulative = 0;
     for (const [step, count] of this.#counts.entries()) {
-      seen += count;
-      if (count > 0 && seen >= rank) return step / STEPS_PER_MS;
+      cumulative += count;
+      if (count > 0 && cumulative >= rank) return step / STEPS_PER_MS;
     }
     return 0;
   }

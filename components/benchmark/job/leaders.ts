@@ -1,13 +1,18 @@
-/** Who leads the partitions of a topic. */
-import type { Cluster } from "../../../kafka/client/connection.ts";
-import { explainCode, TransientError } from "../../../kafka/client/retry.ts";
+/** Looks up the leader of each partition of a topic. */
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import { describeErrorCode, TransientError } from "../../../kafka/client/retry.ts";
 
-export type Leaders = readonly { readonly topicId: string; readonly partition: number; readonly leader: number }[];
+export type PartitionLeaders = readonly {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly leader: number;
+}[];
 
 /** @throws TransientError while a partition has no leader */
-export async function leadersOf(cluster: Cluster, name: string): Promise<Leaders> {
+export async function readPartitionLeaders(cluster: KafkaClusterClient, name: string): Promise<PartitionLeaders> {
   const [topic] = (await cluster.call("any", "Metadata", [name], false, false)).topics;
-  if (!topic || topic.errorCode !== 0) throw new TransientError(`${name}: ${explainCode(topic?.errorCode ?? 3, null)}`);
+  if (!topic || topic.errorCode !== 0)
+    throw new TransientError(`${name}: ${describeErrorCode(topic?.errorCode ?? 3, null)}`);
   const { topicId } = topic;
   return topic.partitions
     .map(({ partitionIndex: partition, leaderId: leader }) => {

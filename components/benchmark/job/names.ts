@@ -1,6 +1,9 @@
-/** What the threads of a benchmark go by; here by themselves, so that the command line loads nothing else. */
+/**
+ * Constants for the benchmark threads. They are in a separate file so that the command line can use them without
+ * loading anything else.
+ */
 
-/** Role of the agent that a thread runs. */
-export const THREAD = "benchmark-thread";
-/** What a thread says when it only waits for the others. */
-export const READY = "ready";
+/** The name of the agent command that each thread runs. */
+export const BENCHMARK_THREAD_COMMAND = "benchmark-thread";
+/** The message that a thread sends when it is ready to start. */
+export const THREAD_READY_MESSAGE = "ready";

@@ -1,16 +1,22 @@
-/** When each record is due: planned before the first is sent, so that a broker which stalls makes every record late that was due meanwhile. */
+/**
+ * Schedules when each record is due. The schedule is fixed in advance, so a broker that stalls makes every record late
+ * that was due during the stall.
+ */
 
 const NS_PER_SECOND = 1e9;
 
-/** Records that go to one broker, evenly spread over time. Times are nanoseconds since the run began. */
-export class Lane {
-  /** Records of the lane. */
+/**
+ * The schedule of the records that go to one broker, evenly spaced in time. Times are in nanoseconds since the start of
+ * the run.
+ */
+export class SendSchedule {
+  /** The total number of records in this schedule. */
   readonly records: number;
-  /** How many have been sent. */
+  /** The number of records that have been sent. */
   sent = 0;
   readonly #interval: number;
 
-  /** @param rate records a second of the lane */
+  /** @param rate the records per second for this broker */
   constructor(rate: number, records: number) {
     this.records = records;
     this.#interval = NS_PER_SECOND / rate;
@@ -20,21 +26,21 @@ export class Lane {
     return record * this.#interval;
   }
 
-  /** How many are due and not sent yet. */
+  /** Returns the number of records that are due but have not been sent. */
   due(now: number): number {
     return Math.min(this.records, Math.floor(now / this.#interval) + 1) - this.sent;
   }
 }
 
-/** Shares of a number that are as even as weights allow, and add up to it. */
-export function shares(total: number, weights: readonly number[]): number[] {
-  const all = weights.reduce((sum, weight) => sum + weight, 0);
-  let before = 0;
-  let given = 0;
+/** Splits a total into whole numbers that are proportional to the weights and add up to the total. */
+export function splitByWeight(total: number, weights: readonly number[]): number[] {
+  const totalWeight = weights.reduce((sum, weight) => sum + weight, 0);
+  let cumulativeWeight = 0;
+  let assigned = 0;
   return weights.map((weight) => {
-    before += weight;
-    const share = Math.round((total * before) / all) - given;
-    given += share;
+    cumulativeWeight += weight;
+    const share = Math.round((total * cumulativeWeight) / totalWeight) - assigned;
+    assigned += share;
     return share;
   });
 }

@@ -1,20 +1,25 @@
 /**
- * What Kafka's own tools need in a node's pod to get in at that node: the files for their `--command-config`. They are there in
- * every mode, so that one command line does in all of them. The server never reads them.
+ * Builds the `--command-config` files that Kafka's admin tools use inside a pod to connect to the local node. The files
+ * exist in every security mode, so the same command line always works. The server never reads them.
  */
-import { jaasLine, type SaslMechanism } from "../../../kafka/access/jaas.ts";
-import { loginInUse, type PlatformPassword } from "../../../kafka/access/platformLogins.ts";
-import { type NodeRole, nodeListeners } from "../../../kafka/listeners.ts";
-import { NODE_PATHS } from "../../../kafka/paths.ts";
-import type { Properties, Property } from "../../../kafka/properties.ts";
-import { listenerProtocols, listenerSets, passwordsOf, type SecurityInput } from "../../../kafka/security/modes.ts";
-import { secretProvider, secretReference } from "../../../kafka/security/secretFiles.ts";
+import { formatJaasConfig, type SaslMechanism } from "../../../kafka/access/jaas.ts";
+import { activePlatformLogin, type PlatformPasswordKind } from "../../../kafka/access/platformLogins.ts";
+import { type KafkaNodeRole, nodeListeners } from "../../../kafka/listeners.ts";
+import { KAFKA_NODE_PATHS } from "../../../kafka/paths.ts";
+import type { GroupedProperties, KafkaProperty } from "../../../kafka/properties.ts";
+import {
+  activeListenerProtocols,
+  buildListenerSets,
+  currentPasswordRotation,
+  type SecuritySettingsView,
+} from "../../../kafka/security/modes.ts";
+import { secretConfigProviderProperties, secretFileReference } from "../../../kafka/security/secretFiles.ts";
 import { TLS_FILES } from "../../../kafka/security/tls.ts";
 
-/** Listeners that tools dial. */
-type BrokerEndpoint = "CLIENT" | "CONTROLLER";
+/** The listeners that admin tools connect to. */
+type AdminListener = "CLIENT" | "CONTROLLER";
 
-/** Controllers know nodes alone, so there tools are one. */
+/** Controllers only know the Kafka nodes' user, so tools authenticate as a node on that listener. */
 const LISTENERS = {
   CLIENT: { file: "admin.properties", option: "bootstrap.servers", mechanism: "SCRAM-SHA-512", as: "admin" },
   CONTROLLER: {
@@ -25,29 +30,33 @@ const LISTENERS = {
   },
 } as const satisfies Readonly<
   Record<
-    BrokerEndpoint,
+    AdminListener,
     {
       readonly file: string;
-      /** Property that names the listener. */
+      /** The client property that takes the listener's address. */
       readonly option: string;
       readonly mechanism: SaslMechanism;
-      readonly as: PlatformPassword;
+      readonly as: PlatformPasswordKind;
     }
   >
 >;
 
-/** Where tools find a file: in the mounted ConfigMap itself, so that it follows the settings while the pod runs. */
-export const adminFile = (listener: BrokerEndpoint): string => `${NODE_PATHS.config}/${LISTENERS[listener].file}`;
+/**
+ * Returns the path of an admin config file. It points into the mounted ConfigMap, so it stays current while the pod
+ * runs.
+ */
+export const adminConfigPath = (listener: AdminListener): string =>
+  `${KAFKA_NODE_PATHS.config}/${LISTENERS[listener].file}`;
 
-/** Files of the ConfigMap by name: one for each of the node's listeners that tools dial. */
-export function adminFiles(input: SecurityInput, role: NodeRole): Record<string, Properties> {
-  const purposes = nodeListeners(role, listenerSets(input)).map(({ purpose }) => purpose);
+/** Returns one config file, keyed by file name, for each of the node's listeners that admin tools connect to. */
+export function adminConfigFiles(input: SecuritySettingsView, role: KafkaNodeRole): Record<string, GroupedProperties> {
+  const purposes = nodeListeners(role, buildListenerSets(input)).map(({ purpose }) => purpose);
   const listeners = (["CLIENT", "CONTROLLER"] as const).filter((listener) => purposes.includes(listener));
   return Object.fromEntries(listeners.map((listener) => [LISTENERS[listener].file, adminProperties(input, listener)]));
 }
 
-function adminProperties(input: SecurityInput, listener: BrokerEndpoint): Properties {
-  const protocol = listenerProtocols(input)[listener];
+function adminProperties(input: SecuritySettingsView, listener: AdminListener): GroupedProperties {
+  const protocol = activeListenerProtocols(input)[listener];
   const { port } = listener === "CLIENT" ? input.listeners.client : input.listeners.controller;
   const { option } = LISTENERS[listener];
   return [
@@ -58,28 +67,31 @@ function adminProperties(input: SecurityInput, listener: BrokerEndpoint): Proper
         ["security.protocol", protocol],
       ],
     },
-    ...(protocol.endsWith("SSL") ? [{ why: "Trust: the authority of the nodes.", entries: trust }] : []),
-    ...(protocol === "SSL" ? [{ why: "Login: by the certificate of the node.", entries: certificate }] : []),
+    ...(protocol.endsWith("SSL") ? [{ why: "Trust: the authority of the nodes.", entries: truststoreProperties }] : []),
+    ...(protocol === "SSL" ? [{ why: "Login: by the certificate of the node.", entries: keystoreProperties }] : []),
     ...(protocol.startsWith("SASL")
-      ? [{ why: "Login: the password stands in a mounted file.", entries: byPassword(input, LISTENERS[listener]) }]
+      ? [{ why: "Login: the password stands in a mounted file.", entries: saslProperties(input, LISTENERS[listener]) }]
       : []),
   ];
 }
 
-function byPassword(input: SecurityInput, { mechanism, as }: (typeof LISTENERS)[BrokerEndpoint]): Property[] {
-  const { username, file } = loginInUse(as, passwordsOf(input));
+function saslProperties(
+  input: SecuritySettingsView,
+  { mechanism, as }: (typeof LISTENERS)[AdminListener],
+): KafkaProperty[] {
+  const { username, file } = activePlatformLogin(as, currentPasswordRotation(input));
   return [
-    ...secretProvider(),
+    ...secretConfigProviderProperties(),
     ["sasl.mechanism", mechanism],
-    ["sasl.jaas.config", jaasLine(mechanism, { username, password: secretReference(file) })],
+    ["sasl.jaas.config", formatJaasConfig(mechanism, { username, password: secretFileReference(file) })],
   ];
 }
 
-const trust: readonly Property[] = [
+const truststoreProperties: readonly KafkaProperty[] = [
   ["ssl.truststore.type", "PEM"],
-  ["ssl.truststore.location", `${NODE_PATHS.certificates}/${TLS_FILES.ca}`],
+  ["ssl.truststore.location", `${KAFKA_NODE_PATHS.certificates}/${TLS_FILES.ca}`],
 ];
-const certificate: readonly Property[] = [
+const keystoreProperties: readonly KafkaProperty[] = [
   ["ssl.keystore.type", "PEM"],
-  ["ssl.keystore.location", `${NODE_PATHS.certificates}/${TLS_FILES.keystore}`],
+  ["ssl.keystore.location", `${KAFKA_NODE_PATHS.certificates}/${TLS_FILES.keystore}`],
 ];

@@ -1,11 +1,14 @@
 /**
- * Configuration of the JMX exporter's agent (prometheus.github.io/jmx_exporter), for nodes that tell their metrics by it. Names and
- * labels are those of the reporter, so that rules and dashboards read either. What the reporter has beside is
- * text, and sums of times, of which MBeans have the average.
+ * The configuration of the JMX exporter's Java agent (prometheus.github.io/jmx_exporter). Metric names and labels match
+ * those of the platform's reporter, so alert rules and dashboards work with either. Only the reporter provides text
+ * values and sums of times, for which MBeans have just the average.
  */
 
-/** What nodes tell, by the names of their MBeans: of a broker with many partitions the others are by far the most. */
-const INCLUDED: readonly string[] = [
+/**
+ * The MBeans to export. The list is restricted, because other MBeans far outnumber these on a broker with many
+ * partitions.
+ */
+const INCLUDED_MBEANS: readonly string[] = [
   ...["ReplicaManager", "BrokerTopicMetrics", "KafkaRequestHandlerPool", "KafkaServer", "ReplicaFetcherManager"].map(
     (type) => `kafka.server:type=${type},*`,
   ),
@@ -21,21 +24,24 @@ const INCLUDED: readonly string[] = [
   ...["LogManager", "LogCleaner", "LogCleanerManager"].map((type) => `kafka.log:type=${type},*`),
 ];
 
-interface Rule {
+interface ExporterRule {
   readonly pattern: string;
   readonly name: string;
   readonly type: "GAUGE" | "COUNTER";
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** Most labels that an MBean has beside type and name. */
-const MOST_LABELS = 2;
+/** The maximum number of labels that an MBean has in addition to its type and name. */
+const MAX_LABELS = 2;
 const QUANTILES = { 50: "0.5", 75: "0.75", 95: "0.95", 98: "0.98", 99: "0.99", 999: "0.999" };
 
-/** Rules for MBeans with every number of labels, those with the most first: a pattern for fewer would take the rest for a value. */
-function withLabels(name: string, attribute: string, rest: Omit<Rule, "pattern">): Rule[] {
-  return Array.from({ length: MOST_LABELS + 1 }, (_, index) => {
-    const labels = Array.from({ length: MOST_LABELS - index }, (__, at) => [`$${4 + 2 * at}`, `$${5 + 2 * at}`]);
+/**
+ * Returns a rule for each possible number of labels. The longest comes first, because a shorter pattern would read the
+ * remaining labels as part of a value.
+ */
+function withLabels(name: string, attribute: string, rest: Omit<ExporterRule, "pattern">): ExporterRule[] {
+  return Array.from({ length: MAX_LABELS + 1 }, (_, index) => {
+    const labels = Array.from({ length: MAX_LABELS - index }, (__, at) => [`$${4 + 2 * at}`, `$${5 + 2 * at}`]);
     const more = labels.map(() => ", ([^=]+)=([^,>]+)").join("");
     return {
       ...rest,
@@ -45,18 +51,22 @@ function withLabels(name: string, attribute: string, rest: Omit<Rule, "pattern">
   });
 }
 
-const NAME = "kafka_$1_$2_$3";
-/** Times have quantiles; what else has a count is a meter. */
-const TIMES = "\\w+Ms";
+const METRIC_NAME = "kafka_$1_$2_$3";
+/** Timers have quantiles. Any other MBean with a count is a meter. */
+const TIMER_NAME_PATTERN = "\\w+Ms";
 
-const RULES: readonly Rule[] = [
+const RULES: readonly ExporterRule[] = [
   ...Object.entries(QUANTILES).flatMap(([percentile, quantile]) =>
-    withLabels(TIMES, `${percentile}thPercentile`, { name: NAME, type: "GAUGE", labels: { quantile } }),
+    withLabels(TIMER_NAME_PATTERN, `${percentile}thPercentile`, {
+      name: METRIC_NAME,
+      type: "GAUGE",
+      labels: { quantile },
+    }),
   ),
-  ...withLabels(TIMES, "Mean", { name: `${NAME}_mean`, type: "GAUGE" }),
-  ...withLabels(TIMES, "Count", { name: `${NAME}_count`, type: "GAUGE" }),
-  ...withLabels("[\\w-]+", "Count", { name: `${NAME}_total`, type: "COUNTER" }),
-  ...withLabels("[\\w-]+", "Value", { name: NAME, type: "GAUGE" }),
+  ...withLabels(TIMER_NAME_PATTERN, "Mean", { name: `${METRIC_NAME}_mean`, type: "GAUGE" }),
+  ...withLabels(TIMER_NAME_PATTERN, "Count", { name: `${METRIC_NAME}_count`, type: "GAUGE" }),
+  ...withLabels("[\\w-]+", "Count", { name: `${METRIC_NAME}_total`, type: "COUNTER" }),
+  ...withLabels("[\\w-]+", "Value", { name: METRIC_NAME, type: "GAUGE" }),
   {
     pattern: "kafka\\.server<type=(raft-metrics|broker-metadata-metrics)><>([\\w-]+):",
     name: "kafka_server_$1_$2",
@@ -64,9 +74,11 @@ const RULES: readonly Rule[] = [
   },
 ];
 
-/** @param include MBeans beside those that the platform's rules and dashboards read, as patterns of JMX */
+/**
+ * @param include JMX patterns of MBeans to export in addition to those that the platform's alerts and dashboards use
+ */
 export const jmxExporterConfig = (include: readonly string[]) => ({
   lowercaseOutputName: true,
-  includeObjectNames: [...INCLUDED, ...include],
+  includeObjectNames: [...INCLUDED_MBEANS, ...include],
   rules: RULES,
 });

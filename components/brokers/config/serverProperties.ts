@@ -1,113 +1,140 @@
-/** server.properties of Kafka nodes, from settings. Per-pod values stay placeholders, so one file serves every pod of a set. */
-import { brokerKey } from "../../../kafka/catalogue/catalogue.ts";
-import { type NodeCoordination, phaseFacts, usesZooKeeper } from "../../../kafka/coordination.ts";
+/**
+ * Builds the server.properties of Kafka nodes from the settings. Per-pod values remain placeholders, so all pods of a
+ * StatefulSet share one file.
+ */
+import { findBrokerConfigKey } from "../../../kafka/catalogue/catalogue.ts";
+import { migrationPhaseLayout, type NodeCoordinationMode, usesZooKeeper } from "../../../kafka/coordination.ts";
 import {
+  type ExternalListenerAddress,
+  type KafkaNodeRole,
   listenerProperties,
-  type NodeRole,
-  type OutsideAddress,
-  PLACEHOLDERS,
-  podHost,
+  POD_CONFIG_PLACEHOLDERS,
+  podHostname,
 } from "../../../kafka/listeners.ts";
-import { metricsGroup, needsReporter } from "../../../kafka/metrics.ts";
-import { flatten, override, type Properties, type Property, type PropertyGroup } from "../../../kafka/properties.ts";
-import { listenerSets } from "../../../kafka/security/modes.ts";
-import { requireVersion } from "../../../kafka/versions.ts";
-import { type ExternalAccess, externalPort, sharedExternalHost } from "../../externalAccess/listener.ts";
+import { metricsReporterProperties, referencesReporterClass } from "../../../kafka/metrics.ts";
+import {
+  flattenProperties,
+  type GroupedProperties,
+  type KafkaProperty,
+  overrideProperties,
+  type PropertyGroup,
+} from "../../../kafka/properties.ts";
+import { buildListenerSets } from "../../../kafka/security/modes.ts";
+import { requireKafkaVersionInfo } from "../../../kafka/versions.ts";
+import {
+  type ExternalAccessSettings,
+  externalBrokerPort,
+  externalHostPlaceholder,
+} from "../../externalAccess/listener.ts";
 import * as groups from "./propertyGroups.ts";
-import { securityGroups } from "./serverSecurity.ts";
-import { tieredStorage } from "./tieredStorage.ts";
+import { securityPropertyGroups } from "./serverSecurity.ts";
+import { remoteLogMetadataProperties } from "./tieredStorage.ts";
 
-export { type PropertiesInput, replication } from "./propertyGroups.ts";
+export { effectiveReplication, type ServerPropertiesInput } from "./propertyGroups.ts";
 
-/** Combined nodes are voters too; on ZooKeeper, and on the way from it, there are none. */
+/**
+ * Returns whether brokers are also voters (`combined`). They never are on ZooKeeper or during the migration from it.
+ */
 export function brokerRole({
   coordination,
   controllers,
-}: Pick<groups.PropertiesInput, "coordination" | "controllers">): "combined" | "broker" {
+}: Pick<groups.ServerPropertiesInput, "coordination" | "controllers">): "combined" | "broker" {
   const isController = controllers.mode === "combined" || controllers.joining === true;
   return coordination.mode === "kraft" && isController ? "combined" : "broker";
 }
 
-/** Properties of the nodes that hold partitions: combined nodes, brokers beside dedicated controllers, or on ZooKeeper. */
-export function brokerProperties(input: groups.PropertiesInput): Properties {
-  const node = phaseFacts(input.coordination).brokers;
+/**
+ * Returns the properties of the nodes that store partitions, which are combined nodes or brokers in either coordination
+ * mode.
+ */
+export function brokerProperties(input: groups.ServerPropertiesInput): GroupedProperties {
+  const node = migrationPhaseLayout(input.coordination).brokers;
   const properties = [
-    ...common(input, brokerRole(input), node, input.names.headless),
-    groups.rack(input),
-    groups.internalTopics(input),
-    groups.threads(input),
-    groups.sockets(input),
-    tieredStorage(input, brokerRole(input)),
-    groups.stopAndStart(),
+    ...commonProperties(input, brokerRole(input), node, input.names.headless),
+    groups.rackProperties(input),
+    groups.internalTopicProperties(input),
+    groups.threadProperties(input),
+    groups.socketProperties(input),
+    remoteLogMetadataProperties(input, brokerRole(input)),
+    groups.lifecycleProperties(),
   ];
-  return override(properties, groups.ownConfig(input));
+  return overrideProperties(properties, groups.userConfigProperties(input));
 }
 
 /**
- * Properties of dedicated controllers. They share the topic defaults: creating a topic and electing leaders is theirs. And
- * they start with every value that is also a cluster-wide one: those reach controllers as well, and a node refuses all of
- * them where one thread count is more than twice its own.
+ * Returns the properties of dedicated controllers. These include the topic defaults, because controllers create topics
+ * and elect leaders. They also include every value that is set cluster-wide, because such values reach controllers too,
+ * and a node rejects all of them if one thread count is more than twice its current value.
  */
-export function controllerProperties(input: groups.PropertiesInput): Properties {
-  const node = controllerCoordination(input);
-  const properties = common(input, "controller", node, input.names.controllersHeadless);
-  return override([...properties, groups.threads(input)], groups.ownConfig(input));
+export function controllerProperties(input: groups.ServerPropertiesInput): GroupedProperties {
+  const node = controllerCoordinationMode(input);
+  const properties = commonProperties(input, "controller", node, input.names.controllersHeadless);
+  return overrideProperties([...properties, groups.threadProperties(input)], groups.userConfigProperties(input));
 }
 
-/** How dedicated controllers take part; ones that are stopped keep the properties that they ran with. */
-export function controllerCoordination({ coordination }: groups.PropertiesInput): NodeCoordination {
-  const { controllers } = phaseFacts(coordination);
+/**
+ * Returns the coordination mode of dedicated controllers. Stopped controllers keep the properties that they last ran
+ * with.
+ */
+export function controllerCoordinationMode({ coordination }: groups.ServerPropertiesInput): NodeCoordinationMode {
+  const { controllers } = migrationPhaseLayout(coordination);
   return controllers === "none" || controllers === "stopped" ? "kraft-dual-write" : controllers;
 }
 
 /**
- * Properties by what a change of them needs: a restart of the node, or only a request to the running cluster, which then
- * holds the value for all its nodes (KIP-226). What Kafka takes for one broker at a time is a listener's: of that only certificates
- * reach one that is open, by the sidecar; for all else, such as `principal.builder.class`, a listener keeps what it began with.
+ * Splits properties into those that need a restart and those that can be changed cluster-wide at runtime (KIP-226).
+ * Per-broker dynamic configs count as needing a restart, because they belong to listeners. An open listener only
+ * reloads its certificates, which the sidecar triggers, and keeps other values such as `principal.builder.class`.
  */
-export function splitDynamic(properties: Properties, version: string): { restart: Property[]; dynamic: Property[] } {
-  const dynamic = ([key, value]: Property) =>
-    brokerKey(version, key)?.dynamic === "cluster-wide" && !AT_START_ONLY.has(key) && !needsReporter(value);
-  const all = flatten(properties);
+export function splitStaticAndDynamic(
+  properties: GroupedProperties,
+  version: string,
+): { restart: KafkaProperty[]; dynamic: KafkaProperty[] } {
+  const dynamic = ([key, value]: KafkaProperty) =>
+    findBrokerConfigKey(version, key)?.dynamic === "cluster-wide" &&
+    !STARTUP_ONLY_KEYS.has(key) &&
+    !referencesReporterClass(value);
+  const all = flattenProperties(properties);
   return { restart: all.filter((property) => !dynamic(property)), dynamic: all.filter(dynamic) };
 }
 
-/** The cluster-wide configuration that a running cluster should hold, by key in the order of the alphabet. */
-export function clusterWideConfig(input: groups.PropertiesInput): Record<string, string> {
-  const { dynamic } = splitDynamic(brokerProperties(input), input.kafka.version);
+/** Returns the cluster-wide dynamic configuration that a running cluster should have, sorted by key. */
+export function clusterWideBrokerConfig(input: groups.ServerPropertiesInput): Record<string, string> {
+  const { dynamic } = splitStaticAndDynamic(brokerProperties(input), input.kafka.version);
   return Object.fromEntries([...dynamic].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Listed as cluster-wide by Kafka, but what it gives to other keys is looked up when a node starts. */
-const AT_START_ONLY = new Set(["config.providers"]);
+/** Kafka lists these keys as cluster-wide, but resolves the values that they provide only at startup. */
+const STARTUP_ONLY_KEYS = new Set(["config.providers"]);
 
-/** Each broker's own address: by its id in the host, and by its ordinal in the port where that is one of the nodes. */
-function externalAddress(access: ExternalAccess): OutsideAddress {
-  const port = access.type === "nodePort" ? PLACEHOLDERS.externalPort : String(externalPort(access, 0));
-  return { host: sharedExternalHost(access), port, closed: access.closed ?? false };
+/** Returns a broker's external address, with placeholders for its host and, if node ports are used, for its port. */
+function externalAddress(access: ExternalAccessSettings): ExternalListenerAddress {
+  const port =
+    access.type === "nodePort" ? POD_CONFIG_PLACEHOLDERS.externalPort : String(externalBrokerPort(access, 0));
+  return { host: externalHostPlaceholder(access), port, closed: access.closed ?? false };
 }
 
-function common(
-  input: groups.PropertiesInput,
-  role: NodeRole,
-  node: NodeCoordination,
+function commonProperties(
+  input: groups.ServerPropertiesInput,
+  role: KafkaNodeRole,
+  node: NodeCoordinationMode,
   headless: string,
 ): PropertyGroup[] {
-  const host = podHost(PLACEHOLDERS.pod, headless, input.namespace);
-  const decides = role !== "broker" || !requireVersion(input.kafka.version).controllerTopicDefaults;
+  const host = podHostname(POD_CONFIG_PLACEHOLDERS.pod, headless, input.namespace);
+  const appliesDefaults = role !== "broker" || !requireKafkaVersionInfo(input.kafka.version).controllerTopicDefaults;
   return [
-    groups.identity(role, node),
-    ...(node === "zookeeper" ? [] : [groups.quorum(input)]),
-    ...(usesZooKeeper(node) ? [groups.zookeeper(input, node !== "zookeeper")] : []),
+    groups.nodeIdentityProperties(role, node),
+    ...(node === "zookeeper" ? [] : [groups.quorumProperties(input)]),
+    ...(usesZooKeeper(node) ? [groups.zookeeperProperties(input, node !== "zookeeper")] : []),
     {
       why: "Listeners: each pod advertises its own name, never the load-balanced Service.",
-      entries: listenerProperties(role, host, listenerSets(input), node, externalAddress(input.externalAccess)),
+      entries: listenerProperties(role, host, buildListenerSets(input), node, externalAddress(input.externalAccess)),
     },
-    ...securityGroups(input, role, node),
-    groups.storage(node !== "zookeeper"),
-    groups.durability(input, decides),
-    groups.topicDefaults(input, decides),
-    groups.balance(input),
-    metricsGroup(input),
+    ...securityPropertyGroups(input, role, node),
+    groups.logDirProperties(node !== "zookeeper"),
+    groups.durabilityProperties(input, appliesDefaults),
+    groups.topicDefaultProperties(input, appliesDefaults),
+    groups.leaderBalanceProperties(input),
+    metricsReporterProperties(input),
   ];
 }

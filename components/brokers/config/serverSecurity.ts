@@ -1,61 +1,85 @@
 /**
- * Properties by which brokers and controllers authenticate and authorise. Passwords are references to files of a mounted Secret.
+ * Builds the authentication and authorization properties of brokers and controllers. Passwords appear only as
+ * references to files in a mounted Secret.
  */
-import { jaasLine, type SaslMechanism } from "../../../kafka/access/jaas.ts";
-import { loginInUse, openLogins, type PlatformPasswords } from "../../../kafka/access/platformLogins.ts";
-import { ANONYMOUS } from "../../../kafka/access/platformUsers.ts";
-import { saslEndpoint } from "../../../kafka/clientEndpoints.ts";
-import { type NodeCoordination, usesZooKeeper } from "../../../kafka/coordination.ts";
-import type { ListenerSet, NodeRole, SecurityProtocol } from "../../../kafka/listeners.ts";
-import { NODE_PATHS } from "../../../kafka/paths.ts";
-import type { Property, PropertyGroup } from "../../../kafka/properties.ts";
+import { formatJaasConfig, type SaslMechanism } from "../../../kafka/access/jaas.ts";
 import {
-  encrypts,
+  acceptedPlatformLogins,
+  activePlatformLogin,
+  type PlatformPasswordRotation,
+} from "../../../kafka/access/platformLogins.ts";
+import { ANONYMOUS_USER } from "../../../kafka/access/platformUsers.ts";
+import { findSaslEndpoint } from "../../../kafka/clientEndpoints.ts";
+import { type NodeCoordinationMode, usesZooKeeper } from "../../../kafka/coordination.ts";
+import type { KafkaNodeRole, ListenerSet, SecurityProtocol } from "../../../kafka/listeners.ts";
+import { KAFKA_NODE_PATHS } from "../../../kafka/paths.ts";
+import type { KafkaProperty, PropertyGroup } from "../../../kafka/properties.ts";
+import {
+  buildListenerSets,
+  currentPasswordRotation,
+  enabledSecurityModes,
   initialScramUsers,
-  listenerSets,
-  logsIn,
-  openModes,
-  passwordsOf,
-  type Security,
-  type SecurityInput,
+  type SecuritySectionView,
+  type SecuritySettingsView,
+  usesSasl,
+  usesTls,
 } from "../../../kafka/security/modes.ts";
-import { secretProvider, secretReference } from "../../../kafka/security/secretFiles.ts";
-import { mutualTls, NODE_COMMON_NAME, outsideKeystore, tlsProperties } from "../../../kafka/security/tls.ts";
-import { OAUTHBEARER, type TokenListener, type Tokens, tokenProperties } from "../../../kafka/security/tokens.ts";
+import { secretConfigProviderProperties, secretFileReference } from "../../../kafka/security/secretFiles.ts";
+import {
+  externalKeystoreProperties,
+  mutualTlsProperties,
+  NODE_CERTIFICATE_COMMON_NAME,
+  tlsProperties,
+} from "../../../kafka/security/tls.ts";
+import {
+  OAUTHBEARER_MECHANISM,
+  type TokenAuthSettings,
+  type TokenListener,
+  tokenListenerProperties,
+} from "../../../kafka/security/tokens.ts";
 
 const SCRAM = "SCRAM-SHA-512";
 const PLAIN = "PLAIN";
 
-/** How nodes of a role authenticate and authorise; nothing in plaintext. */
-export function securityGroups(input: SecurityInput, role: NodeRole, node: NodeCoordination): PropertyGroup[] {
-  if (!logsIn(input)) return [];
+/** Returns the security properties for nodes with the given role. There are none in plaintext mode. */
+export function securityPropertyGroups(
+  input: SecuritySettingsView,
+  role: KafkaNodeRole,
+  node: NodeCoordinationMode,
+): PropertyGroup[] {
+  if (!usesSasl(input)) return [];
   const isBroker = role !== "controller" || usesZooKeeper(node);
   const seesControllers = node !== "zookeeper";
-  const among: readonly Among[] = [
+  const internalListeners: readonly InternalListener[] = [
     ...(isBroker ? (["REPLICATION"] as const) : []),
     ...(seesControllers ? (["CONTROLLER"] as const) : []),
   ];
-  const sets = listenerSets(input);
+  const sets = buildListenerSets(input);
   const [{ protocols: used }] = sets;
-  const spoken = (what: (protocol: SecurityProtocol) => boolean) =>
+  const listenersWhere = (matches: (protocol: SecurityProtocol) => boolean) =>
     sets.flatMap(({ suffix, protocols }) =>
-      among.filter((purpose) => what(protocols[purpose])).map((purpose) => ({ purpose, name: `${purpose}${suffix}` })),
+      internalListeners
+        .filter((purpose) => matches(protocols[purpose]))
+        .map((purpose) => ({ purpose, name: `${purpose}${suffix}` })),
     );
-  const byCertificate = spoken((protocol) => protocol === "SSL");
-  const byPassword = spoken((protocol) => protocol.startsWith("SASL"));
+  const byCertificate = listenersWhere((protocol) => protocol === "SSL");
+  const byPassword = listenersWhere((protocol) => protocol.startsWith("SASL"));
   const client = sets.filter(({ protocols }) => protocols.CLIENT.startsWith("SASL"));
-  const passwords = passwordsOf(input);
+  const passwords = currentPasswordRotation(input);
   const hasOutsideKeystore = role !== "controller" && input.externalAccess.enabled && input.externalAccess.certificate;
   return [
-    { why: "Secrets: passwords stand in files that only these references name.", entries: secretProvider() },
-    ...(encrypts(input)
+    {
+      why: "Secrets: passwords stand in files that only these references name.",
+      entries: secretConfigProviderProperties(),
+    },
+    ...(usesTls(input)
       ? [
           {
             why: "Encryption: keys stand in files that a renewal replaces.",
             entries: [
-              ...tlsProperties(NODE_PATHS),
-              ...byCertificate.flatMap(({ name }) => mutualTls(name.toLowerCase())),
-              ...(hasOutsideKeystore ? outsideKeystore("external", NODE_PATHS) : []),
+              ...tlsProperties(KAFKA_NODE_PATHS),
+              ...byCertificate.flatMap(({ name }) => mutualTlsProperties(name.toLowerCase())),
+              ...(hasOutsideKeystore ? externalKeystoreProperties("external", KAFKA_NODE_PATHS) : []),
             ],
           },
         ]
@@ -66,16 +90,16 @@ export function securityGroups(input: SecurityInput, role: NodeRole, node: NodeC
         ...(isBroker ? client.flatMap((set) => clientListener(input, set)) : []),
         ...(isBroker && input.externalAccess.enabled && used.CLIENT.startsWith("SASL")
           ? [
-              ...openListener("external", "external", input.security.tokens),
-              ...(sets[0].mirror === undefined ? [] : listener("mirror", SCRAM)),
+              ...clientFacingListener("external", "external", input.security.tokens),
+              ...(sets[0].mirror === undefined ? [] : saslListener("mirror", SCRAM)),
             ]
           : []),
         ...byPassword.flatMap(({ purpose, name }) =>
-          listener(name.toLowerCase(), LOGINS[purpose].mechanism, LOGINS[purpose].options(passwords)),
+          saslListener(name.toLowerCase(), INTERNAL_SASL[purpose].mechanism, INTERNAL_SASL[purpose].options(passwords)),
         ),
-        ...among
+        ...internalListeners
           .filter((purpose) => used[purpose].startsWith("SASL"))
-          .map((purpose): Property => [LOGINS[purpose].key, LOGINS[purpose].mechanism]),
+          .map((purpose): KafkaProperty => [INTERNAL_SASL[purpose].key, INTERNAL_SASL[purpose].mechanism]),
       ],
     },
     {
@@ -90,76 +114,95 @@ export function securityGroups(input: SecurityInput, role: NodeRole, node: NodeC
 }
 
 /**
- * Nodes and the admin, by every name that they may show: other passwords come with other names, certificates keep theirs. Where a
- * listener asks for no login, whoever comes there may do everything, as before there was one that does.
+ * Returns every principal that the nodes and the admin may use. Rotated passwords have different user names, while
+ * certificates keep theirs. While a plaintext listener is open, anonymous clients keep the full access that they had
+ * before authentication was enabled.
  */
-const superUsers = (input: Security): ReadonlySet<string> =>
+const superUsers = (input: SecuritySectionView): ReadonlySet<string> =>
   new Set([
     ...Object.keys(initialScramUsers(input)),
-    ...(encrypts(input) && input.security.betweenNodes === "tls" ? [NODE_COMMON_NAME] : []),
-    ...(openModes(input).includes("plaintext") ? [ANONYMOUS] : []),
+    ...(usesTls(input) && input.security.betweenNodes === "tls" ? [NODE_CERTIFICATE_COMMON_NAME] : []),
+    ...(enabledSecurityModes(input).includes("plaintext") ? [ANONYMOUS_USER] : []),
   ]);
 
-/** By a token clients log in where they are sent to, and where nobody overhears it. */
-const clientListener = (input: SecurityInput, { suffix, protocols }: ListenerSet): Property[] =>
-  openListener(
+/** Tokens are enabled only on the listener that clients are directed to, and on encrypted listeners. */
+const clientListener = (input: SecuritySettingsView, { suffix, protocols }: ListenerSet): KafkaProperty[] =>
+  clientFacingListener(
     `client${suffix.toLowerCase()}`,
     "client",
-    ["SASL_SSL", saslEndpoint(input)?.protocol].includes(protocols.CLIENT) ? input.security.tokens : undefined,
+    ["SASL_SSL", findSaslEndpoint(input)?.protocol].includes(protocols.CLIENT) ? input.security.tokens : undefined,
   );
 
-/** One for clients: by SCRAM, and by tokens where it has an issuer. */
-function openListener(name: string, of: TokenListener, tokens: Tokens | undefined): Property[] {
-  const [mechanisms, ...login] = listener(name, SCRAM);
-  if (!tokens?.[of] || !mechanisms) return listener(name, SCRAM);
-  return [[mechanisms[0], `${SCRAM},${OAUTHBEARER}`], ...login, ...tokenProperties(name, of, tokens)];
+/** Configures a listener for clients. It accepts SCRAM, and also tokens if it has an issuer. */
+function clientFacingListener(
+  name: string,
+  kind: TokenListener,
+  tokens: TokenAuthSettings | undefined,
+): KafkaProperty[] {
+  const [mechanisms, ...login] = saslListener(name, SCRAM);
+  if (!tokens?.[kind] || !mechanisms) return saslListener(name, SCRAM);
+  return [
+    [mechanisms[0], `${SCRAM},${OAUTHBEARER_MECHANISM}`],
+    ...login,
+    ...tokenListenerProperties(name, kind, tokens),
+  ];
 }
 
-type Among = "REPLICATION" | "CONTROLLER";
+type InternalListener = "REPLICATION" | "CONTROLLER";
 
 const AUTHORIZERS = {
   zookeeper: "kafka.security.authorizer.AclAuthorizer",
   kraft: "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
 } as const;
 
-function listener(name: string, mechanism: SaslMechanism, options: Readonly<Record<string, string>> = {}): Property[] {
+function saslListener(
+  name: string,
+  mechanism: SaslMechanism,
+  options: Readonly<Record<string, string>> = {},
+): KafkaProperty[] {
   const prefix = `listener.name.${name}`;
   return [
     [`${prefix}.sasl.enabled.mechanisms`, mechanism],
-    [`${prefix}.${mechanism.toLowerCase()}.sasl.jaas.config`, jaasLine(mechanism, options)],
+    [`${prefix}.${mechanism.toLowerCase()}.sasl.jaas.config`, formatJaasConfig(mechanism, options)],
   ];
 }
 
-/** How nodes show each other who they are by passwords: what the listener asks for, which is what whoever dials it says too. */
-const LOGINS: Readonly<
+/**
+ * How Kafka nodes authenticate to each other with passwords. The listener and the connecting node use the same
+ * settings.
+ */
+const INTERNAL_SASL: Readonly<
   Record<
-    Among,
+    InternalListener,
     {
       readonly mechanism: SaslMechanism;
-      /** Key by which whoever dials knows the mechanism. */
+      /** The property that tells the connecting node which mechanism to use. */
       readonly key: string;
-      readonly options: (passwords: PlatformPasswords) => Readonly<Record<string, string>>;
+      readonly options: (passwords: PlatformPasswordRotation) => Readonly<Record<string, string>>;
     }
   >
 > = {
   REPLICATION: {
     mechanism: SCRAM,
     key: "sasl.mechanism.inter.broker.protocol",
-    options: (passwords) => shownLogin("broker", passwords),
+    options: (passwords) => activeCredentials("broker", passwords),
   },
   CONTROLLER: {
     mechanism: PLAIN,
     key: "sasl.mechanism.controller.protocol",
     options: (passwords) => ({
-      ...shownLogin("controller", passwords),
+      ...activeCredentials("controller", passwords),
       ...Object.fromEntries(
-        openLogins("controller", passwords).map(({ username, file }) => [`user_${username}`, secretReference(file)]),
+        acceptedPlatformLogins("controller", passwords).map(({ username, file }) => [
+          `user_${username}`,
+          secretFileReference(file),
+        ]),
       ),
     }),
   },
 };
 
-function shownLogin(of: "broker" | "controller", passwords: PlatformPasswords) {
-  const { username, file } = loginInUse(of, passwords);
-  return { username, password: secretReference(file) };
+function activeCredentials(kind: "broker" | "controller", passwords: PlatformPasswordRotation) {
+  const { username, file } = activePlatformLogin(kind, passwords);
+  return { username, password: secretFileReference(file) };
 }

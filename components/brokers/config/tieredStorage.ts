@@ -1,92 +1,102 @@
 /**
- * Tiered storage (KIP-405). What was moved where stands in a topic of Kafka's own, which brokers write and read as clients of
- * theirs. One that is not told where to find it, or that is given a higher replication factor for it than there are brokers, exits.
+ * Configures the metadata topic of tiered storage (KIP-405), in which brokers record where segments were copied.
+ * Brokers access this topic as ordinary clients. A broker exits if it is not told how to reach the topic, or if the
+ * topic's replication factor exceeds the number of brokers.
  */
-import { jaasLine } from "../../../kafka/access/jaas.ts";
-import { loginInUse } from "../../../kafka/access/platformLogins.ts";
-import { type Listener, type NodeRole, nodeListeners } from "../../../kafka/listeners.ts";
-import { NODE_PATHS } from "../../../kafka/paths.ts";
-import type { Property, PropertyGroup } from "../../../kafka/properties.ts";
-import { listenerSets, passwordsOf, type SecurityInput } from "../../../kafka/security/modes.ts";
-import { secretReference } from "../../../kafka/security/secretFiles.ts";
+import { formatJaasConfig } from "../../../kafka/access/jaas.ts";
+import { activePlatformLogin } from "../../../kafka/access/platformLogins.ts";
+import { type KafkaListener, type KafkaNodeRole, nodeListeners } from "../../../kafka/listeners.ts";
+import { KAFKA_NODE_PATHS } from "../../../kafka/paths.ts";
+import type { KafkaProperty, PropertyGroup } from "../../../kafka/properties.ts";
+import {
+  buildListenerSets,
+  currentPasswordRotation,
+  type SecuritySettingsView,
+} from "../../../kafka/security/modes.ts";
+import { secretFileReference } from "../../../kafka/security/secretFiles.ts";
 import { tlsProperties } from "../../../kafka/security/tls.ts";
-import { isOn, TIERED } from "../../../kafka/tieredStorage.ts";
+import { parseKafkaBoolean, TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
 
 type Config = Readonly<Record<string, string>>;
 
-const MANAGER = "remote.log.metadata.manager.class.name";
-const OWN_MANAGER = "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager";
+const MANAGER_KEY = "remote.log.metadata.manager.class.name";
+const BUILT_IN_MANAGER = "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager";
 /** Kafka's default for the topic's replication factor. */
 const REPLICATION_FACTOR = 3;
 
-export interface MetadataTopic {
-  /** Key of its replication factor. */
+export interface RemoteLogMetadataKeys {
+  /** The config key of the topic's replication factor. */
   readonly factor: string;
-  /** What keys of the clients begin with. */
+  /** The prefix of the config keys for the topic's clients. */
   readonly client: string;
 }
 
-/** Keys of the topic that this cluster keeps; undefined without tiers, or where a plugin or another cluster has what stands in it. */
-export function metadataTopic(config: Config): MetadataTopic | undefined {
+/**
+ * Returns the config keys of the metadata topic. Returns undefined if tiered storage is off, or if a plugin or another
+ * cluster stores the metadata.
+ */
+export function remoteLogMetadataKeys(config: Config): RemoteLogMetadataKeys | undefined {
   const prefix = config["remote.log.metadata.manager.impl.prefix"] ?? "rlmm.config.";
   const client = `${prefix}remote.log.metadata.common.client.`;
-  const elsewhere = (config[MANAGER] ?? OWN_MANAGER) !== OWN_MANAGER || `${client}bootstrap.servers` in config;
-  if (!isOn(config[TIERED.system]) || elsewhere) return undefined;
+  const isExternal =
+    (config[MANAGER_KEY] ?? BUILT_IN_MANAGER) !== BUILT_IN_MANAGER || `${client}bootstrap.servers` in config;
+  if (!parseKafkaBoolean(config[TIERED_STORAGE_KEYS.system]) || isExternal) return undefined;
   return { factor: `${prefix}remote.log.metadata.topic.replication.factor`, client };
 }
 
-/** The replication factor that `kafka.config` specifies for that topic, if any. */
-export function statedMetadataFactor(config: Config): number | undefined {
-  const stated = config[metadataTopic(config)?.factor ?? ""];
-  return stated === undefined ? undefined : Number(stated);
+/** Returns the replication factor that `kafka.config` specifies for the metadata topic, if any. */
+export function configuredMetadataTopicFactor(config: Config): number | undefined {
+  const value = config[remoteLogMetadataKeys(config)?.factor ?? ""];
+  return value === undefined ? undefined : Number(value);
 }
 
-interface Input extends SecurityInput {
+interface Input extends SecuritySettingsView {
   readonly kafka: { readonly replicas: number; readonly config: Config };
 }
 
-/** The listeners by which brokers can find the topic. */
-export const metadataListeners = (input: SecurityInput): Listener[] => nodeListeners("broker", listenerSets(input));
+/** Returns the listeners through which brokers can reach the metadata topic. */
+export const remoteLogMetadataListeners = (input: SecuritySettingsView): KafkaListener[] =>
+  nodeListeners("broker", buildListenerSets(input));
 
-/** What the stack file leaves out of the way to that topic. */
-export function tieredStorage(input: Input, role: NodeRole): PropertyGroup {
+/** Returns the properties for reaching the metadata topic that the stack file does not specify. */
+export function remoteLogMetadataProperties(input: Input, role: KafkaNodeRole): PropertyGroup {
   const why = "Tiered storage: brokers note in a topic of their own what they have moved where.";
   const { config, replicas } = input.kafka;
-  const topic = role === "controller" ? undefined : metadataTopic(config);
+  const topic = role === "controller" ? undefined : remoteLogMetadataKeys(config);
   if (topic === undefined) return { why, entries: [] };
-  const listeners = metadataListeners(input);
-  const named = config[TIERED.listener]?.toUpperCase();
+  const listeners = remoteLogMetadataListeners(input);
+  const named = config[TIERED_STORAGE_KEYS.listener]?.toUpperCase();
   const used = listeners.find(({ purpose, name }) => (named === undefined ? purpose === "CLIENT" : name === named));
   return {
     why,
     entries: [
-      ...(named === undefined && used ? [[TIERED.listener, used.name] as const] : []),
+      ...(named === undefined && used ? [[TIERED_STORAGE_KEYS.listener, used.name] as const] : []),
       ...(replicas < REPLICATION_FACTOR ? [[topic.factor, String(replicas)] as const] : []),
-      ...(used && !statesLogin(config, topic)
-        ? login(input, used).map(([key, value]) => [topic.client + key, value] as const)
+      ...(used && !hasCustomSecurity(config, topic)
+        ? clientSecurityProperties(input, used).map(([key, value]) => [topic.client + key, value] as const)
         : []),
     ],
   };
 }
 
-/** Half of ours beside half of somebody's own would be neither. */
-const statesLogin = (config: Config, { client }: MetadataTopic): boolean => {
+/** If the user sets any security key, we set none, because a mix of both configurations would not work. */
+const hasCustomSecurity = (config: Config, { client }: RemoteLogMetadataKeys): boolean => {
   const prefix = client.slice(0, -"common.client.".length);
   return Object.keys(config).some((key) => key.startsWith(prefix) && /\.(?:sasl|security|ssl)\./.test(key));
 };
 
-/** How brokers log in as clients; the protocol follows from the listener. */
-function login(input: SecurityInput, { protocol }: Listener): Property[] {
+/** Returns the credentials that brokers use as clients. The listener determines the protocol. */
+function clientSecurityProperties(input: SecuritySettingsView, { protocol }: KafkaListener): KafkaProperty[] {
   const mechanism = "SCRAM-SHA-512";
-  const { username, file } = loginInUse("broker", passwordsOf(input));
+  const { username, file } = activePlatformLogin("broker", currentPasswordRotation(input));
   return [
     ...(protocol.endsWith("SSL")
-      ? tlsProperties(NODE_PATHS).filter(([key]) => /^ssl\.(?:key|trust)store/.test(key))
+      ? tlsProperties(KAFKA_NODE_PATHS).filter(([key]) => /^ssl\.(?:key|trust)store/.test(key))
       : []),
     ...(protocol.startsWith("SASL")
       ? ([
           ["sasl.mechanism", mechanism],
-          ["sasl.jaas.config", jaasLine(mechanism, { username, password: secretReference(file) })],
+          ["sasl.jaas.config", formatJaasConfig(mechanism, { username, password: secretFileReference(file) })],
         ] as const)
       : []),
   ];

@@ -1,12 +1,12 @@
-/** Where each voter of a dynamic quorum listens for the others, as the Job that makes it one is told. */
+/** Formats the voter endpoints of a dynamic quorum for the Job that adds voters. */
 import { nodeListeners } from "../../../kafka/listeners.ts";
-import { type QuorumInput, voters } from "../../../kafka/quorum.ts";
-import { listenerSets, type SecurityInput } from "../../../kafka/security/modes.ts";
+import { listQuorumVoters, type QuorumSettingsView } from "../../../kafka/quorum.ts";
+import { buildListenerSets, type SecuritySettingsView } from "../../../kafka/security/modes.ts";
 
-/** `<node id>=<listener>://<host>:<port>`, separated by commas; a voter has one entry for each listener. */
-export function voterEndpoints(input: QuorumInput & SecurityInput): string {
-  const listeners = nodeListeners("controller", listenerSets(input));
-  return voters(input)
+/** Returns comma-separated `<node id>=<listener>://<host>:<port>` entries, one for each listener of each voter. */
+export function formatVoterEndpoints(input: QuorumSettingsView & SecuritySettingsView): string {
+  const listeners = nodeListeners("controller", buildListenerSets(input));
+  return listQuorumVoters(input)
     .flatMap(({ id, host }) => listeners.map(({ name, port }) => `${id}=${name}://${host}:${port}`))
     .join(",");
 }

@@ -1,16 +1,22 @@
-/** The way from ZooKeeper to KRaft: what each phase of it needs. Which phase may follow which is a rule of changes. */
+/**
+ * Rules for the quorum and for the requirements of each migration phase. The order of the phases is checked by the
+ * rules for changes.
+ */
 
-import { phaseFacts } from "../../../kafka/coordination.ts";
-import { isDynamic, majority } from "../../../kafka/quorum.ts";
-import { versionFacts } from "../../../kafka/versions.ts";
-import { ERROR, type Rule, WARNING } from "../../rule.ts";
-import type { Finding } from "../../shared/settings/problem.ts";
-import { members } from "../../zookeeper/zookeeper.ts";
-import { votingPods } from "../votingPods.ts";
+import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
+import { isDynamicQuorum, majoritySize } from "../../../kafka/quorum.ts";
+import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
+import type { RuleFinding } from "../../shared/settings/problem.ts";
+import { zookeeperMembers } from "../../zookeeper/zookeeper.ts";
+import { voterPodNames } from "../votingPods.ts";
 
-/** Where voters can change, an empty one takes its place by itself. All may begin anew, as one alone does whose volume is lost. */
-function dynamicVoters(pods: readonly string[], emptyVoters: readonly string[]): Finding[] {
-  if (pods.length === 1 || emptyVoters.length < majority(pods.length)) return [];
+/**
+ * In a dynamic quorum, an empty voter rejoins automatically. All voters may start over together, as a single voter does
+ * after losing its volume.
+ */
+function dynamicQuorumFindings(pods: readonly string[], emptyVoters: readonly string[]): RuleFinding[] {
+  if (pods.length === 1 || emptyVoters.length < majoritySize(pods.length)) return [];
   const isAll = emptyVoters.length === pods.length;
   return [
     {
@@ -26,15 +32,15 @@ function dynamicVoters(pods: readonly string[], emptyVoters: readonly string[]):
   ];
 }
 
-export const COORDINATION_RULES: readonly Rule[] = [
+export const COORDINATION_RULES: readonly SettingsRule[] = [
   {
     id: "dynamic-quorum-release",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A dynamic quorum needs KRaft and Kafka 4.1 or newer.",
     check: (settings) => {
       const { coordination, kafka } = settings;
-      const facts = versionFacts(kafka.version);
+      const facts = findKafkaVersionInfo(kafka.version);
       const kind = coordination.quorum ?? "static";
       if (kind === "static" || facts === undefined) return [];
       if (coordination.mode === "kraft" && facts.dynamicQuorum) return [];
@@ -50,11 +56,11 @@ export const COORDINATION_RULES: readonly Rule[] = [
   },
   {
     id: "empty-voter-unknown",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "coordination.emptyVoters names pods that are voters.",
     check: (settings) => {
-      const pods = votingPods(settings);
+      const pods = voterPodNames(settings);
       return settings.coordination.emptyVoters
         .filter((pod) => !pods.includes(pod))
         .map((pod) => ({
@@ -67,7 +73,7 @@ export const COORDINATION_RULES: readonly Rule[] = [
   },
   {
     id: "empty-voters-allowed",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "coordination.emptyVoters is removed afterwards: a majority of empty voters could elect an empty metadata log.",
@@ -85,27 +91,29 @@ export const COORDINATION_RULES: readonly Rule[] = [
   },
   {
     id: "empty-voters-elect",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary:
       "Only a minority of voters may start with empty volumes: a majority could elect an empty metadata log and lose every topic.",
     check: (settings) => {
       const { emptyVoters } = settings.coordination;
-      if (isDynamic(settings)) return dynamicVoters(votingPods(settings), emptyVoters);
-      const ensemble = phaseFacts(settings.coordination).ensemble ? members(settings).map(({ pod }) => pod) : [];
-      const controllers = votingPods(settings).filter((pod) => !ensemble.includes(pod));
+      if (isDynamicQuorum(settings)) return dynamicQuorumFindings(voterPodNames(settings), emptyVoters);
+      const ensemble = migrationPhaseLayout(settings.coordination).ensemble
+        ? zookeeperMembers(settings).map(({ pod }) => pod)
+        : [];
+      const controllers = voterPodNames(settings).filter((pod) => !ensemble.includes(pod));
       return [ensemble, controllers].flatMap((pods) => {
         const named = emptyVoters.filter((pod) => pods.includes(pod));
-        const most = majority(pods.length) - 1;
-        // An ensemble that has lost everything may begin anew, as a whole.
-        const isAnew = pods === ensemble && named.length === pods.length;
-        if (most === 0 || named.length <= most || isAnew) return [];
+        const maxEmpty = majoritySize(pods.length) - 1;
+        // An ensemble that has lost all of its volumes may start over as a whole.
+        const isFullReset = pods === ensemble && named.length === pods.length;
+        if (maxEmpty === 0 || named.length <= maxEmpty || isFullReset) return [];
         return [
           {
             path: "coordination.emptyVoters",
             found: named.join(", "),
-            expected: `at most ${most} of ${pods.length}`,
-            remedy: `name ${most} and run an up; the next one once that is Ready, as docs/runbooks/volumes.md says`,
+            expected: `at most ${maxEmpty} of ${pods.length}`,
+            remedy: `name ${maxEmpty} and run an up; the next one once that is Ready, as docs/runbooks/volumes.md says`,
           },
         ];
       });
@@ -113,7 +121,7 @@ export const COORDINATION_RULES: readonly Rule[] = [
   },
   {
     id: "phase-without-zookeeper",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "coordination.phase only applies on ZooKeeper; a stack on KRaft has nothing to migrate.",
     check: ({ coordination: { mode, phase } }) =>
@@ -130,7 +138,7 @@ export const COORDINATION_RULES: readonly Rule[] = [
   },
   {
     id: "migration-needs-dedicated",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A migration from ZooKeeper needs dedicated controllers: Kafka can't migrate to combined nodes.",
     check: ({ coordination: { mode, phase }, controllers }) =>

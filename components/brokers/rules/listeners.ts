@@ -1,39 +1,39 @@
-/** Ports: listeners of one pod cannot share one. */
+/** Rules for listeners, for example that two listeners in a pod cannot share a port. */
 
-import { LISTENER_KEYS, type ListenerPorts } from "../../../kafka/listeners.ts";
-import { ERROR, type Rule } from "../../rule.ts";
-import { SIDECAR } from "../sidecarContract.ts";
+import { LISTENER_SETTING_KEYS, type ListenerPorts } from "../../../kafka/listeners.ts";
+import { ALWAYS_ERROR, type SettingsRule } from "../../rule.ts";
+import { SIDECAR_CONTRACT } from "../sidecarContract.ts";
 
-/** Reserved for what other components open in the same pods or under the same Service. */
-const RESERVED: Readonly<Record<number, string>> = {
+/** Ports that other components use in the same pods or Services. */
+const RESERVED_PORTS: Readonly<Record<number, string>> = {
   7071: "broker metrics",
-  [SIDECAR.port]: "the sidecar",
-  [SIDECAR.gatePort]: "the sidecar's gate",
+  [SIDECAR_CONTRACT.port]: "the sidecar",
+  [SIDECAR_CONTRACT.gatePort]: "the sidecar's gate",
 };
 
-export const LISTENER_RULES: readonly Rule[] = [
+export const LISTENER_RULES: readonly SettingsRule[] = [
   {
     id: "listener-port-clash",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "Each listener has a port of its own, and none has that of the metrics (7071) or of the sidecar (9080, 9081).",
     check: ({ listeners, externalAccess, security: { alongside } }) => {
-      const taken = new Map<number, string>(Object.entries(RESERVED).map(([port, user]) => [Number(port), user]));
-      const ports = (path: string, of: ListenerPorts) =>
-        LISTENER_KEYS.map((name) => ({
+      const taken = new Map<number, string>(Object.entries(RESERVED_PORTS).map(([port, user]) => [Number(port), user]));
+      const ports = (path: string, listenerPorts: ListenerPorts) =>
+        LISTENER_SETTING_KEYS.map((name) => ({
           path: `${path}.${name}.port`,
-          port: of[name].port,
+          port: listenerPorts[name].port,
         }));
-      const inside = [
+      const internalPorts = [
         ...ports("listeners", listeners),
         ...(alongside ? ports("security.alongside.listeners", alongside.listeners) : []),
       ];
-      const outside = (["port", "mirrorPort"] as const).flatMap((key) => {
+      const externalPorts = (["port", "mirrorPort"] as const).flatMap((key) => {
         const port = externalAccess[key];
         return externalAccess.enabled && port !== null ? [{ path: `externalAccess.${key}`, port }] : [];
       });
-      return [...inside, ...outside].flatMap(({ path, port }) => {
+      return [...internalPorts, ...externalPorts].flatMap(({ path, port }) => {
         const other = taken.get(port);
         taken.set(port, other ?? path);
         if (other === undefined) return [];
@@ -43,7 +43,7 @@ export const LISTENER_RULES: readonly Rule[] = [
   },
   {
     id: "alongside-same-mode",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Additional listeners have another security mode than those in use.",
     check: ({ security: { mode, alongside } }) =>
@@ -60,7 +60,7 @@ export const LISTENER_RULES: readonly Rule[] = [
   },
   {
     id: "alongside-external-access",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary: "External clients have one listener, in the mode in use: a change disconnects them until they change too.",
     check: ({ security: { alongside }, externalAccess }) =>

@@ -1,35 +1,35 @@
-/** Brokers and voters: how many, and where the voters run. */
+/** Rules for the number of brokers and voters, and for where the voters run. */
 
 import {
-  coordinationSets,
-  ERROR,
-  PRODUCTION_ERROR,
-  PRODUCTION_WARNING,
-  presentTopics,
-  type Rule,
-  votingSet,
-  WARNING,
+  ALWAYS_ERROR,
+  ALWAYS_WARNING,
+  coordinationNodeSets,
+  listPresentTopics,
+  PRODUCTION_ONLY_ERROR,
+  PRODUCTION_ONLY_WARNING,
+  quorumNodeSet,
+  type SettingsRule,
 } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 
 const PATHS = { brokers: "kafka.replicas", controllers: "controllers.replicas", zookeeper: "zookeeper.replicas" };
 
-/** Everything that votes: on the way from ZooKeeper to KRaft both have their voters. */
+/** Returns the size of every quorum. During the migration, both ZooKeeper and KRaft have one. */
 function quorums(settings: Settings): { path: string; count: number }[] {
-  const others = coordinationSets(settings);
+  const others = coordinationNodeSets(settings);
   if (others.length === 0) return [{ path: PATHS.brokers, count: settings.kafka.replicas }];
   return others.map((kind) => ({ path: PATHS[kind], count: settings[kind].replicas }));
 }
 
-/** Dedicated controllers have node ids from 100 on, so brokers must stay below. */
-const MOST_BROKERS = 100;
+/** The node ids of dedicated controllers start at 100, so broker ids must stay below that. */
+const MAX_BROKERS = 100;
 /** Beyond this a broker's recovery and failover take minutes (operators' rule of thumb, also AWS MSK's upper sizes). */
 const PARTITIONS_PER_BROKER = 4000;
 
-export const QUORUM_RULES: readonly Rule[] = [
+export const QUORUM_RULES: readonly SettingsRule[] = [
   {
     id: "even-quorum",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary: "A quorum has an odd number of voters: one more would not tolerate more failures.",
     check: (settings) =>
@@ -42,33 +42,33 @@ export const QUORUM_RULES: readonly Rule[] = [
   },
   {
     id: "quorum-too-large",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "There are at most seven voters (five with combined nodes): more slow down every metadata change without adding safety.",
     check: (settings) =>
       quorums(settings).flatMap(({ path, count }) => {
         const combined = path === PATHS.brokers;
-        const most = combined ? 5 : 7;
-        if (count <= most) return [];
+        const maxVoters = combined ? 5 : 7;
+        if (count <= maxVoters) return [];
         const remedy = combined ? "set controllers.mode=dedicated" : `set ${path}=5`;
-        return [{ path, found: `${count} voters`, expected: `at most ${most}`, remedy }];
+        return [{ path, found: `${count} voters`, expected: `at most ${maxVoters}`, remedy }];
       }),
   },
   {
     id: "prod-single-voter",
-    severity: PRODUCTION_ERROR,
+    severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary: "In production metadata has at least three voters: with one, its loss stops the cluster.",
     check: (settings) =>
       quorums(settings)
-        // Combined voters are brokers, of which another rule wants three.
+        // Skip combined nodes, because another rule already requires three brokers.
         .filter(({ path, count }) => count <= 2 && path !== PATHS.brokers)
         .map(({ path, count }) => ({ path, found: String(count), expected: "3 or 5", remedy: `set ${path}=3` })),
   },
   {
     id: "prod-under-three-brokers",
-    severity: PRODUCTION_ERROR,
+    severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary:
       "In production there are at least three brokers: with fewer, a rolling restart or a failure stops writes or risks data.",
@@ -79,11 +79,11 @@ export const QUORUM_RULES: readonly Rule[] = [
   },
   {
     id: "prod-combined-controllers",
-    severity: PRODUCTION_WARNING,
+    severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary: "In production controllers are dedicated: a busy broker must not delay elections.",
     check: (settings) =>
-      votingSet(settings) !== "brokers"
+      quorumNodeSet(settings) !== "brokers"
         ? []
         : [
             {
@@ -97,35 +97,35 @@ export const QUORUM_RULES: readonly Rule[] = [
   },
   {
     id: "too-many-brokers",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "At most 100 brokers: node ids from 100 on belong to the controllers.",
     check: ({ kafka: { replicas } }) =>
-      replicas <= MOST_BROKERS
+      replicas <= MAX_BROKERS
         ? []
         : [
             {
               path: PATHS.brokers,
               found: String(replicas),
-              expected: `at most ${MOST_BROKERS}`,
+              expected: `at most ${MAX_BROKERS}`,
               remedy: "split the load over several clusters",
             },
           ],
   },
   {
     id: "partitions-per-broker",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "A broker holds at most 4,000 partition replicas: beyond that recovery and failover take minutes.",
     check: (settings) => {
-      const total = presentTopics(settings).reduce((sum, t) => sum + t.partitions * t.replicationFactor, 0);
-      const each = Math.ceil(total / settings.kafka.replicas);
-      if (each <= PARTITIONS_PER_BROKER) return [];
+      const total = listPresentTopics(settings).reduce((sum, t) => sum + t.partitions * t.replicationFactor, 0);
+      const perBroker = Math.ceil(total / settings.kafka.replicas);
+      if (perBroker <= PARTITIONS_PER_BROKER) return [];
       const enough = Math.ceil(total / PARTITIONS_PER_BROKER);
       return [
         {
           path: "topics.items",
-          found: `${each} replicas a broker (${total} over ${settings.kafka.replicas})`,
+          found: `${perBroker} replicas a broker (${total} over ${settings.kafka.replicas})`,
           expected: `at most ${PARTITIONS_PER_BROKER}`,
           remedy: `set kafka.replicas=${enough}, or fewer partitions`,
         },

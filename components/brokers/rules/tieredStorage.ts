@@ -1,79 +1,115 @@
-/** Tiered storage (KIP-405): what brokers and topics need for it, and what counts only with it. */
+/**
+ * Rules for tiered storage (KIP-405). They check its requirements for brokers and topics, and settings that have no
+ * effect without it.
+ */
 
-import { ALL_LOCAL, isOn, isTiered, TIERED } from "../../../kafka/tieredStorage.ts";
-import { bytes, ERROR, presentTopics, type Rule, topicPath, WARNING } from "../../rule.ts";
+import {
+  FULL_LOCAL_RETENTION,
+  isTieredTopic,
+  parseKafkaBoolean,
+  TIERED_STORAGE_KEYS,
+} from "../../../kafka/tieredStorage.ts";
+import {
+  ALWAYS_ERROR,
+  ALWAYS_WARNING,
+  listPresentTopics,
+  type SettingsRule,
+  sizeInBytes,
+  topicSettingPath,
+} from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
-import { formatPath } from "../../shared/settings/path.ts";
-import { type Finding, show } from "../../shared/settings/problem.ts";
-import { metadataListeners, metadataTopic } from "../config/tieredStorage.ts";
+import { formatSettingPath } from "../../shared/settings/path.ts";
+import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
+import { remoteLogMetadataKeys, remoteLogMetadataListeners } from "../config/tieredStorage.ts";
 
-const brokerPath = (key: string): string => formatPath(["kafka", "config", key]);
-const configPath = (name: string, key: string): string => formatPath(["topics", "items", name, "config", key]);
+const brokerPath = (key: string): string => formatSettingPath(["kafka", "config", key]);
+const configPath = (name: string, key: string): string => formatSettingPath(["topics", "items", name, "config", key]);
 
-const hasSystem = ({ kafka }: Settings): boolean => isOn(kafka.config[TIERED.system]);
+const hasRemoteStorage = ({ kafka }: Settings): boolean => parseKafkaBoolean(kafka.config[TIERED_STORAGE_KEYS.system]);
 
-/** What is kept on the brokers' own disks, of what is kept at all. A topic's key is the brokers' without `log.` in front. */
-const LOCAL = [
+/**
+ * The local retention keys, each with the total retention that bounds it. The topic key is the broker key without the
+ * `log.` prefix.
+ */
+const LOCAL_RETENTION_KEYS = [
   { key: "log.local.retention.ms", of: "retention.ms", setting: "retention" },
   { key: "log.local.retention.bytes", of: "retention.bytes", setting: "retentionBytes" },
 ] as const;
 
-/** How local retention stands to the whole of it; brokers exit over it, and topics are refused. */
-export function localOverWhole(settings: Settings): Finding[] {
-  if (!hasSystem(settings)) return [];
+/**
+ * Finds local retention that exceeds the total retention. Brokers exit on such a value, and Kafka rejects such topics.
+ */
+export function localRetentionFindings(settings: Settings): RuleFinding[] {
+  if (!hasRemoteStorage(settings)) return [];
   const { config, retention, retentionBytes } = settings.kafka;
-  const whole = { retention, retentionBytes: retentionBytes === "unlimited" ? -1 : bytes(retentionBytes) };
-  const isOver = (local: number, limit: number) => limit >= 0 && local !== ALL_LOCAL && (local < 0 || local > limit);
-  const finding = (path: string, value: string | undefined, limit: number, limited: string): Finding => ({
+  const total = { retention, retentionBytes: retentionBytes === "unlimited" ? -1 : sizeInBytes(retentionBytes) };
+  const isOver = (local: number, limit: number) =>
+    limit >= 0 && local !== FULL_LOCAL_RETENTION && (local < 0 || local > limit);
+  const finding = (path: string, value: string | undefined, limit: number, limited: string): RuleFinding => ({
     path,
-    found: show(value),
+    found: formatRedacted(value),
     expected: `at most ${limit}, as ${limited} says`,
     remedy: `set ${path}=${limit}, or raise ${limited}`,
   });
-  return LOCAL.flatMap(({ key, of, setting }) => {
+  return LOCAL_RETENTION_KEYS.flatMap(({ key, of, setting }) => {
     const inherited = config[key];
-    if (isOver(Number(inherited ?? ALL_LOCAL), whole[setting]))
-      return [finding(brokerPath(key), inherited, whole[setting], `kafka.${setting}`)];
+    if (isOver(Number(inherited ?? FULL_LOCAL_RETENTION), total[setting]))
+      return [finding(brokerPath(key), inherited, total[setting], `kafka.${setting}`)];
     const topicKey = key.slice("log.".length);
-    return presentTopics(settings)
-      .filter(isTiered)
+    return listPresentTopics(settings)
+      .filter(isTieredTopic)
       .map(({ name, config: own }) => ({
         name,
         local: own[topicKey] ?? inherited,
-        limit: Number(own[of] ?? whole[setting]),
+        limit: Number(own[of] ?? total[setting]),
       }))
-      .filter(({ local, limit }) => isOver(Number(local ?? ALL_LOCAL), limit))
-      .map(({ name, local, limit }) => finding(configPath(name, topicKey), local, limit, topicPath(name, setting)));
+      .filter(({ local, limit }) => isOver(Number(local ?? FULL_LOCAL_RETENTION), limit))
+      .map(({ name, local, limit }) =>
+        finding(configPath(name, topicKey), local, limit, topicSettingPath(name, setting)),
+      );
   });
 }
 
-export const TIERED_STORAGE_RULES: readonly Rule[] = [
+export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
   {
     id: "tiered-storage-missing",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "Brokers have tiered storage only with a plugin for it, and topics only where brokers do and nothing is compacted: Kafka refuses them otherwise.",
     check: (settings, { parsed }) => {
       const { config } = settings.kafka;
-      const [brokers, plugin] = [brokerPath(TIERED.system), brokerPath(TIERED.plugin)];
-      const using = presentTopics(settings).filter(isTiered);
+      const [brokers, plugin] = [brokerPath(TIERED_STORAGE_KEYS.system), brokerPath(TIERED_STORAGE_KEYS.plugin)];
+      const tieredTopics = listPresentTopics(settings).filter(isTieredTopic);
       const refused = (name: string, expected: string, remedy: string) => ({
-        path: parsed.topics.items[name]?.tiered ? topicPath(name, "tiered") : configPath(name, TIERED.topic),
+        path: parsed.topics.items[name]?.tiered
+          ? topicSettingPath(name, "tiered")
+          : configPath(name, TIERED_STORAGE_KEYS.topic),
         found: "true",
         expected,
         remedy,
       });
       return [
-        ...(hasSystem(settings) && config[TIERED.plugin] === undefined
-          ? [{ path: brokers, found: "true", expected: `${TIERED.plugin} beside it`, remedy: `set ${plugin}` }]
+        ...(hasRemoteStorage(settings) && config[TIERED_STORAGE_KEYS.plugin] === undefined
+          ? [
+              {
+                path: brokers,
+                found: "true",
+                expected: `${TIERED_STORAGE_KEYS.plugin} beside it`,
+                remedy: `set ${plugin}`,
+              },
+            ]
           : []),
-        ...using
-          .filter(() => !hasSystem(settings))
+        ...tieredTopics
+          .filter(() => !hasRemoteStorage(settings))
           .map(({ name }) =>
-            refused(name, `brokers with ${TIERED.system}=true`, "take it out, or set tieredStorage.bucket"),
+            refused(
+              name,
+              `brokers with ${TIERED_STORAGE_KEYS.system}=true`,
+              "take it out, or set tieredStorage.bucket",
+            ),
           ),
-        ...using
+        ...tieredTopics
           .filter(({ config: own }) => own["cleanup.policy"]?.includes("compact"))
           .map(({ name }) => refused(name, "a topic that is not compacted", "take it out")),
       ];
@@ -81,22 +117,22 @@ export const TIERED_STORAGE_RULES: readonly Rule[] = [
   },
   {
     id: "tiered-metadata-unreachable",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Brokers with tiered storage can create and reach its metadata topic: otherwise they exit.",
     check: (settings) => {
-      if (!hasSystem(settings)) return [];
+      if (!hasRemoteStorage(settings)) return [];
       const { config, replicas } = settings.kafka;
-      const names = metadataListeners(settings).map(({ name }) => name);
-      const listener = config[TIERED.listener];
-      const factor = metadataTopic(config)?.factor ?? "";
+      const names = remoteLogMetadataListeners(settings).map(({ name }) => name);
+      const listener = config[TIERED_STORAGE_KEYS.listener];
+      const factor = remoteLogMetadataKeys(config)?.factor ?? "";
       return [
         ...(listener === undefined || names.includes(listener.toUpperCase())
           ? []
           : [
               {
-                path: brokerPath(TIERED.listener),
-                found: show(listener),
+                path: brokerPath(TIERED_STORAGE_KEYS.listener),
+                found: formatRedacted(listener),
                 expected: `a listener of the brokers: ${names.join(", ")}`,
                 remedy: "take it out: brokers use their listener for clients",
               },
@@ -105,7 +141,7 @@ export const TIERED_STORAGE_RULES: readonly Rule[] = [
           ? [
               {
                 path: brokerPath(factor),
-                found: show(config[factor]),
+                found: formatRedacted(config[factor]),
                 expected: `at most ${replicas}, as kafka.replicas is ${replicas}`,
                 remedy: "take it out: it is as high as the number of brokers allows, up to 3",
               },
@@ -116,27 +152,34 @@ export const TIERED_STORAGE_RULES: readonly Rule[] = [
   },
   {
     id: "local-retention-without-tiers",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Local retention is only set with tiered storage: without it Kafka ignores it.",
     check: (settings) => {
-      const states = (config: Settings["kafka"]["config"], key: string) =>
-        Number(config[key] ?? ALL_LOCAL) !== ALL_LOCAL;
-      return LOCAL.flatMap(({ key, setting }) => {
+      const isSet = (config: Settings["kafka"]["config"], key: string) =>
+        Number(config[key] ?? FULL_LOCAL_RETENTION) !== FULL_LOCAL_RETENTION;
+      return LOCAL_RETENTION_KEYS.flatMap(({ key, setting }) => {
         const topicKey = key.slice("log.".length);
-        const without = presentTopics(settings).filter((topic) => !isTiered(topic) && states(topic.config, topicKey));
-        const finding = (path: string, value: string | undefined, system: string, limit: string): Finding => ({
+        const untiered = listPresentTopics(settings).filter(
+          (topic) => !isTieredTopic(topic) && isSet(topic.config, topicKey),
+        );
+        const finding = (path: string, value: string | undefined, system: string, limit: string): RuleFinding => ({
           path,
-          found: show(value),
+          found: formatRedacted(value),
           expected: `nothing, as it counts only with ${system}=true`,
           remedy: `set ${limit} instead`,
         });
         return [
-          ...(!hasSystem(settings) && states(settings.kafka.config, key)
-            ? [finding(brokerPath(key), settings.kafka.config[key], TIERED.system, `kafka.${setting}`)]
+          ...(!hasRemoteStorage(settings) && isSet(settings.kafka.config, key)
+            ? [finding(brokerPath(key), settings.kafka.config[key], TIERED_STORAGE_KEYS.system, `kafka.${setting}`)]
             : []),
-          ...without.map(({ name, config }) =>
-            finding(configPath(name, topicKey), config[topicKey], TIERED.topic, topicPath(name, setting)),
+          ...untiered.map(({ name, config }) =>
+            finding(
+              configPath(name, topicKey),
+              config[topicKey],
+              TIERED_STORAGE_KEYS.topic,
+              topicSettingPath(name, setting),
+            ),
           ),
         ];
       });

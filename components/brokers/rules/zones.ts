@@ -1,10 +1,10 @@
-/** Zones that a stack lists for its brokers. */
-import { ERROR, type Rule, WARNING } from "../../rule.ts";
+/** Rules for the zones that a stack lists for its brokers. */
+import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 
-export const ZONE_RULES: readonly Rule[] = [
+export const ZONE_RULES: readonly SettingsRule[] = [
   {
     id: "zones-unused",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary:
       "Zones are only listed with rackAwareness: without it no broker has one, and replicas of a partition may share a zone.",
@@ -22,7 +22,7 @@ export const ZONE_RULES: readonly Rule[] = [
   },
   {
     id: "zone-spread-required",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Pods are spread over zones by preference, not as a requirement: a volume belongs to a zone, and its pod must be able to return to it.",
@@ -40,11 +40,11 @@ export const ZONE_RULES: readonly Rule[] = [
   },
   {
     id: "zones-all-alike",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Listed zones differ: with the same one for all brokers, replicas aren't spread.",
     check: ({ kafka: { replicas }, rackAwareness: { enabled, zones } }) => {
-      // Brokers take them in turn, so that a short list is used whole and a long one is not.
+      // Zones are assigned round-robin, so entries beyond the number of brokers are unused.
       const used = new Set(zones.slice(0, replicas));
       if (!enabled || replicas === 1 || used.size !== 1) return [];
       return [

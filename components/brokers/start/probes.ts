@@ -1,9 +1,9 @@
 /**
- * Probes of a Kafka node, and the hook before its stop, as plain data. They ask the node itself or the sidecar in its pod and
- * never its peers, so one ill broker stays one.
+ * The probes and the preStop hook of a Kafka node, as plain data. They query only the node or its sidecar and never its
+ * peers, so an unhealthy broker does not affect the others.
  */
-import { seconds } from "../../shared/availability.ts";
-import { hookBudget, SIDECAR } from "../sidecarContract.ts";
+import { toSecondsRoundedUp } from "../../shared/availability.ts";
+import { preStopHookTimeoutMs, SIDECAR_CONTRACT } from "../sidecarContract.ts";
 
 interface Timing {
   readonly periodSeconds: number;
@@ -18,58 +18,69 @@ interface HttpGet {
 }
 export interface HttpProbe extends Timing, HttpGet {}
 
-const PERIOD = 10;
-/** Every start and every step of a roll waits for a probe of this period to come round. */
-const START_PERIOD = 1;
+const LIVENESS_PERIOD_SECONDS = 10;
+/** This period is short, because every start and every step of a rolling restart waits for the next probe. */
+const FAST_PERIOD_SECONDS = 1;
 /** How long a node may be out of sync before clients are sent elsewhere. */
-const UNREADY_AFTER = 20;
+const UNREADY_AFTER_SECONDS = 20;
 
 const timing = (periodSeconds: number, failureThreshold: number): Timing => ({
   periodSeconds,
   timeoutSeconds: 5,
   failureThreshold,
 });
-const ofSidecar = (path: string): HttpGet => ({ httpGet: { path, port: SIDECAR.port } });
+const sidecarGet = (path: string): HttpGet => ({ httpGet: { path, port: SIDECAR_CONTRACT.port } });
 
 /**
- * Start and life are an open port. It opens only after log recovery (KAFKA-14658), so starting gets the whole budget and
- * liveness counts from then on; a liveness kill costs the next recovery, so it is patient. Ready is more: see
- * components/brokers/sidecar/rules.ts.
- * @param port name of the port that peers use
- * @param startupBudget milliseconds
+ * Returns the probes of a Kafka node. Startup and liveness check that a port is open. The port opens only after log
+ * recovery (KAFKA-14658), so the startup probe gets the whole budget. The liveness probe is patient, because a kill
+ * forces another recovery. Readiness is defined in components/brokers/job/sidecar/rules.ts.
+ * @param port the name of the port that peers use
+ * @param startupBudget the time allowed for startup, in milliseconds
  */
-export function nodeProbes(
+export function kafkaProbes(
   port: string,
   startupBudget: number,
 ): { startupProbe: TcpProbe; livenessProbe: TcpProbe; readinessProbe: HttpProbe } {
   const tcpSocket = { port };
-  const starts = Math.max(1, Math.ceil(seconds(startupBudget) / START_PERIOD));
+  const starts = Math.max(1, Math.ceil(toSecondsRoundedUp(startupBudget) / FAST_PERIOD_SECONDS));
   return {
-    startupProbe: { tcpSocket, ...timing(START_PERIOD, starts) },
-    livenessProbe: { tcpSocket, ...timing(PERIOD, 6) },
-    readinessProbe: { ...ofSidecar(SIDECAR.paths.ready), ...timing(START_PERIOD, UNREADY_AFTER / START_PERIOD) },
+    startupProbe: { tcpSocket, ...timing(FAST_PERIOD_SECONDS, starts) },
+    livenessProbe: { tcpSocket, ...timing(LIVENESS_PERIOD_SECONDS, 6) },
+    readinessProbe: {
+      ...sidecarGet(SIDECAR_CONTRACT.paths.ready),
+      ...timing(FAST_PERIOD_SECONDS, UNREADY_AFTER_SECONDS / FAST_PERIOD_SECONDS),
+    },
   };
 }
 
 /**
- * Asks the gate of this pod until it says that the node may stop. The sidecar may come back meanwhile, and be asked anew; where
- * it never answers, the stop goes ahead as late as a gate would let it.
- * @param limit seconds
+ * Returns a bash script that polls the pod's gate until the node may stop. It retries if the sidecar restarts. If the
+ * sidecar never responds, the stop proceeds after the limit.
+ * @param limit the maximum wait in seconds
  */
-export function askGate(port: number, limit: number): string {
-  const request = `printf 'GET ${SIDECAR.paths.gate} HTTP/1.0\\r\\n\\r\\n' >&3`;
+export function stopGateScript(port: number, limit: number): string {
+  const request = `printf 'GET ${SIDECAR_CONTRACT.paths.gate} HTTP/1.0\\r\\n\\r\\n' >&3`;
   const answer = `read -r -t $((${limit} - SECONDS)) _ status _ <&3 && [ "$status" = 200 ]`;
   return `until { ${request} && ${answer}; } 3<>/dev/tcp/127.0.0.1/${port}
 do [ $SECONDS -lt ${limit} ] || exit 1; sleep 1; done`;
 }
 
 /**
- * Holds a stop up until the cluster can spare the node. Asked inside the pod: a port that the kubelet reaches is open to other
- * pods, who could hold nodes up or have them all believe that everything stops, and a password would stand in every pod's
- * manifest. bash is in every image that has Kafka's launchers, as they are written for it, and it has sockets of its own. An
- * `httpGet` would also let the node go as soon as its sidecar restarts.
- * @param terminationGrace milliseconds that the pod has to stop
+ * Returns the preStop hook that delays a stop until the cluster can spare the node. It is an `exec` hook, because a
+ * port that the kubelet can reach is also open to other pods, which could block nodes or fake a full shutdown, and a
+ * password would be visible in every pod manifest. An `httpGet` hook would also release the node whenever its sidecar
+ * restarts. Every Kafka image has bash for its launchers, and bash can open sockets.
+ * @param terminationGrace the pod's grace period in milliseconds
  */
-export const stopGate = (terminationGrace: number) => ({
-  preStop: { exec: { command: ["bash", "-c", askGate(SIDECAR.gatePort, seconds(hookBudget(terminationGrace)))] } },
+export const stopGateLifecycle = (terminationGrace: number) => ({
+  preStop: {
+    exec: {
+      command: [
+        "bash",
+        "-c",
+        stopGateScript(SIDECAR_CONTRACT.gatePort, toSecondsRoundedUp(preStopHookTimeoutMs(terminationGrace))),
+      ],
+    },
+  },
 });

@@ -1,102 +1,114 @@
 /**
- * What a Kafka pod runs before and as the server. The init script is POSIX sh with sed only, so it runs alike in images
- * that carry GNU tools and in those that carry BusyBox. It reads three variables: HOSTNAME, the pod's name, CLUSTER_ID, and
- * REVISION, which says what configuration the pod was made for.
+ * Builds the init script and the start command of a Kafka pod. The init script uses only POSIX sh and sed, so it works
+ * with both GNU tools and BusyBox. It reads three variables: HOSTNAME (the pod name), CLUSTER_ID, and REVISION (the
+ * configuration that the pod was created for).
  */
 
 import { join } from "node:path";
-import { type NodeCoordination, usesZooKeeper } from "../../../kafka/coordination.ts";
-import { PLACEHOLDERS } from "../../../kafka/listeners.ts";
-import { dataDirectories, FILES, MAY_BE_EMPTY, NODE_PATHS, type NodePaths } from "../../../kafka/paths.ts";
-import type { Voter } from "../../../kafka/quorum.ts";
-import { type KeySources, keysFile, TOKEN_FILES } from "../../../kafka/security/tokens.ts";
-import { type Distribution, imagePaths } from "../../../kafka/versions.ts";
-import { shellText, type Values } from "../../shared/shellText.ts";
-import { type ZooKeeperAccess, zookeeperValues } from "../../zookeeper/zookeeperStorage.ts";
-import { SIDECAR } from "../sidecarContract.ts";
+import { type NodeCoordinationMode, usesZooKeeper } from "../../../kafka/coordination.ts";
+import { POD_CONFIG_PLACEHOLDERS } from "../../../kafka/listeners.ts";
+import {
+  dataDirectories,
+  EMPTY_VOLUME_ALLOWED_MARKER,
+  KAFKA_NODE_PATHS,
+  type KafkaNodePaths,
+  NODE_CONFIG_FILES,
+} from "../../../kafka/paths.ts";
+import type { QuorumVoter } from "../../../kafka/quorum.ts";
+import { TOKEN_KEY_FILES, type TokenKeySources, tokenKeysFilePath } from "../../../kafka/security/tokens.ts";
+import { type KafkaDistribution, kafkaImagePaths } from "../../../kafka/versions.ts";
+import { renderShellTemplate, type ShellTemplateValues } from "../../shared/shellTemplate.ts";
+import { type ZooKeeperConnection, zookeeperScriptValues } from "../../zookeeper/zookeeperConnection.ts";
+import { SIDECAR_CONTRACT } from "../sidecarContract.ts";
 import type { ZoneSource } from "./zone.ts";
 
-const SHELL = join(import.meta.dirname, "shell");
+const SHELL_DIR = join(import.meta.dirname, "shell");
 
 export interface InitScriptInput {
-  readonly distribution: Distribution;
+  readonly distribution: KafkaDistribution;
   /** node.id of the pod with ordinal 0. */
   readonly nodeIdBase: number;
-  /** Level of `metadata.version` that new storage starts with; default that of the image's Kafka. */
+  /** The `metadata.version` for formatting new storage. Defaults to that of the image's Kafka version. */
   readonly metadataVersion?: string | undefined;
-  /** Port that the external listener of the pod with ordinal 0 advertises, where that differs from pod to pod. */
+  /** The advertised external port of the pod with ordinal 0, if the port differs between pods. */
   readonly externalPortBase?: number | undefined;
-  /** Hosts that external listeners advertise, by ordinal, where they follow from no name. */
+  /** The advertised external hosts by ordinal, if they do not come from a template. */
   readonly externalHosts?: readonly string[] | undefined;
-  /** Where the pod gets the value of broker.rack from; default: it has none. */
+  /** The source of `broker.rack`. If unset, the broker has no rack. */
   readonly zones?: ZoneSource | undefined;
-  /** Keys of tokens that the sidecar keeps for the server; default none. */
-  readonly tokens?: KeySources | undefined;
-  /** Where the pod mounts its volumes; default {@link NODE_PATHS}. */
-  readonly paths?: NodePaths;
-  /** Storage formatter; default that of the distribution's image. */
+  /** The sources of the token keys that the sidecar fetches for the server, if any. */
+  readonly tokens?: TokenKeySources | undefined;
+  /** Where the pod mounts its volumes; default {@link KAFKA_NODE_PATHS}. */
+  readonly paths?: KafkaNodePaths;
+  /** The tool that formats storage. Defaults to the path in the distribution's image. */
   readonly storageTool?: string;
-  /** Runs a class of Kafka; default that of the distribution's image. */
+  /** The script that runs a Kafka class. Defaults to the path in the distribution's image. */
   readonly runClass?: string;
-  /** Archive of the server's classes; default that of the distribution's image. */
+  /** The server's class archive. Defaults to the path in the distribution's image. */
   readonly classArchive?: string;
-  /** Users that new storage knows from the start, with the files of their passwords; for nodes that vote. Default none. */
+  /** For voters, the SCRAM users to create when storage is formatted, each with its password file. */
   readonly initialScramUsers?: Readonly<Record<string, string>> | undefined;
-  /** Of a voter whose quorum can change: the voters that the cluster begins with. Default: the quorum is static, or others vote. */
-  readonly firstVoters?: readonly Voter[] | undefined;
-  /** How the node takes part in coordination; default `kraft`. */
-  readonly node?: NodeCoordination;
-  /** How nodes that use ZooKeeper reach it. */
-  readonly zookeeper?: ZooKeeperAccess;
-  /** The setting that makes the node's volume larger; default that of brokers. */
+  /** The initial voters of a dynamic quorum. Unset if the quorum is static or this node is not a voter. */
+  readonly firstVoters?: readonly QuorumVoter[] | undefined;
+  /** The node's coordination mode. Defaults to `kraft`. */
+  readonly node?: NodeCoordinationMode;
+  /** How the node connects to ZooKeeper, if it uses it. */
+  readonly zookeeper?: ZooKeeperConnection;
+  /** The setting that enlarges the node's volume. Defaults to the brokers' setting. */
   readonly sizeSetting?: string;
 }
 
-/** The container command of the server. The launcher ends in `exec java`, so SIGTERM reaches Java as process 1, or through the shell of combined.sh. */
-export function startCommand(distribution: Distribution, paths: NodePaths = NODE_PATHS): string[] {
-  return [imagePaths(distribution).serverStart, `${paths.rendered}/${FILES.properties}`];
+/**
+ * Returns the command that starts the server. The launcher ends in `exec java`, so SIGTERM reaches Java either as
+ * process 1 or through the shell of combined.sh.
+ */
+export function kafkaStartCommand(distribution: KafkaDistribution, paths: KafkaNodePaths = KAFKA_NODE_PATHS): string[] {
+  return [kafkaImagePaths(distribution).serverStart, `${paths.rendered}/${NODE_CONFIG_FILES.properties}`];
 }
-
-/** The container command that runs the init script from the mounted ConfigMap; what follows it is run afterwards. */
-export function initCommand(paths: NodePaths = NODE_PATHS): string[] {
-  return ["/bin/sh", `${paths.config}/${FILES.init}`];
-}
-
-/** A rendering without an id goes on here with what it asks of one. */
-export const ID_IS_SET = shellText("clusterId", {}, {}, SHELL);
 
 /**
- * Text of the init script: writes server.properties for this pod, then prepares the storage and hands over to the command in
- * its arguments: a KRaft node's is formatted if it is empty, a broker's on ZooKeeper is claimed there for this cluster.
- * Storage that belongs to another cluster or node, or that has data but lost its identity, is refused and left as it is; so
- * is an empty volume of a node that has voted. On a full volume it waits for room.
+ * Returns the command that runs the init script from the mounted ConfigMap. The script then runs any further arguments
+ * as a command.
  */
-export function initScript(input: InitScriptInput): string {
+export function kafkaInitCommand(paths: KafkaNodePaths = KAFKA_NODE_PATHS): string[] {
+  return ["/bin/sh", `${paths.config}/${NODE_CONFIG_FILES.init}`];
+}
+
+/** The init script's check that CLUSTER_ID is set. Manifests that are rendered without an id extend this check. */
+export const CLUSTER_ID_CHECK_SCRIPT = renderShellTemplate("clusterId", {}, {}, SHELL_DIR);
+
+/**
+ * Returns the init script. It writes the pod's server.properties, prepares the storage and then runs the command in its
+ * arguments. On KRaft it formats empty storage, and on ZooKeeper it registers this cluster's claim there. It rejects,
+ * without changing it, storage that belongs to another cluster or node, storage that has data but no identity, and an
+ * empty volume of a previous voter. If the volume is full, it waits for free space.
+ */
+export function kafkaInitScript(input: InitScriptInput): string {
   const { node = "kraft", zookeeper, zones, initialScramUsers, firstVoters } = input;
-  const ofImage = imagePaths(input.distribution);
-  const classArchive = input.classArchive ?? ofImage.classArchive;
+  const imageDefaults = kafkaImagePaths(input.distribution);
+  const classArchive = input.classArchive ?? imageDefaults.classArchive;
   const onZooKeeper = node.startsWith("zookeeper");
   const users = Object.entries(initialScramUsers ?? {});
-  const values: Values = {
-    ...pathValues(input.paths ?? NODE_PATHS),
-    ...placeValues(input),
-    ...(zookeeper && zookeeperValues(input.distribution, zookeeper)),
-    GATE_PORT: SIDECAR.gatePort,
+  const values: ShellTemplateValues = {
+    ...pathValues(input.paths ?? KAFKA_NODE_PATHS),
+    ...placeholderValues(input),
+    ...(zookeeper && zookeeperScriptValues(input.distribution, zookeeper)),
+    GATE_PORT: SIDECAR_CONTRACT.gatePort,
     NODE_ID_BASE: input.nodeIdBase,
     RELEASE: input.metadataVersion,
-    STORAGE_TOOL: input.storageTool ?? ofImage.storage,
-    RUN_CLASS: input.runClass ?? ofImage.runClass,
+    STORAGE_TOOL: input.storageTool ?? imageDefaults.storage,
+    RUN_CLASS: input.runClass ?? imageDefaults.runClass,
     CLASS_ARCHIVE: classArchive,
     SIZE_SETTING: input.sizeSetting ?? "kafka.storage.data",
-    // The name of a variable of the script.
+    // This is the name of a shell variable in the script.
     QUORUM: firstVoters && "quorum",
     VOTER_ID: firstVoters?.map(({ id }) => id),
     VOTER_ADDRESS: firstVoters?.map(({ host, port }) => `${host}:${port}`),
-    MAY_BE_EMPTY,
+    MAY_BE_EMPTY: EMPTY_VOLUME_ALLOWED_MARKER,
     USER: users.map(([user]) => user),
     PASSWORD_FILE: users.map(([, file]) => file),
   };
-  const script = shellText(
+  const script = renderShellTemplate(
     "init",
     values,
     {
@@ -121,12 +133,12 @@ export function initScript(input: InitScriptInput): string {
       formatArguments: !onZooKeeper,
       loginArguments: onZooKeeper,
     },
-    SHELL,
+    SHELL_DIR,
   );
   return `${script}\n`;
 }
 
-function pathValues(paths: NodePaths): Values {
+function pathValues(paths: KafkaNodePaths): ShellTemplateValues {
   const { log, metadata } = dataDirectories(paths);
   return {
     CONFIG: paths.config,
@@ -135,32 +147,35 @@ function pathValues(paths: NodePaths): Values {
     DATA: paths.data,
     LOG: log,
     METADATA: metadata,
-    TEMPLATE: `${paths.config}/${FILES.properties}`,
-    PROPERTIES: `${paths.rendered}/${FILES.properties}`,
-    REVISION: `${paths.config}/${FILES.revision}`,
-    VOTED: `${paths.config}/${FILES.voted}`,
-    ZONE_FILE: `${paths.rendered}/${FILES.zone}`,
+    TEMPLATE: `${paths.config}/${NODE_CONFIG_FILES.properties}`,
+    PROPERTIES: `${paths.rendered}/${NODE_CONFIG_FILES.properties}`,
+    REVISION: `${paths.config}/${NODE_CONFIG_FILES.revision}`,
+    VOTED: `${paths.config}/${NODE_CONFIG_FILES.voted}`,
+    ZONE_FILE: `${paths.rendered}/${NODE_CONFIG_FILES.zone}`,
   };
 }
 
-/** What differs from pod to pod in server.properties: the words there, and what the script knows of each. */
-function placeValues(input: InitScriptInput): Values {
-  const { zones, externalHosts, externalPortBase, tokens, paths = NODE_PATHS } = input;
+/**
+ * Returns the placeholders for the per-pod values in server.properties, and the data that the script needs to fill them
+ * in.
+ */
+function placeholderValues(input: InitScriptInput): ShellTemplateValues {
+  const { zones, externalHosts, externalPortBase, tokens, paths = KAFKA_NODE_PATHS } = input;
   const listed = zones === "node" ? undefined : zones;
   return {
-    FOR_NODE_ID: PLACEHOLDERS.nodeId,
-    FOR_POD: PLACEHOLDERS.pod,
-    FOR_ZONE: zones === undefined ? undefined : PLACEHOLDERS.zone,
+    FOR_NODE_ID: POD_CONFIG_PLACEHOLDERS.nodeId,
+    FOR_POD: POD_CONFIG_PLACEHOLDERS.pod,
+    FOR_ZONE: zones === undefined ? undefined : POD_CONFIG_PLACEHOLDERS.zone,
     ZONE: listed,
     ZONE_INDEX: listed?.map((_, index) => index),
     ZONE_COUNT: listed?.length,
-    FOR_HOST: externalHosts === undefined ? undefined : PLACEHOLDERS.externalHost,
+    FOR_HOST: externalHosts === undefined ? undefined : POD_CONFIG_PLACEHOLDERS.externalHost,
     HOST: externalHosts,
     HOST_ORDINAL: externalHosts?.map((_, ordinal) => ordinal),
-    FOR_PORT: externalPortBase === undefined ? undefined : PLACEHOLDERS.externalPort,
+    FOR_PORT: externalPortBase === undefined ? undefined : POD_CONFIG_PLACEHOLDERS.externalPort,
     PORT_BASE: externalPortBase,
-    FOR_ISSUER: tokens?.client === "kubernetes" ? PLACEHOLDERS.issuer : undefined,
-    ISSUER_FILE: `${paths.tokenKeys}/${TOKEN_FILES.issuer}`,
-    TOKEN_KEYS: Object.keys(tokens ?? {}).map((listener) => keysFile(listener, paths)),
+    FOR_ISSUER: tokens?.client === "kubernetes" ? POD_CONFIG_PLACEHOLDERS.issuer : undefined,
+    ISSUER_FILE: `${paths.tokenKeys}/${TOKEN_KEY_FILES.issuer}`,
+    TOKEN_KEYS: Object.keys(tokens ?? {}).map((listener) => tokenKeysFilePath(listener, paths)),
   };
 }

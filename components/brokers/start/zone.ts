@@ -1,28 +1,30 @@
 /**
- * How a broker learns the zone that it runs in, for `broker.rack`. A pod cannot read the labels of its node from inside, so
- * a container that runs first asks the API server; it alone has a token, which may read nodes and ends after minutes.
+ * Looks up a broker's zone for `broker.rack`. A pod cannot read the labels of its Kubernetes node, so an init container
+ * queries the API server. Only that container has the token, which may read nodes and expires within minutes.
  */
-import { FILES, NODE_PATHS, type NodePaths } from "../../../kafka/paths.ts";
+import { KAFKA_NODE_PATHS, type KafkaNodePaths, NODE_CONFIG_FILES } from "../../../kafka/paths.ts";
 
-/** Label of a node that names its zone. */
+/** The Kubernetes node label that contains the zone. */
 export const ZONE_LABEL = "topology.kubernetes.io/zone";
 
 /** Where the container finds the token and the certificate of the API server. */
-export const ZONE_ACCESS = "/run/secrets/kafka-platform/node";
+export const ZONE_TOKEN_DIR = "/run/secrets/kafka-platform/node";
 
-/** Whose zone a pod has: that of its node, or from a list, by ordinal and in turn. */
+/**
+ * The source of a pod's zone, which is either its Kubernetes node or a list that is assigned round-robin by ordinal.
+ */
 export type ZoneSource = "node" | readonly string[];
 
 /** The container command that runs the script from the mounted ConfigMap. */
-export function zoneCommand(paths: NodePaths = NODE_PATHS): string[] {
-  return ["node", `${paths.config}/${FILES.zoneScript}`];
+export function zoneLookupCommand(paths: KafkaNodePaths = KAFKA_NODE_PATHS): string[] {
+  return ["node", `${paths.config}/${NODE_CONFIG_FILES.zoneScript}`];
 }
 
 /**
- * Text of the script, for Node 18 or newer: writes the zone of $NODE_NAME to a file. It fails where there is none: a broker
- * without a rack among brokers with one would get replicas as if it were a zone of its own.
+ * Returns a script for Node.js 18 or newer that writes the zone of $NODE_NAME to a file. It fails if the node has no
+ * zone, because a broker without a rack would be assigned replicas as if it were a separate zone.
  */
-export function zoneScript(paths: NodePaths = NODE_PATHS, access: string = ZONE_ACCESS): string {
+export function zoneLookupScript(paths: KafkaNodePaths = KAFKA_NODE_PATHS, access: string = ZONE_TOKEN_DIR): string {
   return `// Writes the zone of this pod's node to a file, from which broker.rack is filled in.
 import { readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
@@ -56,7 +58,7 @@ const call = request({ host, port, path, headers, ca: read("ca.crt"), timeout: 1
     const zone = body.metadata?.labels?.["${ZONE_LABEL}"] ?? "";
     if (!/^[A-Za-z0-9._-]+$/.test(zone))
       refuse(\`node \${node} has no label ${ZONE_LABEL}: label it, or list the zones in rackAwareness.zones\`);
-    writeFileSync("${paths.rendered}/${FILES.zone}", zone);
+    writeFileSync("${paths.rendered}/${NODE_CONFIG_FILES.zone}", zone);
     console.log(\`node \${node} is in zone \${zone}\`);
   });
 });

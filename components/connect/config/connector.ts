@@ -1,51 +1,60 @@
-/** A connector as a stack declares it: written by the program into a ConfigMap, read by the agent. */
+/** The declared form of a connector. The program writes it to a ConfigMap, and the agent reads it from there. */
 
-import { show } from "../../../kafka/values/plainSecrets.ts";
-import { messageOf } from "../../../kafka/values/words.ts";
+import { getErrorMessage } from "../../../kafka/values/messageText.ts";
+import { formatRedacted } from "../../../kafka/values/redaction.ts";
 
 export const CONNECTOR_STATES = ["running", "paused", "absent"] as const;
 
-export interface Connector {
+export interface ConnectorSpec {
   readonly name: string;
   readonly state: (typeof CONNECTOR_STATES)[number];
-  /** Its settings as Connect takes them; references to secrets, never secrets. */
+  /** The config as Connect accepts it. It may contain references to secrets, but never the secrets themselves. */
   readonly config: Readonly<Record<string, string>>;
 }
 
-/** Marks connectors of the stack among those on its workers; Connect keeps settings that it does not know. */
-export const DECLARED = "kafka-platform.declared";
-
-/** Marks those that are stopped because clients have changed over to the cluster that was copied to; `up` leaves them stopped. */
-export const SWITCHED = "kafka-platform.switched";
-
-/** Groups that a copy leaves alone, as patterns, since they have changed over to where it leads; `up` keeps to that. */
-export const MOVED_GROUPS = "kafka-platform.moved-groups";
-
-export const renderConnector = (connector: Connector): string => `${JSON.stringify(connector, null, 2)}\n`;
+/**
+ * The config key that marks the stack's connectors among all those on its workers. Connect keeps config keys that it
+ * does not know.
+ */
+export const DECLARED_CONNECTOR_KEY = "kafka-platform.declared";
 
 /**
- * Reads a connector.
- * @param file name used in messages
+ * The config key that marks connectors which were stopped because clients switched to the mirror's target cluster. A
+ * deployment leaves them stopped.
+ */
+export const SWITCHED_OVER_CONNECTOR_KEY = "kafka-platform.switched";
+
+/**
+ * The config key that lists patterns of the groups that a mirror must skip because they have moved to its target
+ * cluster. A deployment preserves it.
+ */
+export const MOVED_GROUPS_CONNECTOR_KEY = "kafka-platform.moved-groups";
+
+export const renderConnector = (connector: ConnectorSpec): string => `${JSON.stringify(connector, null, 2)}\n`;
+
+/**
+ * Parses and validates a connector file.
+ * @param file the file name to use in error messages
  * @throws Error that says what was found and what was expected
  */
-export function parseConnector(file: string, text: string): Connector {
+export function parseConnector(file: string, text: string): ConnectorSpec {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new Error(`${file}: expected JSON: ${messageOf(error)}`, {
+    throw new Error(`${file}: expected JSON: ${getErrorMessage(error)}`, {
       cause: error,
     });
   }
-  const { name, state, config } = (value ?? {}) as Partial<Record<keyof Connector, unknown>>;
+  const { name, state, config } = (value ?? {}) as Partial<Record<keyof ConnectorSpec, unknown>>;
   const expected = (key: string, what: string, found: unknown) =>
-    new Error(`${file}: ${key}: found ${show(found, key)}, expected ${what}`);
+    new Error(`${file}: ${key}: found ${formatRedacted(found, key)}, expected ${what}`);
   if (typeof name !== "string" || name === "") throw expected("name", "a text that is not empty", name);
-  const known = CONNECTOR_STATES.find((one) => one === state);
+  const known = CONNECTOR_STATES.find((candidate) => candidate === state);
   if (known === undefined) throw expected("state", CONNECTOR_STATES.join(" or "), state);
   if (typeof config !== "object" || config === null || Array.isArray(config))
     throw expected("config", "an object", config);
-  const wrong = Object.entries(config).find(([, one]) => typeof one !== "string");
+  const wrong = Object.entries(config).find(([, setting]) => typeof setting !== "string");
   if (wrong) throw expected(`config.${wrong[0]}`, "a text", wrong[1]);
   return { name, state: known, config: config as Record<string, string> };
 }

@@ -1,94 +1,112 @@
 /**
- * Debezium's sources: topics that they use beside those of their tables. Names and defaults are those of Debezium's
- * AbstractTopicNamingStrategy, KafkaSchemaHistory and KafkaSignalChannel. The latter two have clients of their own, which know neither
- * the workers' login nor their brokers.
+ * The topics that Debezium sources use in addition to those of their tables. Names and defaults follow Debezium's
+ * AbstractTopicNamingStrategy, KafkaSchemaHistory and KafkaSignalChannel. The last two have their own Kafka clients,
+ * which know neither the workers' credentials nor their brokers.
  */
 
-import type { Acl, Operation } from "../../../kafka/access/acl.ts";
-import { may } from "../../../kafka/access/acl.ts";
-import { type NamespaceAddress, serviceHost } from "../../../kafka/listeners.ts";
+import type { Acl, AclOperation } from "../../../kafka/access/acl.ts";
+import { allowAcls } from "../../../kafka/access/acl.ts";
+import { type NamespaceDnsSettings, serviceHostname } from "../../../kafka/listeners.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { DeclaredConnector } from "../settings.ts";
-import { type ClusterAccess, clientProperties, type Replication, stateTopic } from "./workers.ts";
+import {
+  type ClusterConnection,
+  clusterClientProperties,
+  type ReplicationSettings,
+  stateTopicSpec,
+} from "./workers.ts";
 
-const SOURCE = /^io\.debezium\.connector\.(?!jdbc\.)(?!.*Sink)/;
-/** They read a database's log, which has changes of tables only as statements: what these led to is their schema history. */
-const WITH_HISTORY = /^io\.debezium\.connector\.(?:mysql|mariadb|sqlserver|oracle|db2|informix)\./;
+const SOURCE_CLASS_PATTERN = /^io\.debezium\.connector\.(?!jdbc\.)(?!.*Sink)/;
+/**
+ * These connectors read a database log that records table changes only as statements, so they keep the results in a
+ * schema history.
+ */
+const HISTORY_CLASS_PATTERN = /^io\.debezium\.connector\.(?:mysql|mariadb|sqlserver|oracle|db2|informix)\./;
 const KAFKA_HISTORY = "io.debezium.storage.kafka.history.KafkaSchemaHistory";
 
-export const isDebezium = (className: string): boolean => SOURCE.test(className);
+export const isDebeziumSource = (className: string): boolean => SOURCE_CLASS_PATTERN.test(className);
 
-/** The stack's own cluster, as connectors may name it. */
-export interface Home {
+/** The stack's own cluster, with the names under which connectors may refer to it. */
+export interface StackClusterInfo {
   readonly names: { readonly bootstrap: string; readonly headless: string; readonly aliases?: readonly string[] };
-  readonly namespace: NamespaceAddress;
+  readonly namespace: NamespaceDnsSettings;
   readonly kafka: { readonly autoCreateTopics: boolean };
 }
 
-const HISTORY = "schema.history.internal";
-const SIGNALS = "signal";
+const HISTORY_PREFIX = "schema.history.internal";
+const SIGNAL_PREFIX = "signal";
 const DAY_MS = "86400000";
-const FOREVER = { "retention.ms": "-1", "retention.bytes": "-1" };
+const UNLIMITED_RETENTION = { "retention.ms": "-1", "retention.bytes": "-1" };
 
-interface OwnTopic {
+interface InternalTopic {
   readonly kind: "history" | "changes" | "heartbeat" | "transactions" | "signals" | "notifications";
   readonly topic: string;
-  readonly operations: readonly Operation[];
-  /** Consumer group that it is read by. */
+  readonly operations: readonly AclOperation[];
+  /** The consumer group that reads the topic. */
   readonly group?: string;
-  /** Configs beside those that all of them have. */
+  /** Topic configs in addition to those that all internal topics have. */
   readonly config?: Readonly<Record<string, string>>;
 }
 
-const isOn = (value: string | undefined, otherwise: boolean): boolean =>
-  value === undefined ? otherwise : value.trim().toLowerCase() === "true";
-const lists = (value: string | undefined, word: string): boolean =>
-  (value ?? "").split(",").some((one) => one.trim() === word);
+const parseBoolean = (value: string | undefined, fallback: boolean): boolean =>
+  value === undefined ? fallback : value.trim().toLowerCase() === "true";
+const listContains = (value: string | undefined, word: string): boolean =>
+  (value ?? "").split(",").some((item) => item.trim() === word);
 
-/** Whether clients with settings below the prefix are to reach the stack's own brokers: by default, or by address. */
-function goesHome(prefix: string, { config = {} }: DeclaredConnector, { names, namespace }: Home): boolean {
-  const given = config[`${prefix}.kafka.bootstrap.servers`];
-  if (given === undefined) return true;
-  const forms = (service: string) => {
-    const full = serviceHost(service, namespace);
+/**
+ * Returns whether the clients that are configured under the prefix connect to the stack's own brokers, by default or by
+ * an explicit address.
+ */
+function targetsStackCluster(
+  prefix: string,
+  { config = {} }: DeclaredConnector,
+  { names, namespace }: StackClusterInfo,
+): boolean {
+  const configuredServers = config[`${prefix}.kafka.bootstrap.servers`];
+  if (configuredServers === undefined) return true;
+  const hostNames = (service: string) => {
+    const full = serviceHostname(service, namespace);
     return [service, `${service}.${namespace.name}`, `${service}.${namespace.name}.svc`, full];
   };
-  const services = [names.bootstrap, ...(names.aliases ?? [])].flatMap(forms);
-  const pods = forms(names.headless);
-  return given.split(",").every((address) => {
+  const services = [names.bootstrap, ...(names.aliases ?? [])].flatMap(hostNames);
+  const pods = hostNames(names.headless);
+  return configuredServers.split(",").every((address) => {
     const host = address.trim().replace(/:\d+$/, "");
-    return services.includes(host) || pods.some((one) => host === one || host.endsWith(`.${one}`));
+    return services.includes(host) || pods.some((podHost) => host === podHost || host.endsWith(`.${podHost}`));
   });
 }
 
-const historyName = (connector: string): string => `kafka-connect-schema-history.${connector}`;
+const defaultHistoryTopic = (connector: string): string => `kafka-connect-schema-history.${connector}`;
 
-function ownTopics(name: string, declared: DeclaredConnector, home: Home): OwnTopic[] {
+function internalTopics(name: string, declared: DeclaredConnector, cluster: StackClusterInfo): InternalTopic[] {
   const { config = {} } = declared;
   const prefix = config["topic.prefix"];
-  if (!isDebezium(declared.class) || prefix === undefined || prefix.includes("${")) return [];
+  if (!isDebeziumSource(declared.class) || prefix === undefined || prefix.includes("${")) return [];
   const delimiter = config["topic.delimiter"] ?? ".";
   const writes = ["Write"] as const;
-  const hasHistory = WITH_HISTORY.test(declared.class);
-  const keepsHistory = hasHistory && (config[HISTORY] ?? KAFKA_HISTORY) === KAFKA_HISTORY;
+  const hasHistory = HISTORY_CLASS_PATTERN.test(declared.class);
+  const keepsHistory = hasHistory && (config[HISTORY_PREFIX] ?? KAFKA_HISTORY) === KAFKA_HISTORY;
   const notifications = config["notification.sink.topic.name"];
-  const beats = Number(config["heartbeat.interval.ms"] ?? 0) > 0;
+  const hasHeartbeat = Number(config["heartbeat.interval.ms"] ?? 0) > 0;
   return [
-    ...(keepsHistory && goesHome(HISTORY, declared, home)
+    ...(keepsHistory && targetsStackCluster(HISTORY_PREFIX, declared, cluster)
       ? [
           {
             kind: "history" as const,
-            topic: config[`${HISTORY}.kafka.topic`] ?? historyName(name),
+            topic: config[`${HISTORY_PREFIX}.kafka.topic`] ?? defaultHistoryTopic(name),
             operations: ["Read", "Write", "DescribeConfigs"] as const,
-            group: config[`${HISTORY}.consumer.group.id`] ?? config[`${HISTORY}.name`] ?? `${prefix}-schemahistory`,
-            config: FOREVER,
+            group:
+              config[`${HISTORY_PREFIX}.consumer.group.id`] ??
+              config[`${HISTORY_PREFIX}.name`] ??
+              `${prefix}-schemahistory`,
+            config: UNLIMITED_RETENTION,
           },
         ]
       : []),
-    ...(hasHistory && isOn(config["include.schema.changes"], true)
+    ...(hasHistory && parseBoolean(config["include.schema.changes"], true)
       ? [{ kind: "changes" as const, topic: prefix, operations: writes }]
       : []),
-    ...(beats
+    ...(hasHeartbeat
       ? [
           {
             kind: "heartbeat" as const,
@@ -100,7 +118,7 @@ function ownTopics(name: string, declared: DeclaredConnector, home: Home): OwnTo
           },
         ]
       : []),
-    ...(isOn(config["provide.transaction.metadata"], false)
+    ...(parseBoolean(config["provide.transaction.metadata"], false)
       ? [
           {
             kind: "transactions" as const,
@@ -109,90 +127,113 @@ function ownTopics(name: string, declared: DeclaredConnector, home: Home): OwnTo
           },
         ]
       : []),
-    ...(lists(config["signal.enabled.channels"], "kafka") && goesHome(SIGNALS, declared, home)
+    ...(listContains(config["signal.enabled.channels"], "kafka") &&
+    targetsStackCluster(SIGNAL_PREFIX, declared, cluster)
       ? [
           {
             kind: "signals" as const,
-            topic: config[`${SIGNALS}.kafka.topic`] ?? `${prefix}-signal`,
+            topic: config[`${SIGNAL_PREFIX}.kafka.topic`] ?? `${prefix}-signal`,
             operations: ["Read"] as const,
-            group: config[`${SIGNALS}.consumer.group.id`] ?? config[`${SIGNALS}.kafka.groupId`] ?? "kafka-signal",
+            group:
+              config[`${SIGNAL_PREFIX}.consumer.group.id`] ??
+              config[`${SIGNAL_PREFIX}.kafka.groupId`] ??
+              "kafka-signal",
           },
         ]
       : []),
-    ...(lists(config["notification.enabled.channels"], "sink") && notifications !== undefined
+    ...(listContains(config["notification.enabled.channels"], "sink") && notifications !== undefined
       ? [{ kind: "notifications" as const, topic: notifications, operations: writes }]
       : []),
   ];
 }
 
-/** Topic of the schema history, where it lies on the stack's own brokers. */
-export const historyTopic = (name: string, declared: DeclaredConnector, home: Home): string | undefined =>
-  ownTopics(name, declared, home).find(({ kind }) => kind === "history")?.topic;
-
-/**
- * What its own clients are told, beside the connector's settings. Somebody who has given them a connection of their own keeps it.
- * @param own how the workers reach the stack's brokers
- */
-export function debeziumSettings(
+/** Returns the schema history topic, if it is stored on the stack's own brokers. */
+export const schemaHistoryTopic = (
   name: string,
   declared: DeclaredConnector,
-  { own, home }: { readonly own: ClusterAccess; readonly home: Home },
+  cluster: StackClusterInfo,
+): string | undefined => internalTopics(name, declared, cluster).find(({ kind }) => kind === "history")?.topic;
+
+/**
+ * Returns the settings for Debezium's own Kafka clients, which are added to the connector's config. If the user has
+ * configured a connection for these clients, it is kept.
+ * @param own how the workers connect to the stack's brokers
+ */
+export function debeziumClientConfig(
+  name: string,
+  declared: DeclaredConnector,
+  { own, home }: { readonly own: ClusterConnection; readonly home: StackClusterInfo },
 ): Readonly<Record<string, string>> {
   const { config = {} } = declared;
-  const kinds = ownTopics(name, declared, home).map(({ kind }) => kind);
+  const kinds = internalTopics(name, declared, home).map(({ kind }) => kind);
   const connection = (prefix: string, clients: readonly string[]): Record<string, string> => {
-    const stated = new RegExp(
+    const connectionKeyPattern = new RegExp(
       `^${prefix}\\.(?:producer|consumer)\\.(?:bootstrap\\.servers$|security\\.|sasl\\.|ssl\\.)`,
     );
-    const hasOwn = Object.keys(config).some((key) => stated.test(key));
+    const hasOwnConnection = Object.keys(config).some((key) => connectionKeyPattern.test(key));
     return {
       [`${prefix}.kafka.bootstrap.servers`]: own.brokers,
-      ...(own.login === undefined || hasOwn
+      ...(own.login === undefined || hasOwnConnection
         ? {}
-        : Object.fromEntries(clients.flatMap((client) => clientProperties(`${prefix}.${client}.`, own)))),
+        : Object.fromEntries(clients.flatMap((client) => clusterClientProperties(`${prefix}.${client}.`, own)))),
     };
   };
-  // Who logs in may make none: there they are made before. A topic that is there stays as it is.
-  const writesMore = kinds.some((kind) => kind !== "history" && kind !== "signals");
-  const says = Object.keys(config).some((key) => key.startsWith("topic.creation."));
-  const makes = own.login === undefined && !home.kafka.autoCreateTopics && writesMore && !says;
+  // With authentication the workers may not create topics, so the topics are created beforehand. An existing topic is
+  // left unchanged.
+  const writesInternalTopics = kinds.some((kind) => kind !== "history" && kind !== "signals");
+  const configuresTopicCreation = Object.keys(config).some((key) => key.startsWith("topic.creation."));
+  const enablesTopicCreation =
+    own.login === undefined && !home.kafka.autoCreateTopics && writesInternalTopics && !configuresTopicCreation;
   return {
-    ...(makes ? { "topic.creation.default.partitions": "-1", "topic.creation.default.replication.factor": "-1" } : {}),
-    ...(kinds.includes("history")
-      ? { [`${HISTORY}.kafka.topic`]: historyName(name), ...connection(HISTORY, ["producer", "consumer"]) }
+    ...(enablesTopicCreation
+      ? { "topic.creation.default.partitions": "-1", "topic.creation.default.replication.factor": "-1" }
       : {}),
-    ...(kinds.includes("signals") ? connection(SIGNALS, ["consumer"]) : {}),
+    ...(kinds.includes("history")
+      ? {
+          [`${HISTORY_PREFIX}.kafka.topic`]: defaultHistoryTopic(name),
+          ...connection(HISTORY_PREFIX, ["producer", "consumer"]),
+        }
+      : {}),
+    ...(kinds.includes("signals") ? connection(SIGNAL_PREFIX, ["consumer"]) : {}),
   };
 }
 
-/** What the workers' user needs for them, beside what follows from `writes`. */
-export const debeziumAcls = (name: string, declared: DeclaredConnector, home: Home): Acl[] =>
-  ownTopics(name, declared, home).flatMap(({ topic, operations, group }) => [
-    ...may(
+/**
+ * Returns the ACLs that the workers' user needs for the internal topics, in addition to those derived from `writes`.
+ */
+export const debeziumAcls = (name: string, declared: DeclaredConnector, cluster: StackClusterInfo): Acl[] =>
+  internalTopics(name, declared, cluster).flatMap(({ topic, operations, group }) => [
+    ...allowAcls(
       operations.filter((operation) => operation !== "Write" || declared.writes?.includes(topic) !== true),
       "topic",
       topic,
     ),
-    ...(group === undefined ? [] : may(["Read"], "group", group)),
+    ...(group === undefined ? [] : allowAcls(["Read"], "group", group)),
   ]);
 
-/** What topics are made with. */
-export interface Making extends Replication {
+/** The settings that a connector's internal topics are created with. */
+export interface ConnectorTopicDefaults extends ReplicationSettings {
   readonly logsIn: boolean;
   readonly defaultPartitions: number;
 }
 
-/** Those that nobody makes else. Without logins Connect makes topics, and Debezium that of its history, as they are missing. */
+/**
+ * Returns the internal topics that nothing else creates. Without authentication, Connect creates missing topics and
+ * Debezium creates its history topic.
+ */
 export const debeziumTopics = (
   name: string,
   declared: DeclaredConnector,
-  home: Home,
-  { logsIn, defaultPartitions, ...replication }: Making,
+  cluster: StackClusterInfo,
+  { logsIn, defaultPartitions, ...replication }: ConnectorTopicDefaults,
 ): TopicSpec[] =>
-  ownTopics(name, declared, home)
-    .filter(({ kind }) => logsIn || (kind === "history" && declared.config?.[`${HISTORY}.kafka.topic`] === undefined))
+  internalTopics(name, declared, cluster)
+    .filter(
+      ({ kind }) => logsIn || (kind === "history" && declared.config?.[`${HISTORY_PREFIX}.kafka.topic`] === undefined),
+    )
     .map(({ kind, topic, config }) => {
-      // History and signals are read in the order of their one partition. Connect made the others by the brokers' default, as long as it could.
-      const spec = stateTopic(topic, kind === "history" || kind === "signals" ? 1 : defaultPartitions, replication);
+      // History and signals must be read in order, so they get one partition. The other topics get the brokers'
+      // default, as they would if Connect created them.
+      const spec = stateTopicSpec(topic, kind === "history" || kind === "signals" ? 1 : defaultPartitions, replication);
       return { ...spec, config: { ...spec.config, "cleanup.policy": "delete", ...config } };
     });

@@ -1,18 +1,27 @@
-/** Connectors as a stack file has them, and all that follows from it: what Connect is told, what they may do, which Secrets they read. */
+/**
+ * Derives everything that follows from a connector in the stack file: its Connect config, its ACLs and the Secrets that
+ * it reads.
+ */
 
 import type { Acl } from "../../../kafka/access/acl.ts";
-import { may } from "../../../kafka/access/acl.ts";
-import { NODE_PATHS } from "../../../kafka/paths.ts";
-import { referencedFile, secretReference } from "../../../kafka/security/secretFiles.ts";
+import { allowAcls } from "../../../kafka/access/acl.ts";
+import { KAFKA_NODE_PATHS } from "../../../kafka/paths.ts";
+import { parseSecretFileReference, secretFileReference } from "../../../kafka/security/secretFiles.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { DeclaredConnector } from "../settings.ts";
-import type { Connector } from "./connector.ts";
-import { debeziumAcls, debeziumSettings, debeziumTopics, type Home, type Making } from "./debezium.ts";
-import { icebergAcls, icebergSettings, icebergTopic, isIceberg } from "./iceberg.ts";
-import { type ClusterAccess, WORKER_PATHS } from "./workers.ts";
+import type { ConnectorSpec } from "./connector.ts";
+import {
+  type ConnectorTopicDefaults,
+  debeziumAcls,
+  debeziumClientConfig,
+  debeziumTopics,
+  type StackClusterInfo,
+} from "./debezium.ts";
+import { icebergAcls, icebergControlConfig, icebergControlTopicSpec, isIcebergSink } from "./iceberg.ts";
+import { type ClusterConnection, CONNECT_WORKER_PATHS } from "./workers.ts";
 
-/** Settings of a connector that follow from the rest of its declaration, with what to use instead. */
-export const OWNED_CONNECTOR_KEYS: Readonly<Record<string, string>> = {
+/** The connector config keys that are derived from the rest of the declaration, each with what to use instead. */
+export const RESERVED_CONNECTOR_KEYS: Readonly<Record<string, string>> = {
   name: "its name in connect.connectors",
   "connector.class": "class",
   topics: "topics",
@@ -22,45 +31,57 @@ export const OWNED_CONNECTOR_KEYS: Readonly<Record<string, string>> = {
   "iceberg.coordinator.transactional.prefix": "the transactions that its rights are for",
 };
 
-/** Where records go that a sink cannot take. */
-export const DEAD_LETTERS = "errors.deadletterqueue.topic.name";
+/** The config key of the topic that receives the records which a sink cannot process. */
+export const DEAD_LETTER_TOPIC_KEY = "errors.deadletterqueue.topic.name";
 
-/** `${database:password}`: the key of a Secret that the connector names. */
-const REFERENCE = /\$\{([^:${}]+):([^:${}]+)\}/g;
+/** Matches a reference such as `${database:password}`, which is a key of a Secret that the connector lists. */
+const SECRET_REFERENCE = /\$\{([^:${}]+):([^:${}]+)\}/g;
 
-/** Names of Secrets that the text of a setting refers to. */
-export const secretsIn = (text: string): string[] => [...text.matchAll(REFERENCE)].map(([, name = ""]) => name);
+/** Returns the names of the Secrets that a config value refers to. */
+export const referencedSecretNames = (text: string): string[] =>
+  [...text.matchAll(SECRET_REFERENCE)].map(([, name = ""]) => name);
 
-/** `${provider:path:key}`, as Kafka's config providers have it. */
+/** Matches `${provider:path:key}`, the syntax of Kafka's config providers. */
 const PROVIDER_REFERENCE = /\$\{([^:${}]+):([^${}]*):([^:${}]*)\}/g;
 
-/** References that no provider of the workers resolves: Connect would leave the text as it is, and take it for the password. */
-export const foreignReferences = (text: string): { reference: string; path: string; key: string }[] =>
+/**
+ * Returns the references that none of the workers' config providers resolves. Connect would leave such text unchanged
+ * and use it as the password.
+ */
+export const findForeignProviderReferences = (text: string): { reference: string; path: string; key: string }[] =>
   [...text.matchAll(PROVIDER_REFERENCE)]
     .map(([reference, , path = "", key = ""]) => ({ reference, path, key }))
-    .filter(({ reference }) => referencedFile(reference)?.startsWith(`${WORKER_PATHS.logins}/`) !== true);
-
-/** Folder of a Secret below {@link WORKER_PATHS}.logins; the dot keeps it apart from the workers' own. */
-const folderOf = (connector: string, secret: string): string => `${connector}.${secret}`;
-
-/** Folder below {@link WORKER_PATHS}.logins → Secret. */
-export const secretFolders = (name: string, { secrets = {} }: DeclaredConnector): Record<string, string> =>
-  Object.fromEntries(Object.entries(secrets).map(([secret, object]) => [folderOf(name, secret), object]));
+    .filter(
+      ({ reference }) => parseSecretFileReference(reference)?.startsWith(`${CONNECT_WORKER_PATHS.logins}/`) !== true,
+    );
 
 /**
- * What Connect is told of a connector.
- * @param cluster the stack's own, and how the workers reach it
+ * Returns a Secret's folder under {@link CONNECT_WORKER_PATHS}.logins. The dot keeps it distinct from the workers' own
+ * folder.
  */
-export function connectorOf(
+const secretFolder = (connector: string, secret: string): string => `${connector}.${secret}`;
+
+/** Maps each of a connector's folders under {@link CONNECT_WORKER_PATHS}.logins to the Secret that is mounted there. */
+export const connectorSecretFolders = (name: string, { secrets = {} }: DeclaredConnector): Record<string, string> =>
+  Object.fromEntries(Object.entries(secrets).map(([secret, object]) => [secretFolder(name, secret), object]));
+
+/**
+ * Returns the connector as it is sent to Connect.
+ * @param cluster the stack's own cluster, and how the workers connect to it
+ */
+export function buildConnectorSpec(
   name: string,
   declared: DeclaredConnector,
-  cluster: { readonly own: ClusterAccess; readonly home: Home },
-): Connector {
+  cluster: { readonly own: ClusterConnection; readonly home: StackClusterInfo },
+): ConnectorSpec {
   const { topics = [], config = {}, state = "running" } = declared;
   const resolved = Object.entries(config).map(([key, value]) => [
     key,
-    value.replace(REFERENCE, (_, secret: string, file: string) =>
-      secretReference(file, { ...NODE_PATHS, secrets: `${WORKER_PATHS.logins}/${folderOf(name, secret)}` }),
+    value.replace(SECRET_REFERENCE, (_, secret: string, file: string) =>
+      secretFileReference(file, {
+        ...KAFKA_NODE_PATHS,
+        secrets: `${CONNECT_WORKER_PATHS.logins}/${secretFolder(name, secret)}`,
+      }),
     ),
   ]);
   return {
@@ -72,50 +93,55 @@ export function connectorOf(
         ? {}
         : {
             topics: topics.join(","),
-            // Kafka's own guesses what a header is from its text.
+            // Kafka's default header converter would guess a header's type from its text.
             "header.converter": "org.apache.kafka.connect.converters.ByteArrayConverter",
           }),
-      ...(isIceberg(declared.class) ? icebergSettings(name) : {}),
-      ...debeziumSettings(name, declared, cluster),
+      ...(isIcebergSink(declared.class) ? icebergControlConfig(name) : {}),
+      ...debeziumClientConfig(name, declared, cluster),
       ...(Object.fromEntries(resolved) as Record<string, string>),
     },
   };
 }
 
-/** Topics that a connector names, with where it does. */
-export function topicsOf({
+/** Returns the topics that a connector refers to, each with the key that refers to it. */
+export function connectorTopicReferences({
   topics = [],
   writes = [],
   config = {},
 }: DeclaredConnector): { topic: string; key: string }[] {
-  const dead = config[DEAD_LETTERS];
+  const deadLetterTopic = config[DEAD_LETTER_TOPIC_KEY];
   return [
     ...topics.map((topic) => ({ topic, key: "topics" })),
     ...writes.map((topic) => ({ topic, key: "writes" })),
-    ...(dead === undefined ? [] : [{ topic: dead, key: `config["${DEAD_LETTERS}"]` }]),
+    ...(deadLetterTopic === undefined ? [] : [{ topic: deadLetterTopic, key: `config["${DEAD_LETTER_TOPIC_KEY}"]` }]),
   ];
 }
 
-/** What the workers' user needs for a connector. */
-export const connectorAcls = (name: string, declared: DeclaredConnector, home: Home): Acl[] => [
-  ...topicsOf(declared).flatMap(({ topic, key }) =>
+/** Returns the ACLs that the workers' user needs for a connector. */
+export const connectorAcls = (name: string, declared: DeclaredConnector, cluster: StackClusterInfo): Acl[] => [
+  ...connectorTopicReferences(declared).flatMap(({ topic, key }) =>
     key === "topics"
-      ? [...may(["Read"], "topic", topic), ...may(["Read"], "group", `connect-${name}`)]
-      : may(["Write"], "topic", topic),
+      ? [...allowAcls(["Read"], "topic", topic), ...allowAcls(["Read"], "group", `connect-${name}`)]
+      : allowAcls(["Write"], "topic", topic),
   ),
-  ...(isIceberg(declared.class) ? icebergAcls(name) : []),
-  ...debeziumAcls(name, declared, home),
+  ...(isIcebergSink(declared.class) ? icebergAcls(name) : []),
+  ...debeziumAcls(name, declared, cluster),
 ];
 
-/** Topics that a connector keeps something in, beside those that it names. */
-export const ownTopics = (name: string, declared: DeclaredConnector, home: Home, making: Making): TopicSpec[] => [
-  ...(isIceberg(declared.class) ? [icebergTopic(name, making)] : []),
-  ...debeziumTopics(name, declared, home, making),
+/** Returns the topics that a connector uses internally, in addition to those that it lists. */
+export const connectorInternalTopics = (
+  name: string,
+  declared: DeclaredConnector,
+  cluster: StackClusterInfo,
+  defaults: ConnectorTopicDefaults,
+): TopicSpec[] => [
+  ...(isIcebergSink(declared.class) ? [icebergControlTopicSpec(name, defaults)] : []),
+  ...debeziumTopics(name, declared, cluster, defaults),
 ];
 
-/** What workers need on top of their own topics to write what sources read exactly once. */
-export const exactlyOnceAcls = (group: string): Acl[] => [
-  // Of their leader, which shuts out tasks of before, and of each task.
-  ...may(["Write"], "transactionalId", `connect-cluster-${group}`),
-  ...may(["Write"], "transactionalId", `${group}-`, "prefixed"),
+/** Returns the additional ACLs that workers need to write source records exactly once. */
+export const exactlyOnceSourceAcls = (group: string): Acl[] => [
+  // The first id belongs to the leader, which fences old tasks. The prefix covers the id of each task.
+  ...allowAcls(["Write"], "transactionalId", `connect-cluster-${group}`),
+  ...allowAcls(["Write"], "transactionalId", `${group}-`, "prefixed"),
 ];

@@ -1,35 +1,35 @@
 /**
- * The Iceberg sink: its tasks agree on a topic of their own when a table takes over what they have written. Topic, groups and
- * transactions get names that begin with the connector's, so that its rights can.
+ * Support for the Iceberg sink, whose tasks use a control topic to agree on when their writes are committed to a table.
+ * The names of its topic, groups and transactions are derived from the connector's name, so that its ACLs can be too.
  */
 
 import type { Acl } from "../../../kafka/access/acl.ts";
-import { may } from "../../../kafka/access/acl.ts";
+import { allowAcls } from "../../../kafka/access/acl.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { type Replication, stateTopic } from "./workers.ts";
+import { type ReplicationSettings, stateTopicSpec } from "./workers.ts";
 
-const SINK = "org.apache.iceberg.connect.IcebergSinkConnector";
+const SINK_CLASS = "org.apache.iceberg.connect.IcebergSinkConnector";
 
-export const isIceberg = (className: string): boolean => className === SINK;
+export const isIcebergSink = (className: string): boolean => className === SINK_CLASS;
 
-/** Begins like the topics of the workers, which nothing copies or archives. */
+/** The name starts like the workers' own topics, so it is never mirrored or archived. */
 const controlTopic = (connector: string): string => `kafka-connect-iceberg.${connector}`;
-const prefix = (connector: string): string => `connect-${connector}-`;
+const namePrefix = (connector: string): string => `connect-${connector}-`;
 
-export const icebergSettings = (connector: string): Readonly<Record<string, string>> => ({
+export const icebergControlConfig = (connector: string): Readonly<Record<string, string>> => ({
   "iceberg.control.topic": controlTopic(connector),
-  "iceberg.control.group-id-prefix": prefix(connector),
-  "iceberg.coordinator.transactional.prefix": prefix(connector),
+  "iceberg.control.group-id-prefix": namePrefix(connector),
+  "iceberg.coordinator.transactional.prefix": namePrefix(connector),
 });
 
 export const icebergAcls = (connector: string): Acl[] => [
-  ...may(["Read", "Write"], "topic", controlTopic(connector)),
-  ...may(["Read"], "group", prefix(connector), "prefixed"),
-  ...may(["Write"], "transactionalId", prefix(connector), "prefixed"),
+  ...allowAcls(["Read", "Write"], "topic", controlTopic(connector)),
+  ...allowAcls(["Read"], "group", namePrefix(connector), "prefixed"),
+  ...allowAcls(["Write"], "transactionalId", namePrefix(connector), "prefixed"),
 ];
 
-/** What tasks have agreed on is of no use a day later. */
-export const icebergTopic = (connector: string, replication: Replication): TopicSpec => {
-  const topic = stateTopic(controlTopic(connector), 1, replication);
+/** Returns the control topic. It keeps records for one day, because the tasks' messages are useless after that. */
+export const icebergControlTopicSpec = (connector: string, replication: ReplicationSettings): TopicSpec => {
+  const topic = stateTopicSpec(controlTopic(connector), 1, replication);
   return { ...topic, config: { ...topic.config, "cleanup.policy": "delete", "retention.ms": "86400000" } };
 };

@@ -1,19 +1,26 @@
-/** Lists of patterns in the settings of connectors. */
-import { type Connector, MOVED_GROUPS } from "./connector.ts";
+/** Handles the comma-separated pattern lists in connector configs. */
+import { type ConnectorSpec, MOVED_GROUPS_CONNECTOR_KEY } from "./connector.ts";
 
-/** A copy's settings that leave out groups besides those that it leaves out anyway. @param moved patterns, as a list */
-export const leavingMoved = (config: Connector["config"], moved: string | undefined): Connector["config"] =>
+/**
+ * Returns a mirror's config with the moved groups added to the groups that it already excludes.
+ * @param moved a comma-separated list of patterns
+ */
+export const withMovedGroupsExcluded = (
+  config: ConnectorSpec["config"],
+  moved: string | undefined,
+): ConnectorSpec["config"] =>
   moved
     ? {
         ...config,
-        [MOVED_GROUPS]: moved,
-        "groups.exclude": joined([config["groups.exclude"] ?? "", moved].filter((list) => list !== "")),
+        [MOVED_GROUPS_CONNECTOR_KEY]: moved,
+        "groups.exclude": joinPatternList([config["groups.exclude"] ?? "", moved].filter((list) => list !== "")),
       }
     : config;
 
-/** As Kafka reads a list; it refuses one that names something twice. */
-export const joined = (patterns: readonly string[]): string => [...new Set(listed(patterns))].join(",");
+/** Joins patterns into a Kafka list. It removes duplicates, because Kafka rejects them. */
+export const joinPatternList = (patterns: readonly string[]): string =>
+  [...new Set(splitPatternList(patterns))].join(",");
 
-/** Each pattern by itself: Kafka splits a list at every comma. */
-export const listed = (patterns: readonly string[]): string[] =>
+/** Splits the patterns at every comma, as Kafka does. */
+export const splitPatternList = (patterns: readonly string[]): string[] =>
   patterns.flatMap((pattern) => pattern.split(",").map((part) => part.trim()));

@@ -1,21 +1,22 @@
-/** Plugins of Kafka Connect: where they come from, and where workers have them. */
+/** Describes where Kafka Connect plugins come from and where workers store them. */
 import type { ConnectSettings } from "../settings.ts";
 
-export type Plugin = ConnectSettings["plugins"][string];
-/** A file that holds a plugin or a part of one. */
-export type Archive = NonNullable<Plugin["archives"]>[number];
+export type ConnectPlugin = ConnectSettings["plugins"][string];
+/** A file that contains a plugin or a part of a plugin. */
+export type PluginArchive = NonNullable<ConnectPlugin["archives"]>[number];
 
-/** Below it each plugin has a folder of its own, so that none sees the libraries of another. */
-export const PLUGIN_FOLDER = "/opt/kafka-platform/plugins";
+/** Each plugin has its own subfolder here, so that it cannot see the libraries of another plugin. */
+export const CONNECT_PLUGIN_FOLDER = "/opt/kafka-platform/plugins";
 
-/** Where an image has its plugins unless the stack says otherwise. */
-export const IMAGE_FOLDER = "/plugins";
+/** The folder in which an image keeps its plugins, unless the stack file specifies another. */
+export const DEFAULT_IMAGE_PLUGIN_FOLDER = "/plugins";
 
-/** Whether anybody has said yet where the plugin comes from. */
-export const hasSource = ({ image, archives = [] }: Plugin): boolean => image !== undefined || archives.length > 0;
+/** Returns whether the plugin has an image or archives to be installed from. */
+export const hasPluginSource = ({ image, archives = [] }: ConnectPlugin): boolean =>
+  image !== undefined || archives.length > 0;
 
-/** Files of the workers' ConfigMap by which archives are fetched. */
-export const FETCH_FILES = { program: "plugins.mjs", list: "plugins.json" } as const;
+/** The files in the workers' ConfigMap that are used to fetch plugin archives. */
+export const PLUGIN_FETCHER_FILES = { program: "plugins.mjs", list: "plugins.json" } as const;
 
-/** What {@link FETCH_FILES}.list holds: plugin → its archives. */
-export type ArchiveList = Readonly<Record<string, readonly Archive[]>>;
+/** The content of {@link PLUGIN_FETCHER_FILES}.list, which maps each plugin to its archives. */
+export type ArchivesByPlugin = Readonly<Record<string, readonly PluginArchive[]>>;

@@ -1,40 +1,49 @@
-/** How workers tell Prometheus what their connectors do: by the reporter that brokers have, on the same port. */
+/** Exposes the workers' connector metrics to Prometheus, with the same reporter and port as the brokers. */
 
-import { ALLOW_LIST, CLIENT_REPORTER, NODE_METRICS } from "../../../kafka/metrics.ts";
+import { CLIENT_METRICS_REPORTER_CLASS, METRICS_ALLOWLIST_KEY, NODE_METRICS_CONFIG } from "../../../kafka/metrics.ts";
 import type { PropertyGroup } from "../../../kafka/properties.ts";
-import type { PartPort } from "../../shared/part.ts";
+import type { ComponentPort } from "../../shared/part.ts";
 
-/** What rules and dashboards read; the other names have a series for each topic, client or request. */
-const OF_WORKERS: readonly string[] = [
+/**
+ * The metrics that rules and dashboards read. The others are left out because they have a series per topic, client or
+ * request.
+ */
+const WORKER_METRIC_PATTERNS: readonly string[] = [
   "kafka_connect_connect_worker_metrics_.*",
   "kafka_connect_connect_coordinator_metrics_assigned_.*",
   "kafka_connect_connect_worker_rebalance_metrics_.*",
-  // Told as `…_status_info`, which the list does not know yet.
+  // This metric is exported as `…_status_info`, but the allow list matches the name without that suffix.
   "kafka_connect_connector_metrics_status",
   "kafka_connect_task_error_metrics_.*",
 ];
-const OF_MIRRORS: readonly string[] = [
+const MIRROR_METRIC_NAMES: readonly string[] = [
   "kafka_connect_mirror_mirrorsourceconnector_record_rate",
   "kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg",
 ];
 
-/** Ports of workers in the stack's own table; their REST API has a policy of its own, which is there without those of the stack. */
-export const workerPorts = ({ enabled }: { readonly enabled: boolean }): PartPort[] =>
-  enabled ? [{ port: NODE_METRICS.port, from: ["prometheus"], why: "Prometheus reads how connectors do." }] : [];
+/**
+ * Returns the worker ports for the stack's network policies. The REST API is not listed, because it has its own policy,
+ * which exists even without the stack's.
+ */
+export const workerMetricsPorts = ({ enabled }: { readonly enabled: boolean }): ComponentPort[] =>
+  enabled ? [{ port: NODE_METRICS_CONFIG.port, from: ["prometheus"], why: "Prometheus reads how connectors do." }] : [];
 
-/** Properties of the workers. */
-export const WORKER_METRICS: PropertyGroup = {
+/** The worker properties that enable metrics. */
+export const WORKER_METRICS_PROPERTIES: PropertyGroup = {
   why: "Metrics: what rules and dashboards read",
   entries: [
-    ["metric.reporters", CLIENT_REPORTER],
-    ["prometheus.metrics.reporter.listener", `http://:${NODE_METRICS.port}`],
-    [ALLOW_LIST, OF_WORKERS.join(",")],
+    ["metric.reporters", CLIENT_METRICS_REPORTER_CLASS],
+    ["prometheus.metrics.reporter.listener", `http://:${NODE_METRICS_CONFIG.port}`],
+    [METRICS_ALLOWLIST_KEY, WORKER_METRIC_PATTERNS.join(",")],
   ],
 };
 
-/** Properties of the connector that copies records: it counts for itself, and is heard at the port of its worker. */
-export const MIRROR_METRICS: Readonly<Record<string, string>> = {
-  "metric.reporters": CLIENT_REPORTER,
+/**
+ * The metrics config of the connector that mirrors records. It collects its own metrics, which are served on its
+ * worker's port.
+ */
+export const MIRROR_METRICS_CONFIG: Readonly<Record<string, string>> = {
+  "metric.reporters": CLIENT_METRICS_REPORTER_CLASS,
   "prometheus.metrics.reporter.listener.enable": "false",
-  [ALLOW_LIST]: OF_MIRRORS.join(","),
+  [METRICS_ALLOWLIST_KEY]: MIRROR_METRIC_NAMES.join(","),
 };

@@ -1,58 +1,68 @@
-/** Properties of workers that run whatever a stack declares, on top of those that all workers have. */
-import { type NamespaceAddress } from "../../../kafka/listeners.ts";
-import { override, type Properties } from "../../../kafka/properties.ts";
-import { referencedFile } from "../../../kafka/security/secretFiles.ts";
-import { workerConverters } from "./converters.ts";
-import { hasSource, PLUGIN_FOLDER, type Plugin } from "./plugins.ts";
-import { WORKER_PATHS } from "./workers.ts";
+/**
+ * The properties of the workers that run a stack's declared connectors, applied on top of those that all workers share.
+ */
+import { type NamespaceDnsSettings } from "../../../kafka/listeners.ts";
+import { type GroupedProperties, overrideProperties } from "../../../kafka/properties.ts";
+import { parseSecretFileReference } from "../../../kafka/security/secretFiles.ts";
+import { workerConverterProperties } from "./converters.ts";
+import { CONNECT_PLUGIN_FOLDER, type ConnectPlugin, hasPluginSource } from "./plugins.ts";
+import { CONNECT_WORKER_PATHS } from "./workers.ts";
 
-export interface WorkerSettings {
-  readonly plugins: Readonly<Record<string, Plugin>>;
+export interface ConnectWorkerSettings {
+  readonly plugins: Readonly<Record<string, ConnectPlugin>>;
   /** Whether the stack has a Schema Registry. */
   readonly registry: boolean;
-  readonly namespace: NamespaceAddress;
-  /** A person's own, which win. */
+  readonly namespace: NamespaceDnsSettings;
+  /** The user's own properties, which take precedence. */
   readonly config: Readonly<Record<string, string>>;
 }
 
-/** Tasks that write files upload what they have before they stop; the pod's own time is longer. */
-const STOP_MS = 30_000;
-/** What a sink reads again after a crash; Kafka's own is a minute. */
-const COMMIT_MS = 10_000;
-/** Tasks of a worker that is gone wait this long for it. Its restart takes longer, so that waiting would only be a gap. */
-const REBALANCE_MS = 10_000;
-/** By then a sink's partitions are free as well; Kafka's own is 45 s. */
-const SESSION_MS = 20_000;
+/** Tasks that write files upload their data before they stop. The pod's grace period is longer than this. */
+const TASK_SHUTDOWN_TIMEOUT_MS = 30_000;
+/** This bounds how much a sink rereads after a crash. Kafka's default is one minute. */
+const OFFSET_FLUSH_INTERVAL_MS = 10_000;
+/**
+ * How long the tasks of a lost worker wait for it to return. A restart takes longer than this, so waiting more would
+ * only extend the outage.
+ */
+const REBALANCE_DELAY_MS = 10_000;
+/** After this time, a lost worker's sink partitions are released too. Kafka's default is 45 s. */
+const SESSION_TIMEOUT_MS = 20_000;
 
-export function withSettings(common: Properties, settings: WorkerSettings): Properties {
-  const hasPlugins = Object.values(settings.plugins).some(hasSource);
-  const ours = override(common, {
+export function applyConnectWorkerSettings(
+  common: GroupedProperties,
+  settings: ConnectWorkerSettings,
+): GroupedProperties {
+  const hasPlugins = Object.values(settings.plugins).some(hasPluginSource);
+  const platformProperties = overrideProperties(common, {
     why: "Connectors of the stack",
     entries: [
-      ...workerConverters(settings),
+      ...workerConverterProperties(settings),
       ["exactly.once.source.support", "enabled"],
-      // What a source took back is no record.
+      // Sinks must not read records from transactions that a source aborted.
       ["consumer.isolation.level", "read_committed"],
-      ["consumer.session.timeout.ms", String(SESSION_MS)],
-      // What a connector may do on the brokers follows from its declaration, and from no login in its settings.
+      ["consumer.session.timeout.ms", String(SESSION_TIMEOUT_MS)],
+      // A connector's permissions on the brokers must follow from its declaration, not from credentials in its config.
       ["connector.client.config.override.policy", "None"],
-      ["task.shutdown.graceful.timeout.ms", String(STOP_MS)],
-      ["offset.flush.interval.ms", String(COMMIT_MS)],
-      ["scheduled.rebalance.max.delay.ms", String(REBALANCE_MS)],
+      ["task.shutdown.graceful.timeout.ms", String(TASK_SHUTDOWN_TIMEOUT_MS)],
+      ["offset.flush.interval.ms", String(OFFSET_FLUSH_INTERVAL_MS)],
+      ["scheduled.rebalance.max.delay.ms", String(REBALANCE_DELAY_MS)],
       ...(hasPlugins
         ? ([
-            ["plugin.path", PLUGIN_FOLDER],
-            // Older plugins do not tell of themselves.
+            ["plugin.path", CONNECT_PLUGIN_FOLDER],
+            // Older plugins do not announce themselves through a service manifest.
             ["plugin.discovery", "hybrid_warn"],
           ] as const)
         : []),
     ],
   });
-  const own = Object.entries(settings.config);
-  return own.length === 0 ? ours : override(ours, { why: "The stack's own", entries: own });
+  const userEntries = Object.entries(settings.config);
+  return userEntries.length === 0
+    ? platformProperties
+    : overrideProperties(platformProperties, { why: "The stack's own", entries: userEntries });
 }
 
-const OWNED: readonly (readonly [key: RegExp, why: string])[] = [
+const RESERVED_KEYS: readonly (readonly [key: RegExp, why: string])[] = [
   [/^(?:group\.id|(?:config|offset|status)\.storage\..+)$/, "the workers' topics are made by it"],
   [/^(?:listeners|rest\..+)$/, "Service and network policy are made with it"],
   [/^config\.providers/, "by them connectors read Secrets"],
@@ -64,16 +74,22 @@ const OWNED: readonly (readonly [key: RegExp, why: string])[] = [
   ],
 ];
 
-/** Why a property may not be set in `connect.config`; undefined where it may. */
-export const ownedWorkerKey = (key: string): string | undefined => OWNED.find(([own]) => own.test(key))?.[1];
+/** Returns why a property must not be set in `connect.config`, or undefined if it may be set. */
+export const reservedWorkerKeyReason = (key: string): string | undefined =>
+  RESERVED_KEYS.find(([pattern]) => pattern.test(key))?.[1];
 
-/** As Kafka reads a reference: a provider, maybe a path, and a key. */
+/** Matches a reference as Kafka reads it: a provider, an optional path and a key. */
 const REFERENCE = /\$\{[^:${}]+:[^${}]*\}/g;
-/** The one variable of their pod that workers may read. */
-const ADDRESS = "${env:POD_IP}";
+/** The only environment variable of their pod that workers may read. */
+const POD_IP_REFERENCE = "${env:POD_IP}";
 
-/** References that no provider of the workers resolves: they would leave the text as it is, and take it for the value. */
-export const unresolvedReferences = (text: string): string[] =>
+/**
+ * Returns the references that none of the workers' config providers resolves. The workers would leave such text
+ * unchanged and use it as the value.
+ */
+export const findUnresolvedWorkerReferences = (text: string): string[] =>
   (text.match(REFERENCE) ?? []).filter(
-    (one) => one !== ADDRESS && referencedFile(one)?.startsWith(`${WORKER_PATHS.logins}/`) !== true,
+    (reference) =>
+      reference !== POD_IP_REFERENCE &&
+      parseSecretFileReference(reference)?.startsWith(`${CONNECT_WORKER_PATHS.logins}/`) !== true,
   );

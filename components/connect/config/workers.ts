@@ -1,85 +1,93 @@
-/** Kafka Connect workers: their properties, the topics that they keep their state in, and what they may do on the brokers. */
+/** The basics of Kafka Connect workers: their properties, the topics that hold their state, and their ACLs. */
 
 import type { Acl } from "../../../kafka/access/acl.ts";
-import { may } from "../../../kafka/access/acl.ts";
+import { allowAcls } from "../../../kafka/access/acl.ts";
 import type { SecurityProtocol } from "../../../kafka/listeners.ts";
-import { NODE_PATHS } from "../../../kafka/paths.ts";
-import type { Properties, Property } from "../../../kafka/properties.ts";
-import { secretProvider, secretReference } from "../../../kafka/security/secretFiles.ts";
+import { KAFKA_NODE_PATHS } from "../../../kafka/paths.ts";
+import type { GroupedProperties, KafkaProperty } from "../../../kafka/properties.ts";
+import { secretConfigProviderProperties, secretFileReference } from "../../../kafka/security/secretFiles.ts";
 import { TLS_FILES } from "../../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 
-/** Port of their REST API. */
-export const REST_PORT = 8083;
+/** The port of the workers' REST API. */
+export const CONNECT_REST_PORT = 8083;
 
 /** Where a worker finds its files. */
-export const WORKER_PATHS = {
+export const CONNECT_WORKER_PATHS = {
   config: "/etc/kafka-platform",
   properties: "worker.properties",
-  /** A folder a login, each a mounted Secret. */
+  /** Contains one folder per set of credentials, each a mounted Secret. */
   logins: "/run/secrets/kafka-platform/logins",
 } as const;
 
-/** Folder of the workers' own login. */
-export const OWN_LOGIN = "own";
+/** The folder that holds the workers' own credentials. */
+export const WORKER_LOGIN_FOLDER = "own";
 
-export const SASL_MECHANISMS = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
-export type SaslMechanism = (typeof SASL_MECHANISMS)[number];
+export const CONNECT_SASL_MECHANISMS = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
+export type ConnectSaslMechanism = (typeof CONNECT_SASL_MECHANISMS)[number];
 
-/** How a client reaches a cluster. The login stays in its file: what Connect keeps and shows is the reference to it. */
-export interface ClusterAccess {
-  /** `host:port` separated by commas. */
+/**
+ * How a client connects to a cluster. The credentials stay in their file, so Connect only stores and shows a reference
+ * to them.
+ */
+export interface ClusterConnection {
+  /** A comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly protocol: SecurityProtocol;
-  /** Folder below {@link WORKER_PATHS}.logins; needed where clients log in, or trust an authority of their own. */
+  /**
+   * The credentials folder under {@link CONNECT_WORKER_PATHS}.logins. It is required if clients authenticate or trust a
+   * private CA.
+   */
   readonly login?: string | undefined;
-  /** Whether that folder has the authority's certificate; default: where connections are encrypted. */
+  /** Whether that folder contains the CA certificate. By default it does if connections are encrypted. */
   readonly ownAuthority?: boolean | undefined;
-  /** Default SCRAM-SHA-512, as the stack's own brokers have it. */
-  readonly mechanism?: SaslMechanism | undefined;
+  /** The default is SCRAM-SHA-512, which the stack's own brokers use. */
+  readonly mechanism?: ConnectSaslMechanism | undefined;
 }
 
-const reference = (login: string, key: string): string =>
-  secretReference(key, { ...NODE_PATHS, secrets: `${WORKER_PATHS.logins}/${login}` });
+const loginFileReference = (login: string, key: string): string =>
+  secretFileReference(key, { ...KAFKA_NODE_PATHS, secrets: `${CONNECT_WORKER_PATHS.logins}/${login}` });
 
-/** Client properties for a cluster, each key with the prefix. */
-export function clientProperties(prefix: string, access: ClusterAccess): Property[] {
+/** Returns the client properties for a cluster, with the prefix added to each key. */
+export function clusterClientProperties(prefix: string, access: ClusterConnection): KafkaProperty[] {
   const { brokers, protocol, login, ownAuthority = true, mechanism = "SCRAM-SHA-512" } = access;
-  const logsIn = protocol.startsWith("SASL_") && login !== undefined;
-  const trusts = protocol.endsWith("SSL") && login !== undefined && ownAuthority;
-  const properties: Property[] = [
+  const authenticates = protocol.startsWith("SASL_") && login !== undefined;
+  const needsTrustStore = protocol.endsWith("SSL") && login !== undefined && ownAuthority;
+  const properties: KafkaProperty[] = [
     ["bootstrap.servers", brokers],
     ["security.protocol", protocol],
-    ...(logsIn
+    ...(authenticates
       ? ([
           ["sasl.mechanism", mechanism],
-          ["sasl.jaas.config", reference(login, "sasl.jaas.config")],
+          ["sasl.jaas.config", loginFileReference(login, "sasl.jaas.config")],
         ] as const)
       : []),
-    ...(trusts
+    ...(needsTrustStore
       ? ([
           ["ssl.truststore.type", "PEM"],
-          ["ssl.truststore.certificates", reference(login, TLS_FILES.ca)],
+          ["ssl.truststore.certificates", loginFileReference(login, TLS_FILES.ca)],
         ] as const)
       : []),
   ];
   return properties.map(([key, value]) => [`${prefix}${key}`, value]);
 }
 
-/** Topics of a group of workers: what they are to run, how far sources have read, and how all of it does. */
-export const workerTopics = (group: string) => ({
+/**
+ * Returns the names of a worker group's topics, which hold the connector configs, the source offsets and the statuses.
+ */
+export const connectWorkerTopicNames = (group: string) => ({
   configs: `${group}-configs`,
   offsets: `${group}-offsets`,
   status: `${group}-status`,
 });
 
-export interface Replication {
+export interface ReplicationSettings {
   readonly replicationFactor: number;
   readonly minInSyncReplicas: number;
 }
 
-/** A compacted topic that something of the platform keeps its state in. */
-export const stateTopic = (name: string, partitions: number, replication: Replication): TopicSpec => ({
+/** Returns a compacted topic in which a platform component stores its state. */
+export const stateTopicSpec = (name: string, partitions: number, replication: ReplicationSettings): TopicSpec => ({
   name,
   partitions,
   replicationFactor: replication.replicationFactor,
@@ -88,30 +96,42 @@ export const stateTopic = (name: string, partitions: number, replication: Replic
   recreate: false,
 });
 
-/** The topics of {@link workerTopics} as they are to be: Connect itself would make them with as many replicas as there are brokers. */
-export function workerTopicSpecs(group: string, replication: Replication): TopicSpec[] {
-  const names = workerTopics(group);
+/**
+ * Returns the specs of the {@link connectWorkerTopicNames} topics. They are declared because Connect itself would
+ * create them with as many replicas as there are brokers.
+ */
+export function connectWorkerTopicSpecs(group: string, replication: ReplicationSettings): TopicSpec[] {
+  const names = connectWorkerTopicNames(group);
   return [
-    // Connect refuses more than one.
-    stateTopic(names.configs, 1, replication),
-    stateTopic(names.offsets, 25, replication),
-    stateTopic(names.status, 5, replication),
+    // Connect rejects a config topic with more than one partition.
+    stateTopicSpec(names.configs, 1, replication),
+    stateTopicSpec(names.offsets, 25, replication),
+    stateTopicSpec(names.status, 5, replication),
   ];
 }
 
-/** What workers need whatever they run. */
-export const workerAcls = (group: string): Acl[] => [
-  ...Object.values(workerTopics(group)).flatMap((topic) => may(["Read", "Write", "DescribeConfigs"], "topic", topic)),
-  ...may(["Read"], "group", group),
+/** Returns the ACLs that workers need, whichever connectors they run. */
+export const connectWorkerAcls = (group: string): Acl[] => [
+  ...Object.values(connectWorkerTopicNames(group)).flatMap((topic) =>
+    allowAcls(["Read", "Write", "DescribeConfigs"], "topic", topic),
+  ),
+  ...allowAcls(["Read"], "group", group),
 ];
 
-/** Time that a worker which restarts has before others take its tasks over: Kafka's own five minutes would be a gap of five minutes. */
+/**
+ * How long a restarting worker has before the others take over its tasks. Kafka's default of five minutes would mean a
+ * five-minute outage.
+ */
 const REBALANCE_DELAY_MS = 30_000;
 
-/** Properties of each worker of a group. */
-export function workerProperties(group: string, own: ClusterAccess, replication: Replication): Properties {
-  const topics = workerTopics(group);
-  const storage = (["config", "offset", "status"] as const).flatMap((kind): Property[] => [
+/** Returns the properties that every worker of a group has. */
+export function commonWorkerProperties(
+  group: string,
+  connection: ClusterConnection,
+  replication: ReplicationSettings,
+): GroupedProperties {
+  const topics = connectWorkerTopicNames(group);
+  const storage = (["config", "offset", "status"] as const).flatMap((kind): KafkaProperty[] => [
     [`${kind}.storage.topic`, topics[kind === "config" ? "configs" : kind === "offset" ? "offsets" : "status"]],
     [`${kind}.storage.replication.factor`, String(replication.replicationFactor)],
   ]);
@@ -128,9 +148,9 @@ export function workerProperties(group: string, own: ClusterAccess, replication:
     {
       why: "Workers reach each other by their addresses",
       entries: [
-        ["listeners", `http://0.0.0.0:${REST_PORT}`],
+        ["listeners", `http://0.0.0.0:${CONNECT_REST_PORT}`],
         ["rest.advertised.host.name", "${env:POD_IP}"],
-        ["rest.advertised.port", String(REST_PORT)],
+        ["rest.advertised.port", String(CONNECT_REST_PORT)],
         ["scheduled.rebalance.max.delay.ms", String(REBALANCE_DELAY_MS)],
       ],
     },
@@ -141,8 +161,8 @@ export function workerProperties(group: string, own: ClusterAccess, replication:
     {
       why: "Connectors read logins from their files, and nothing else of the pod",
       entries: [
-        ...secretProvider({ ...NODE_PATHS, secrets: WORKER_PATHS.logins }).map(
-          ([key, value]): Property => [key, key === "config.providers" ? `${value},env` : value],
+        ...secretConfigProviderProperties({ ...KAFKA_NODE_PATHS, secrets: CONNECT_WORKER_PATHS.logins }).map(
+          ([key, value]): KafkaProperty => [key, key === "config.providers" ? `${value},env` : value],
         ),
         ["config.providers.env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider"],
         ["config.providers.env.param.allowlist.pattern", "^POD_IP$"],
@@ -150,7 +170,9 @@ export function workerProperties(group: string, own: ClusterAccess, replication:
     },
     {
       why: "The stack's own brokers",
-      entries: ["", "producer.", "consumer.", "admin."].flatMap((prefix) => clientProperties(prefix, own)),
+      entries: ["", "producer.", "consumer.", "admin."].flatMap((prefix) =>
+        clusterClientProperties(prefix, connection),
+      ),
     },
   ];
 }

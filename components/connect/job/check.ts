@@ -1,51 +1,54 @@
-/** What is wrong with the settings of a connector, by the word of the workers; nothing is changed by asking. */
+/** Asks the workers what is wrong with a connector's config. The validation changes nothing. */
 
-import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
-import { nearest } from "../../../kafka/values/nearest.ts";
-import { hideSecrets, reasonsOf } from "./hidden.ts";
-import { type ConnectApi, WorkerException } from "./rest.ts";
+import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { createSecretRedactor, redactedValidationErrors } from "./redact.ts";
+import { type ConnectRestClient, ConnectWorkerException } from "./rest.ts";
 
-/** Connect takes a class by its short names too: `MirrorSourceConnector`, `MirrorSource`. */
-const namesOf = (className: string): string[] => {
+/** Connect also accepts the short names of a class, such as `MirrorSourceConnector` and `MirrorSource`. */
+const classAliases = (className: string): string[] => {
   const short = className.split(".").at(-1) ?? "";
   return [className, short, short.replace(/Connector$/, "")];
 };
 
-/** How often a plugin may end the check by an exception before that is its answer; some seconds in all. */
-const TRIES = 5;
+/**
+ * How often a plugin may throw during validation before the exception counts as its answer. The attempts take a few
+ * seconds in total.
+ */
+const MAX_ATTEMPTS = 5;
 
-export async function settingProblems(
-  api: ConnectApi,
+export async function validateConnectorConfig(
+  api: ConnectRestClient,
   name: string,
   config: Readonly<Record<string, string>>,
   retry: RetryOptions,
 ): Promise<string[]> {
   let exceptions = 0;
-  return retryUntil(`the check of ${name}`, retry, async () => {
+  return retryUntilDeadline(`the check of ${name}`, retry, async () => {
     try {
-      return await problemsOf(api, config);
+      return await findConfigProblems(api, config);
     } catch (error) {
       exceptions += 1;
-      if (!(error instanceof WorkerException) || exceptions < TRIES) throw error;
-      return [`its plugin fails as it checks the settings: ${hideSecrets(config, [])(error.message)}`];
+      if (!(error instanceof ConnectWorkerException) || exceptions < MAX_ATTEMPTS) throw error;
+      return [`its plugin fails as it checks the settings: ${createSecretRedactor(config, [])(error.message)}`];
     }
   });
 }
 
-async function problemsOf(api: ConnectApi, config: Readonly<Record<string, string>>): Promise<string[]> {
+async function findConfigProblems(api: ConnectRestClient, config: Readonly<Record<string, string>>): Promise<string[]> {
   const wanted = config["connector.class"] ?? "";
   const classes = await api.classes();
-  if (!classes.flatMap(namesOf).includes(wanted)) {
-    const [similar] = nearest(wanted, classes);
+  if (!classes.flatMap(classAliases).includes(wanted)) {
+    const [similar] = suggestSimilarWords(wanted, classes);
     const advice = similar === undefined ? "name its plugin in connect.plugins" : `did you mean ${similar}?`;
     return [`connector.class: found ${wanted}, which no plugin of the workers has: ${advice}`];
   }
   const checked = await api.validate(config);
-  const hide = hideSecrets(config, checked);
+  const hide = createSecretRedactor(config, checked);
   return checked
     .filter(({ errors }) => errors.length > 0)
-    .map((one) => {
-      const found = config[one.key] ?? (one.value === null ? "nothing" : hide(one.value));
-      return `${one.key}: found ${found}: ${reasonsOf(config, one, hide).join("; ")}`;
+    .map((setting) => {
+      const found = config[setting.key] ?? (setting.value === null ? "nothing" : hide(setting.value));
+      return `${setting.key}: found ${found}: ${redactedValidationErrors(config, setting, hide).join("; ")}`;
     });
 }

@@ -1,10 +1,10 @@
-/** The declared connectors as a pod finds them: one JSON file each. */
+/** Reads the declared connectors from a mounted folder, which has one JSON file per connector. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { readText } from "../../shared/runtime/input.ts";
-import { type Connector, parseConnector } from "../config/connector.ts";
+import { readTextFile } from "../../shared/runtime/input.ts";
+import { type ConnectorSpec, parseConnector } from "../config/connector.ts";
 
-export const readConnectors = (folder: string): Connector[] =>
+export const readConnectorFolder = (folder: string): ConnectorSpec[] =>
   readdirSync(folder)
     .filter((file) => file.endsWith(".json"))
-    .map((file) => parseConnector(file, readText(join(folder, file))));
+    .map((file) => parseConnector(file, readTextFile(join(folder, file))));

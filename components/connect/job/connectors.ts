@@ -1,69 +1,72 @@
-/** The role that brings connectors in line: all of them are validated first, so that a wrong one leaves every other as it was. */
-import { setTimeout as sleep } from "node:timers/promises";
-import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
-import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
-import type { Output } from "../../shared/runtime/output.ts";
-import type { Connector } from "../config/connector.ts";
-import { settingProblems } from "./check.ts";
-import { hasReferences, hideSecrets } from "./hidden.ts";
-import { type ConnectorChange, isSwitched, planConnectors } from "./plan.ts";
-import type { ConnectApi, ConnectorInfo } from "./rest.ts";
-
-const LOOK_EVERY_MS = 1_000;
-/** A connector that finds nothing to copy yet has no tasks, for good; any other has them by then. */
-const TASKS_COME_MS = 10_000;
 /**
- * It knows which position there is which one here only of what is copied while it runs: it begins before the copy does, or a group
- * that is behind by then gets no position at the other cluster.
+ * Implements the command that reconciles connectors. All connectors are validated first, so that nothing changes if one
+ * of them is invalid.
  */
-const LEADS = /\.MirrorCheckpointConnector$/;
-/** Once for what passes by itself, such as a target that was away for a moment. */
-const RESTARTS = 2;
+import { setTimeout as sleep } from "node:timers/promises";
+import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
+import type { Reporter } from "../../shared/runtime/reporter.ts";
+import type { ConnectorSpec } from "../config/connector.ts";
+import { validateConnectorConfig } from "./check.ts";
+import { type ConnectorChange, isConnectorSwitchedOver, planConnectors } from "./plan.ts";
+import { createSecretRedactor, hasSecretReferences } from "./redact.ts";
+import type { ConnectorInfo, ConnectRestClient } from "./rest.ts";
+
+const POLL_INTERVAL_MS = 1_000;
+/** Most connectors have tasks by this time. A mirror connector that has nothing to mirror yet may never get any. */
+const TASK_START_TIMEOUT_MS = 10_000;
+/**
+ * The checkpoint connector can only translate the offsets of records that are mirrored while it runs. It must start
+ * before mirroring does, or a group that is lagging at that point gets no offset on the other cluster.
+ */
+const STARTS_FIRST_PATTERN = /\.MirrorCheckpointConnector$/;
+/** Restarts cover transient failures, such as a target that was briefly unavailable. */
+const MAX_RESTARTS = 2;
 
 export async function reconcileConnectors(
-  api: ConnectApi,
-  declared: readonly Connector[],
+  api: ConnectRestClient,
+  declared: readonly ConnectorSpec[],
   deadline: number,
-  out: Output,
-): Promise<ExitCode> {
+  out: Reporter,
+): Promise<AgentExitCode> {
   const retry: RetryOptions = { deadline, say: out.progress };
-  const found = await retryUntil("the workers", retry, () => api.connectors());
+  const found = await retryUntilDeadline("the workers", retry, () => api.connectors());
   const { changes, left, others } = planConnectors(declared, found);
 
   let refused = 0;
   for (const change of changes) {
     if (change.kind !== "create" && change.kind !== "update") continue;
-    const problems = await settingProblems(api, change.name, change.config, retry);
+    const problems = await validateConnectorConfig(api, change.name, change.config, retry);
     for (const problem of problems) out.error(`refused: ${change.name}: ${problem}`);
     refused += problems.length;
   }
-  if (refused > 0) return EXIT.refused;
+  if (refused > 0) return AGENT_EXIT_CODES.refused;
 
-  const leads = new Set(
-    declared.flatMap(({ name, config }) => (LEADS.test(config["connector.class"] ?? "") ? [name] : [])),
+  const startsFirst = new Set(
+    declared.flatMap(({ name, config }) => (STARTS_FIRST_PATTERN.test(config["connector.class"] ?? "") ? [name] : [])),
   );
   for (const change of changes) {
-    await retryUntil(`${change.kind} of ${change.name}`, retry, () => apply(api, change));
-    out.line(`${PAST[change.kind]} ${change.name}`);
-    const begins = change.kind === "resume" || (change.kind === "create" && change.state === "running");
-    if (begins && leads.has(change.name)) await hasTasks(api, change.name, retry);
+    await retryUntilDeadline(`${change.kind} of ${change.name}`, retry, () => applyChange(api, change));
+    out.line(`${PAST_TENSE[change.kind]} ${change.name}`);
+    const starts = change.kind === "resume" || (change.kind === "create" && change.state === "running");
+    if (starts && startsFirst.has(change.name)) await waitForTasks(api, change.name, retry);
   }
   for (const name of left) out.line(`no longer declared, stopped: ${name}; state: absent deletes it`);
   for (const name of others) out.line(`not declared, left alone: ${name}`);
 
-  const switched = declared.filter(({ name }) => isSwitched(found.get(name))).map(({ name }) => name);
+  const switched = declared.filter(({ name }) => isConnectorSwitchedOver(found.get(name))).map(({ name }) => name);
   for (const name of switched)
     out.line(`left stopped after a switchover or failover: ${name}; \`dr back\` starts it again`);
   const running = declared
     .filter(({ name, state }) => state === "running" && !switched.includes(name))
     .map(({ name }) => name);
-  const code = await allRun(api, running, retry, out);
-  out.document({ outcome: code === EXIT.ok ? "done" : "failed", changes, left, others });
-  if (code === EXIT.ok) out.line(`${running.length} connectors run`);
+  const code = await waitUntilAllRunning(api, running, retry, out);
+  out.document({ outcome: code === AGENT_EXIT_CODES.ok ? "done" : "failed", changes, left, others });
+  if (code === AGENT_EXIT_CODES.ok) out.line(`${running.length} connectors run`);
   return code;
 }
 
-const PAST: Readonly<Record<ConnectorChange["kind"], string>> = {
+const PAST_TENSE: Readonly<Record<ConnectorChange["kind"], string>> = {
   create: "created",
   update: "updated",
   pause: "paused",
@@ -72,75 +75,92 @@ const PAST: Readonly<Record<ConnectorChange["kind"], string>> = {
   delete: "deleted",
 };
 
-function apply(api: ConnectApi, change: ConnectorChange): Promise<void> {
+function applyChange(api: ConnectRestClient, change: ConnectorChange): Promise<void> {
   if (change.kind === "create") return api.create(change.name, change.config, change.state);
   if (change.kind === "update") return api.put(change.name, change.config);
   return change.kind === "delete" ? api.delete(change.name) : api.change(change.name, change.kind);
 }
 
-/** Waits until a connector has tasks that run; where it finds none to start, or they fail, only as long as that takes to see. */
-async function hasTasks(api: ConnectApi, name: string, retry: RetryOptions): Promise<void> {
-  const settled = Date.now() + TASKS_COME_MS;
-  while (Date.now() < settled) {
-    const found = await retryUntil("the workers", retry, () => api.connectors());
+/**
+ * Waits until a connector has running tasks. It gives up after a short time, because the connector may have no tasks to
+ * start or they may fail.
+ */
+async function waitForTasks(api: ConnectRestClient, name: string, retry: RetryOptions): Promise<void> {
+  const settledAt = Date.now() + TASK_START_TIMEOUT_MS;
+  while (Date.now() < settledAt) {
+    const found = await retryUntilDeadline("the workers", retry, () => api.connectors());
     if (isRunning(found.get(name), false)) return;
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_INTERVAL_MS);
   }
 }
 
-/** Waits until each connector and its tasks run; what fails is started again, and named if that does not help. */
-async function allRun(api: ConnectApi, names: readonly string[], retry: RetryOptions, out: Output): Promise<ExitCode> {
+/**
+ * Waits until every connector and its tasks are running. It restarts whatever fails, and reports it if restarting does
+ * not help.
+ */
+async function waitUntilAllRunning(
+  api: ConnectRestClient,
+  names: readonly string[],
+  retry: RetryOptions,
+  out: Reporter,
+): Promise<AgentExitCode> {
   const restarts = new Map<string, number>();
-  const settled = Date.now() + TASKS_COME_MS;
+  const settledAt = Date.now() + TASK_START_TIMEOUT_MS;
   for (;;) {
-    const found = await retryUntil("the workers", retry, () => api.connectors());
-    const waiting = names.filter((name) => !isRunning(found.get(name), Date.now() > settled));
-    if (waiting.length === 0) return EXIT.ok;
+    const found = await retryUntilDeadline("the workers", retry, () => api.connectors());
+    const waiting = names.filter((name) => !isRunning(found.get(name), Date.now() > settledAt));
+    if (waiting.length === 0) return AGENT_EXIT_CODES.ok;
     for (const name of waiting) {
-      const failure = failureOf(found.get(name));
+      const failure = findFailureReason(found.get(name));
       if (failure === undefined) continue;
-      const reason = await withoutSecrets(api, found.get(name)?.config ?? {}, failure);
+      const reason = await redactReason(api, found.get(name)?.config ?? {}, failure);
       const tried = restarts.get(name) ?? 0;
-      if (tried === RESTARTS || Date.now() > retry.deadline) {
+      if (tried === MAX_RESTARTS || Date.now() > retry.deadline) {
         out.error(`failed: ${name}: ${reason}`);
-        return EXIT.failed;
+        return AGENT_EXIT_CODES.failed;
       }
       restarts.set(name, tried + 1);
       out.progress(`starting ${name} again: ${reason}`);
-      await retryUntil(`the restart of ${name}`, retry, () => api.restart(name));
+      await retryUntilDeadline(`the restart of ${name}`, retry, () => api.restart(name));
     }
     if (Date.now() > retry.deadline) {
       out.error(`failed: not running in time: ${waiting.join(", ")}`);
-      return EXIT.failed;
+      return AGENT_EXIT_CODES.failed;
     }
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_INTERVAL_MS);
   }
 }
 
-const WITHHELD =
+const REASON_WITHHELD =
   "the reason is not shown, because it may contain a secret; see the connector's status or the workers' log";
 
-/** A task's own reason may hold what its settings refer to, and only the workers know that. */
-async function withoutSecrets(api: ConnectApi, config: ConnectorInfo["config"], reason: string): Promise<string> {
+/**
+ * Removes secrets from a task's failure reason. The reason may contain values that the config refers to, and only the
+ * workers know those values.
+ */
+async function redactReason(api: ConnectRestClient, config: ConnectorInfo["config"], reason: string): Promise<string> {
   try {
-    return hideSecrets(config, await api.validate(config))(reason);
+    return createSecretRedactor(config, await api.validate(config))(reason);
   } catch {
     // Without the resolved settings the secrets cannot be recognized, and the error of the validation may repeat them too.
-    return hasReferences(config) ? WITHHELD : reason;
+    return hasSecretReferences(config) ? REASON_WITHHELD : reason;
   }
 }
 
-/** @param settled whether tasks would be there by now */
-const isRunning = (found: ConnectorInfo | undefined, settled: boolean): boolean =>
-  found?.state === "RUNNING" &&
-  (settled || found.tasks.length > 0) &&
-  found.tasks.every(({ state }) => state === "RUNNING");
+/** @param settled whether enough time has passed for the tasks to exist */
+const isRunning = (connector: ConnectorInfo | undefined, settled: boolean): boolean =>
+  connector?.state === "RUNNING" &&
+  (settled || connector.tasks.length > 0) &&
+  connector.tasks.every(({ state }) => state === "RUNNING");
 
-/** The first line of a trace, and its last cause, which says more. */
-function failureOf(found: ConnectorInfo | undefined): string | undefined {
-  const traces = [found, ...(found?.tasks ?? [])]
-    .filter((one) => one?.state === "FAILED")
-    .map((one) => one?.trace ?? "");
+/**
+ * Returns the last cause in a failure's stack trace, which is the most informative line, or else the trace's first
+ * line.
+ */
+function findFailureReason(connector: ConnectorInfo | undefined): string | undefined {
+  const traces = [connector, ...(connector?.tasks ?? [])]
+    .filter((status) => status?.state === "FAILED")
+    .map((status) => status?.trace ?? "");
   if (traces.length === 0) return undefined;
   const lines = (traces[0] ?? "").split("\n");
   const cause = lines.findLast((line) => line.startsWith("Caused by: "));

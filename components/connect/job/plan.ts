@@ -1,7 +1,12 @@
-/** What has to happen so that the workers run the connectors that are declared. */
+/** Plans the changes that make the workers run the declared connectors. */
 
-import { type Connector, DECLARED, MOVED_GROUPS, SWITCHED } from "../config/connector.ts";
-import { leavingMoved } from "../config/patternLists.ts";
+import {
+  type ConnectorSpec,
+  DECLARED_CONNECTOR_KEY,
+  MOVED_GROUPS_CONNECTOR_KEY,
+  SWITCHED_OVER_CONNECTOR_KEY,
+} from "../config/connector.ts";
+import { withMovedGroupsExcluded } from "../config/patternLists.ts";
 import type { ConnectorInfo } from "./rest.ts";
 
 export type ConnectorChange =
@@ -9,7 +14,7 @@ export type ConnectorChange =
       readonly kind: "create";
       readonly name: string;
       readonly config: Readonly<Record<string, string>>;
-      /** What it begins as. */
+      /** The connector's initial state. */
       readonly state: "running" | "paused";
     }
   | { readonly kind: "update"; readonly name: string; readonly config: Readonly<Record<string, string>> }
@@ -17,46 +22,53 @@ export type ConnectorChange =
 
 export interface ConnectorPlan {
   readonly changes: readonly ConnectorChange[];
-  /** Connectors that were declared once and still exist, stopped. */
+  /** The connectors that are no longer declared. They still exist, but are stopped. */
   readonly left: readonly string[];
-  /** Connectors that somebody else made. */
+  /** The connectors that someone else created. */
   readonly others: readonly string[];
 }
 
 export function planConnectors(
-  declared: readonly Connector[],
+  declared: readonly ConnectorSpec[],
   found: ReadonlyMap<string, ConnectorInfo>,
 ): ConnectorPlan {
   const changes = declared.flatMap(({ name, state, config }): ConnectorChange[] => {
-    const there = found.get(name);
-    if (state === "absent") return there ? [{ kind: "delete", name }] : [];
-    // Running, it would copy records back that come from where clients have changed over to.
-    const switched = isSwitched(there);
-    const kept = leavingMoved(config, there?.config[MOVED_GROUPS]);
-    const wanted = { ...kept, name, [DECLARED]: "true", ...(switched ? { [SWITCHED]: "true" } : {}) };
-    if (there === undefined) return [{ kind: "create", name, config: wanted, state }];
-    const isPaused = /PAUSED|STOPPED/.test(there.state);
+    const existing = found.get(name);
+    if (state === "absent") return existing ? [{ kind: "delete", name }] : [];
+    // Keep a switched-over connector stopped, or it would mirror back the records that come from the cluster that
+    // clients have moved to.
+    const switched = isConnectorSwitchedOver(existing);
+    const configWithExclusions = withMovedGroupsExcluded(config, existing?.config[MOVED_GROUPS_CONNECTOR_KEY]);
+    const wanted = {
+      ...configWithExclusions,
+      name,
+      [DECLARED_CONNECTOR_KEY]: "true",
+      ...(switched ? { [SWITCHED_OVER_CONNECTOR_KEY]: "true" } : {}),
+    };
+    if (existing === undefined) return [{ kind: "create", name, config: wanted, state }];
+    const isPaused = /PAUSED|STOPPED/.test(existing.state);
     return [
-      // Before its settings change: it is not to run with the new ones.
+      // Pause before updating, so that the connector does not run with the new config.
       ...(state === "paused" && !isPaused ? [{ kind: "pause" as const, name }] : []),
-      ...(same(there.config, wanted) ? [] : [{ kind: "update" as const, name, config: wanted }]),
+      ...(isSameConfig(existing.config, wanted) ? [] : [{ kind: "update" as const, name, config: wanted }]),
       ...(state === "running" && isPaused && !switched ? [{ kind: "resume" as const, name }] : []),
     ];
   });
-  const undeclared = [...found].filter(([name]) => !declared.some((one) => one.name === name));
-  const left = undeclared.filter(([, { config }]) => config[DECLARED] === "true");
+  const undeclared = [...found].filter(([name]) => !declared.some((connector) => connector.name === name));
+  const left = undeclared.filter(([, { config }]) => config[DECLARED_CONNECTOR_KEY] === "true");
   const running = left.filter(([, { state }]) => state !== "STOPPED");
   return {
     changes: [...changes, ...running.map(([name]) => ({ kind: "stop" as const, name }))],
     left: left.map(([name]) => name),
-    others: undeclared.filter(([, { config }]) => config[DECLARED] !== "true").map(([name]) => name),
+    others: undeclared.filter(([, { config }]) => config[DECLARED_CONNECTOR_KEY] !== "true").map(([name]) => name),
   };
 }
 
-/** Whether clients have changed over from the cluster that a connector copies. */
-export const isSwitched = (found: ConnectorInfo | undefined): boolean => found?.config[SWITCHED] === "true";
+/** Returns whether clients have switched away from the cluster that a connector mirrors. */
+export const isConnectorSwitchedOver = (found: ConnectorInfo | undefined): boolean =>
+  found?.config[SWITCHED_OVER_CONNECTOR_KEY] === "true";
 
-function same(one: Readonly<Record<string, string>>, other: Readonly<Record<string, string>>): boolean {
-  const keys = Object.keys(one);
-  return keys.length === Object.keys(other).length && keys.every((key) => one[key] === other[key]);
+function isSameConfig(a: Readonly<Record<string, string>>, b: Readonly<Record<string, string>>): boolean {
+  const keys = Object.keys(a);
+  return keys.length === Object.keys(b).length && keys.every((key) => a[key] === b[key]);
 }

@@ -1,60 +1,61 @@
-/** The REST API of Kafka Connect, as far as connectors are declared by it. */
+/** A client for the parts of the Kafka Connect REST API that are needed to manage connectors. */
 import { TransientError } from "../../../kafka/client/retry.ts";
 
 export interface ConnectorInfo {
   readonly config: Readonly<Record<string, string>>;
-  /** RUNNING, PAUSED, STOPPED, UNASSIGNED, FAILED … */
+  /** A state such as RUNNING, PAUSED, STOPPED, UNASSIGNED or FAILED. */
   readonly state: string;
   readonly tasks: readonly { readonly id: number; readonly state: string; readonly trace?: string }[];
-  /** Why the connector itself failed. */
+  /** The stack trace, if the connector itself failed. */
   readonly trace?: string;
 }
 
-interface Info {
+interface InfoResponse {
   readonly info: { readonly config: Record<string, string> };
 }
 
-interface Status {
+interface StatusResponse {
   readonly status: {
     readonly connector: { readonly state: string; readonly trace?: string };
     readonly tasks: { readonly id: number; readonly state: string; readonly trace?: string }[];
   };
 }
 
-/** A setting as its plugin reads it. */
-export interface CheckedSetting {
+/** A connector setting as its plugin reads it. */
+export interface ValidatedConnectorSetting {
   readonly key: string;
-  /** With references resolved, so that it may hold a secret; null where it cannot be read. */
+  /** The value with references resolved, so it may contain a secret. It is null if the value cannot be parsed. */
   readonly value: string | null;
-  /** Why the plugin refuses it; these may hold a secret too. */
+  /** The plugin's reasons for rejecting the value. They may contain a secret too. */
   readonly errors: readonly string[];
 }
 
-/** An exception that a worker has no other name for: a plugin's own, or a moment's. */
-export class WorkerException extends TransientError {}
+/** An unclassified exception on a worker (HTTP 500). It either comes from a plugin or is transient. */
+export class ConnectWorkerException extends TransientError {}
 
-/** Up to where a source connector has read something of its own. */
-export interface SourceOffset {
+/** How far a source connector has read one of its source partitions. */
+export interface ConnectorSourceOffset {
   readonly partition: Readonly<Record<string, string | number>>;
   readonly offset: Readonly<Record<string, number>> | null;
 }
 
 const TIMEOUT_MS = 90_000;
 
-export class ConnectApi {
+export class ConnectRestClient {
   readonly #url: string;
 
-  /** @param url such as `http://kafka-mirror-maker:8083` */
+  /** @param url the workers' URL, such as `http://kafka-mirror-maker:8083` */
   constructor(url: string) {
     this.#url = url.replace(/\/$/, "");
   }
 
   async connectors(): Promise<Map<string, ConnectorInfo>> {
-    // A worker lists what it has read so far, which is nothing at first: it is healthy once it has read all and is one of the group.
-    await this.#ask("GET", "/health");
-    const infos = await this.#ask<Record<string, Info>>("GET", "/connectors?expand=info");
-    // Asked for together, a connector without a status would be left out.
-    const statuses = await this.#ask<Record<string, Status>>("GET", "/connectors?expand=status");
+    // A worker only lists the connectors that it has read so far, which is none at first. It reports healthy once it
+    // has read them all and joined the group.
+    await this.#request("GET", "/health");
+    const infos = await this.#request<Record<string, InfoResponse>>("GET", "/connectors?expand=info");
+    // Request the statuses separately, because a combined request would omit connectors that have no status.
+    const statuses = await this.#request<Record<string, StatusResponse>>("GET", "/connectors?expand=status");
     return new Map(
       Object.entries(infos).map(([name, { info }]) => {
         const { connector, tasks } = statuses[name]?.status ?? { connector: { state: "UNASSIGNED" }, tasks: [] };
@@ -63,75 +64,79 @@ export class ConnectApi {
     );
   }
 
-  /** Classes of connectors that the worker has. */
+  /** Returns the connector classes that the worker has. */
   async classes(): Promise<string[]> {
-    const found = await this.#ask<{ class: string }[]>("GET", "/connector-plugins");
+    const found = await this.#request<{ class: string }[]>("GET", "/connector-plugins");
     return found.map((plugin) => plugin.class);
   }
 
-  /** A connector's settings as its plugin reads them; nothing is changed by asking. */
-  async validate(config: Readonly<Record<string, string>>): Promise<CheckedSetting[]> {
+  /** Returns a connector's settings as its plugin reads them. The request changes nothing. */
+  async validate(config: Readonly<Record<string, string>>): Promise<ValidatedConnectorSetting[]> {
     const plugin = config["connector.class"] ?? "";
-    interface Validated {
-      /** Without a value where the plugin has said nothing of a key. */
+    interface ValidationResponse {
+      /** `value` is null if the plugin reported nothing about a key. */
       configs: { value: { name: string; value: string | null; errors: string[] } | null }[];
     }
-    const { configs } = await this.#ask<Validated>("PUT", `/connector-plugins/${plugin}/config/validate`, config);
+    const { configs } = await this.#request<ValidationResponse>(
+      "PUT",
+      `/connector-plugins/${plugin}/config/validate`,
+      config,
+    );
     return configs.flatMap(({ value: found }) =>
       found === null ? [] : [{ key: found.name, value: found.value, errors: found.errors }],
     );
   }
 
-  /** Makes a connector; one that is to be paused never runs before (KIP-980). */
+  /** Creates a connector. A connector that is created as paused never runs first (KIP-980). */
   async create(
     name: string,
     config: Readonly<Record<string, string>>,
     state: "running" | "paused" | "stopped",
   ): Promise<void> {
     try {
-      await this.#ask("POST", "/connectors", { name, config, initial_state: state.toUpperCase() });
+      await this.#request("POST", "/connectors", { name, config, initial_state: state.toUpperCase() });
     } catch (error) {
-      // By an attempt whose answer was lost.
+      // "Already exists" means that an earlier attempt succeeded but its response was lost.
       if (!(error instanceof TransientError && /already exists/.test(error.message))) throw error;
     }
   }
 
   async put(name: string, config: Readonly<Record<string, string>>): Promise<void> {
-    await this.#ask("PUT", `${path(name)}/config`, config);
+    await this.#request("PUT", `${connectorPath(name)}/config`, config);
   }
 
   async change(name: string, action: "pause" | "resume" | "stop"): Promise<void> {
-    await this.#ask("PUT", `${path(name)}/${action}`);
+    await this.#request("PUT", `${connectorPath(name)}/${action}`);
   }
 
-  /** Starts again what failed, tasks included. */
+  /** Restarts the connector and its tasks if they have failed. */
   async restart(name: string): Promise<void> {
-    await this.#ask("POST", `${path(name)}/restart?includeTasks=true&onlyFailed=true`);
+    await this.#request("POST", `${connectorPath(name)}/restart?includeTasks=true&onlyFailed=true`);
   }
 
-  /** How far a source connector has come (KIP-875). */
-  async offsets(name: string): Promise<SourceOffset[]> {
-    return (await this.#ask<{ offsets: SourceOffset[] }>("GET", `${path(name)}/offsets`)).offsets;
+  /** Returns how far a source connector has read (KIP-875). */
+  async offsets(name: string): Promise<ConnectorSourceOffset[]> {
+    return (await this.#request<{ offsets: ConnectorSourceOffset[] }>("GET", `${connectorPath(name)}/offsets`)).offsets;
   }
 
-  /** Sets where a connector goes on that is stopped. */
-  async setOffsets(name: string, offsets: readonly SourceOffset[]): Promise<void> {
-    if (offsets.length > 0) await this.#ask("PATCH", `${path(name)}/offsets`, { offsets });
+  /** Sets the offsets at which a stopped connector will resume. */
+  async setOffsets(name: string, offsets: readonly ConnectorSourceOffset[]): Promise<void> {
+    if (offsets.length > 0) await this.#request("PATCH", `${connectorPath(name)}/offsets`, { offsets });
   }
 
-  /** Has a connector that is stopped begin anew. */
+  /** Deletes the offsets of a stopped connector, so that it starts from the beginning. */
   async forgetOffsets(name: string): Promise<void> {
-    await this.#ask("DELETE", `${path(name)}/offsets`);
+    await this.#request("DELETE", `${connectorPath(name)}/offsets`);
   }
 
   async delete(name: string): Promise<void> {
-    await this.#ask("DELETE", path(name));
+    await this.#request("DELETE", connectorPath(name));
   }
 
-  async #ask<T>(method: string, to: string, body?: unknown): Promise<T> {
-    let answer: Response;
+  async #request<T>(method: string, requestPath: string, body?: unknown): Promise<T> {
+    let response: Response;
     try {
-      answer = await fetch(`${this.#url}${to}`, {
+      response = await fetch(`${this.#url}${requestPath}`, {
         method,
         signal: AbortSignal.timeout(TIMEOUT_MS),
         ...(body === undefined ? {} : { body: JSON.stringify(body), headers: { "content-type": "application/json" } }),
@@ -140,23 +145,25 @@ export class ConnectApi {
       const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
       throw new TransientError(`${this.#url}: ${cause instanceof Error ? cause.message : String(cause)}`);
     }
-    const text = await answer.text();
-    if (answer.ok) return (text === "" ? undefined : JSON.parse(text)) as T;
-    const message = `${method} ${to}: ${answer.status} ${messageOf(text)}`.trimEnd();
-    if (answer.status === 500 && !/Request (?:timed out|interrupted)/.test(message)) throw new WorkerException(message);
-    // 409: the workers share out their tasks, or their leader is not known; no JSON: the worker is starting, and knows no path.
-    const passes = answer.status === 409 || answer.status >= 500 || !text.startsWith("{");
-    throw passes ? new TransientError(message) : new Error(message);
+    const text = await response.text();
+    if (response.ok) return (text === "" ? undefined : JSON.parse(text)) as T;
+    const message = `${method} ${requestPath}: ${response.status} ${parseErrorMessage(text)}`.trimEnd();
+    if (response.status === 500 && !/Request (?:timed out|interrupted)/.test(message))
+      throw new ConnectWorkerException(message);
+    // A 409 means that the workers are rebalancing or their leader is unknown. A response that is not JSON means that
+    // the worker is still starting and serves no paths yet.
+    const isTransient = response.status === 409 || response.status >= 500 || !text.startsWith("{");
+    throw isTransient ? new TransientError(message) : new Error(message);
   }
 }
 
-const path = (name: string): string => `/connectors/${encodeURIComponent(name)}`;
+const connectorPath = (name: string): string => `/connectors/${encodeURIComponent(name)}`;
 
-function messageOf(text: string): string {
+function parseErrorMessage(text: string): string {
   try {
     return (JSON.parse(text) as { message?: string }).message ?? text;
   } catch {
-    // A page for a browser, which says no more than the status.
+    // An HTML error page says no more than the status code, so drop it.
     return text.startsWith("<") ? "" : text.slice(0, 500);
   }
 }

@@ -1,140 +1,182 @@
 /**
- * Lag of consumer groups, and resets in two runs: one plans, and the other commits exactly the offsets that a person has seen.
- * The coordinator itself takes no commit from outside while a group has members, so one that joins in between is safe too.
+ * Lists the lag of consumer groups and resets their offsets. A reset takes two runs. The first run plans it, and the
+ * second commits exactly the offsets that the user has reviewed. The coordinator rejects external commits while a group
+ * has members, so a consumer that joins between the runs is safe too.
  */
 
-import type { Cluster } from "../../../kafka/client/connection.ts";
-import type { GroupEntry } from "../../../kafka/client/groupOffsets.ts";
-import { commitOffsets, readGroups } from "../../../kafka/client/groupOffsets.ts";
-import { EARLIEST, LATEST, type LedPartition, offsetsAt, partitionsIn } from "../../../kafka/client/offsets.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import type { ConsumerGroupOffsets } from "../../../kafka/client/groupOffsets.ts";
+import { commitConsumerGroupOffsets, readConsumerGroups } from "../../../kafka/client/groupOffsets.ts";
+import {
+  EARLIEST_TIMESTAMP,
+  fetchOffsetsAtTime,
+  LATEST_TIMESTAMP,
+  type PartitionWithLeader,
+  partitionsFromMetadata,
+} from "../../../kafka/client/offsets.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
-import { nearest } from "../../../kafka/values/nearest.ts";
-import { some } from "../../../kafka/values/words.ts";
+import { summarizeList } from "../../../kafka/values/messageText.ts";
+import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 
-import { observe } from "../../monitoring/exporter/observe.ts";
-import { partitionName } from "../../rollout/reassign/state.ts";
-import type { GroupLag, GroupsOrder, GroupsReport, PartitionReset, Position, TopicChoice } from "../order.ts";
+import { pollClusterMetrics } from "../../monitoring/job/observe.ts";
+import { formatTopicPartition } from "../../rollout/job/reassign/state.ts";
+import type {
+  ConsumerGroupLag,
+  ConsumerGroupsInput,
+  ConsumerGroupsReport,
+  OffsetResetTarget,
+  PartitionOffsetReset,
+  TopicPartitionSelection,
+} from "./input.ts";
 
-class Refusal extends Error {}
+class RejectedRequestError extends Error {}
 
-type Order<Action> = Extract<GroupsOrder, { readonly action: Action }>;
+type InputForAction<Action> = Extract<ConsumerGroupsInput, { readonly action: Action }>;
 
-/** @throws TransientError where another try may help; a reset goes on from what it has committed */
-export async function runOrder(cluster: Cluster, order: GroupsOrder): Promise<GroupsReport> {
+/**
+ * Lists the groups, plans a reset or commits a reset.
+ * @throws TransientError if a retry may help. A retried reset continues from the offsets that it has already committed.
+ */
+export async function runConsumerGroupAction(
+  cluster: KafkaClusterClient,
+  input: ConsumerGroupsInput,
+): Promise<ConsumerGroupsReport> {
   try {
-    if (order.action === "list") return { outcome: "listed", groups: await lags(cluster) };
-    if (order.action === "plan") return { outcome: "planned", partitions: await plan(cluster, order) };
-    await reset(cluster, order);
+    if (input.action === "list") return { outcome: "listed", groups: await listGroupLags(cluster) };
+    if (input.action === "plan") return { outcome: "planned", partitions: await planReset(cluster, input) };
+    await commitReset(cluster, input);
     return { outcome: "reset" };
   } catch (error) {
-    if (error instanceof Refusal) return { outcome: "refused", reason: error.message };
+    if (error instanceof RejectedRequestError) return { outcome: "refused", reason: error.message };
     throw error;
   }
 }
 
-async function lags(cluster: Cluster): Promise<GroupLag[]> {
-  const { groups, ends, topics: existing } = await observe(cluster);
+async function listGroupLags(cluster: KafkaClusterClient): Promise<ConsumerGroupLag[]> {
+  const { groups, ends, topics: existing } = await pollClusterMetrics(cluster);
   return groups.map(({ id, state, members = 0, committed }) => {
     const byTopic = groupBy(committed, ({ topic }) => topic);
     const topics = [...byTopic]
       .filter(([topic]) => existing.has(topic))
       .map(([topic, partitions]) => {
-        const each = partitions.map(
-          ({ partition, offset, lag }) => lag ?? (ends.get(partitionName(topic, partition)) ?? Number.NaN) - offset,
+        const partitionLags = partitions.map(
+          ({ partition, offset, lag }) =>
+            lag ?? (ends.get(formatTopicPartition(topic, partition)) ?? Number.NaN) - offset,
         );
-        const lag = each.reduce((sum, one) => sum + Math.max(0, one), 0);
+        const lag = partitionLags.reduce((sum, partitionLag) => sum + Math.max(0, partitionLag), 0);
         return { topic, lag: Number.isNaN(lag) ? null : lag };
       });
     return { group: id, state, members, topics };
   });
 }
 
-/** The committed offsets of a group without members. */
-async function idleGroup(cluster: Cluster, group: string): Promise<GroupEntry["offsets"]> {
-  const { entries, busy } = await readGroups(cluster);
+/** Returns the committed offsets of a group, and throws if the group has members. */
+async function readIdleGroupOffsets(
+  cluster: KafkaClusterClient,
+  group: string,
+): Promise<ConsumerGroupOffsets["offsets"]> {
+  const { entries, busy } = await readConsumerGroups(cluster);
   if (busy.has(group))
-    throw new Refusal(
+    throw new RejectedRequestError(
       `Group ${group} has members. Stop its consumers first; one that was killed counts until its session.timeout.ms has passed.`,
     );
   const found = entries.find(({ name }) => name === group);
   if (found) return found.offsets;
-  const [meant] = nearest(group, [...entries.map(({ name }) => name), ...busy]);
-  const remedy = meant === undefined ? "A share group is reset by kafka-share-groups.sh." : `Did you mean ${meant}?`;
-  throw new Refusal(`Found ${JSON.stringify(group)}, expected a consumer group with committed offsets. ${remedy}`);
+  const [suggestion] = suggestSimilarWords(group, [...entries.map(({ name }) => name), ...busy]);
+  const remedy =
+    suggestion === undefined ? "A share group is reset by kafka-share-groups.sh." : `Did you mean ${suggestion}?`;
+  throw new RejectedRequestError(
+    `Found ${JSON.stringify(group)}, expected a consumer group with committed offsets. ${remedy}`,
+  );
 }
 
-const committedIn = (offsets: GroupEntry["offsets"], topic: string, partition: number): number | null =>
+const committedOffset = (offsets: ConsumerGroupOffsets["offsets"], topic: string, partition: number): number | null =>
   offsets[topic]?.[String(partition)]?.offset ?? null;
 
-async function plan(cluster: Cluster, { group, topics: chosen, to }: Order<"plan">): Promise<PartitionReset[]> {
-  const committed = await idleGroup(cluster, group);
-  const all = partitionsIn(await cluster.call("any", "Metadata", null, false, false));
+async function planReset(
+  cluster: KafkaClusterClient,
+  { group, topics: chosen, to }: InputForAction<"plan">,
+): Promise<PartitionOffsetReset[]> {
+  const committed = await readIdleGroupOffsets(cluster, group);
+  const all = partitionsFromMetadata(await cluster.call("any", "Metadata", null, false, false));
   const partitions =
-    chosen.length > 0 ? chosenOf(all, chosen) : all.filter(({ topic }) => Object.hasOwn(committed, topic));
+    chosen.length > 0 ? selectPartitions(all, chosen) : all.filter(({ topic }) => Object.hasOwn(committed, topic));
   if (typeof to === "object" && "offset" in to && partitions.length !== 1)
-    throw new Refusal(
+    throw new RejectedRequestError(
       `Found ${partitions.length} partitions for offset ${to.offset}, expected one, as each has offsets of its own. Name it: --topic <topic>:<partition>.`,
     );
-  const at = (time: number) => offsetsAt(cluster, partitions, time);
-  // The end is read before the time: where no record is new enough, one that arrives in between is not skipped.
-  const [starts, ends] = [await at(EARLIEST), await at(LATEST)];
-  const byTime = typeof to === "object" && "time" in to ? await at(to.time) : undefined;
+  const readOffsets = (time: number) => fetchOffsetsAtTime(cluster, partitions, time);
+  // Read the end offsets before looking up the timestamp. If no record is new enough, a record that arrives between the
+  // two requests is then not skipped.
+  const [starts, ends] = [await readOffsets(EARLIEST_TIMESTAMP), await readOffsets(LATEST_TIMESTAMP)];
+  const byTime = typeof to === "object" && "time" in to ? await readOffsets(to.time) : undefined;
   return partitions
     .toSorted((a, b) => a.topic.localeCompare(b.topic) || a.partition - b.partition)
-    .map((one) => {
-      const { topic, partition } = one;
-      const name = partitionName(topic, partition);
-      const log = { name, start: starts.get(one) ?? 0, end: ends.get(one) ?? 0, atTime: byTime?.get(one) ?? -1 };
-      const [from, target] = [committedIn(committed, topic, partition), offsetOf(to, log)];
-      // What retention has deleted is lost to the group with or without a reset.
+    .map((entry) => {
+      const { topic, partition } = entry;
+      const name = formatTopicPartition(topic, partition);
+      const log = { name, start: starts.get(entry) ?? 0, end: ends.get(entry) ?? 0, atTime: byTime?.get(entry) ?? -1 };
+      const [from, target] = [committedOffset(committed, topic, partition), resolveTargetOffset(to, log)];
+      // Records that retention has deleted are lost to the group with or without a reset, so they are not counted.
       const ahead = from === null ? 0 : target - Math.min(Math.max(from, log.start), log.end);
       const counts = { readTwice: Math.max(0, -ahead), skipped: Math.max(0, ahead) };
       return { topic, partition, from, to: target, ...counts, lag: Math.max(0, log.end - target) };
     });
 }
 
-function chosenOf(all: readonly LedPartition[], chosen: readonly TopicChoice[]): LedPartition[] {
+function selectPartitions(
+  all: readonly PartitionWithLeader[],
+  chosen: readonly TopicPartitionSelection[],
+): PartitionWithLeader[] {
   const found = chosen.flatMap(({ topic, partitions }) => {
-    const own = all.filter((one) => one.topic === topic);
-    if (own.length === 0) throw new Refusal(`Found ${JSON.stringify(topic)}, expected a topic that Kafka has.`);
-    const missing = partitions?.find((partition) => partition >= own.length);
+    const topicPartitions = all.filter((entry) => entry.topic === topic);
+    if (topicPartitions.length === 0)
+      throw new RejectedRequestError(`Found ${JSON.stringify(topic)}, expected a topic that Kafka has.`);
+    const missing = partitions?.find((partition) => partition >= topicPartitions.length);
     if (missing !== undefined)
-      throw new Refusal(`Found partition ${missing} of ${topic}, expected one from 0 to ${own.length - 1}.`);
-    return own.filter(({ partition }) => partitions?.includes(partition) ?? true);
+      throw new RejectedRequestError(
+        `Found partition ${missing} of ${topic}, expected one from 0 to ${topicPartitions.length - 1}.`,
+      );
+    return topicPartitions.filter(({ partition }) => partitions?.includes(partition) ?? true);
   });
   return [...new Set(found)];
 }
 
-interface Log {
+interface LogOffsets {
   readonly name: string;
   readonly start: number;
   readonly end: number;
-  /** -1 where no record is as new as the time that was asked for. */
+  /** The first offset at the requested time, or -1 if no record is that new. */
   readonly atTime: number;
 }
 
-function offsetOf(to: Position, { name, start, end, atTime }: Log): number {
+function resolveTargetOffset(to: OffsetResetTarget, { name, start, end, atTime }: LogOffsets): number {
   if (to === "earliest") return start;
   if (to === "latest") return end;
   if ("time" in to) return atTime < 0 ? end : atTime;
-  // A consumer at an offset out of range would go by its auto.offset.reset.
+  // A consumer at an out-of-range offset would fall back to its auto.offset.reset.
   if (to.offset < start || to.offset > end)
-    throw new Refusal(`Found offset ${to.offset}, expected one from ${start} to ${end}, which ${name} has.`);
+    throw new RejectedRequestError(
+      `Found offset ${to.offset}, expected one from ${start} to ${end}, which ${name} has.`,
+    );
   return to.offset;
 }
 
-async function reset(cluster: Cluster, { group, moves }: Order<"reset">): Promise<void> {
-  const committed = await idleGroup(cluster, group);
-  const changed = Object.entries(moves).flatMap(([topic, own]) =>
-    own
-      .filter(([partition, from, to]) => ![from, to].includes(committedIn(committed, topic, partition)))
-      .map(([partition]) => partitionName(topic, partition)),
+async function commitReset(cluster: KafkaClusterClient, { group, moves }: InputForAction<"reset">): Promise<void> {
+  const committed = await readIdleGroupOffsets(cluster, group);
+  const changed = Object.entries(moves).flatMap(([topic, changes]) =>
+    changes
+      .filter(([partition, from, to]) => ![from, to].includes(committedOffset(committed, topic, partition)))
+      .map(([partition]) => formatTopicPartition(topic, partition)),
   );
   if (changed.length > 0)
-    throw new Refusal(`Group ${group} has committed other offsets since the plan, in ${some(changed)}. Plan again.`);
+    throw new RejectedRequestError(
+      `Group ${group} has committed other offsets since the plan, in ${summarizeList(changed)}. Plan again.`,
+    );
   const offsets = Object.entries(moves).map(
-    ([topic, own]) => [topic, Object.fromEntries(own.map(([partition, , offset]) => [partition, { offset }]))] as const,
+    ([topic, changes]) =>
+      [topic, Object.fromEntries(changes.map(([partition, , offset]) => [partition, { offset }]))] as const,
   );
-  const rejected = await commitOffsets(cluster, { name: group, offsets: Object.fromEntries(offsets) });
-  if (rejected.length > 0) throw new Error(`the coordinator of group ${group} rejected ${some(rejected)}`);
+  const rejected = await commitConsumerGroupOffsets(cluster, { name: group, offsets: Object.fromEntries(offsets) });
+  if (rejected.length > 0) throw new Error(`the coordinator of group ${group} rejected ${summarizeList(rejected)}`);
 }

@@ -1,42 +1,42 @@
-/** What monitoring reads of a stack for its alerts. */
+/** Defines the stack settings that the alerts are derived from. */
 
 import type { BackupSettings } from "../../backup/settings.ts";
-import type { WorkersStack } from "../../connect/alerts.ts";
-import type { Alert as AlertOn, AlertSeverity, Query as QueryOn } from "../../shared/alert.ts";
+import type { ConnectWorkersSettingsView } from "../../connect/alerts.ts";
+import type { AlertDefinition, AlertQueryContext, AlertSeverity } from "../../shared/alert.ts";
 import type { Labels } from "../../shared/labels.ts";
-import type { PartStack } from "../../shared/part.ts";
-import type { Notify } from "./receivers.ts";
+import type { BaseSettings } from "../../shared/part.ts";
+import type { AlertReceiverSettings } from "./receivers.ts";
 
-/** What a stack says of one alert. */
-export interface AlertChange {
+/** A stack's overrides for one alert. */
+export interface AlertOverride {
   readonly threshold?: number | undefined;
-  /** Milliseconds for which its condition must hold. */
+  /** How long the alert's condition must hold, in milliseconds. */
   readonly for?: number | undefined;
   readonly severity?: AlertSeverity | undefined;
 }
 
-/** What alerts follow from; {@link Settings} fits. */
-export interface AlertStack extends WorkersStack {
-  readonly monitoring: PartStack["monitoring"] & {
-    /** Whether Prometheus Operator is there. */
+/** The settings that the alerts read. {@link Settings} is assignable to this type. */
+export interface AlertSettingsView extends ConnectWorkersSettingsView {
+  readonly monitoring: BaseSettings["monitoring"] & {
+    /** Whether Prometheus Operator is installed. */
     readonly operator: boolean;
-    /** By which the operator's Prometheus picks its objects. */
+    /** The labels by which the operator's Prometheus selects its objects. */
     readonly labels: Labels;
-    /** Milliseconds between two scrapes. */
+    /** The scrape interval in milliseconds. */
     readonly interval: number;
-    /** Whether there are those too that `alerts` doesn't name. */
+    /** Whether alerts that `alerts` does not list are enabled too. */
     readonly allAlerts: boolean;
-    readonly alerts: Readonly<Record<string, AlertChange>>;
+    readonly alerts: Readonly<Record<string, AlertOverride>>;
     readonly runbooks: string;
-    readonly notify: Notify;
+    readonly notify: AlertReceiverSettings;
     readonly nodes: { readonly exporter: "reporter" | "jmx" };
   };
   readonly zookeeper: { readonly replicas: number };
-  /** Milliseconds: before its end at which a certificate is renewed, and for which it is asked. */
+  /** How long before expiry a certificate is renewed, and the requested lifetime, both in milliseconds. */
   readonly certificates: { readonly renewBefore: number; readonly duration?: number };
-  readonly kafka: PartStack["kafka"] & { readonly terminationGrace: number };
+  readonly kafka: BaseSettings["kafka"] & { readonly terminationGrace: number };
   readonly backup: Pick<BackupSettings, "enabled" | "schedule" | "topics" | "archiveEvery" | "drill">;
 }
 
-export type Query = QueryOn<AlertStack>;
-export type Alert = AlertOn<AlertStack>;
+export type MonitoringQueryContext = AlertQueryContext<AlertSettingsView>;
+export type MonitoringAlert = AlertDefinition<AlertSettingsView>;

@@ -1,25 +1,25 @@
-/** All alerts, by the name that people on call see. */
-import { COMPONENTS } from "../../index.ts";
-import { isOn, type Part } from "../../shared/part.ts";
-import type { Alert, AlertStack } from "./alert.ts";
-import { CLUSTER } from "./cluster.ts";
-import { INFRASTRUCTURE } from "./infrastructure.ts";
-import { LOAD } from "./load.ts";
+/** Collects all alerts, keyed by the name that on-call engineers see. */
+import { COMPONENT_TABLE } from "../../index.ts";
+import { type ComponentDefinition, isComponentEnabled } from "../../shared/part.ts";
+import type { AlertSettingsView, MonitoringAlert } from "./alert.ts";
+import { CLUSTER_HEALTH_ALERTS } from "./cluster.ts";
+import { INFRASTRUCTURE_ALERTS } from "./infrastructure.ts";
+import { KAFKA_LOAD_ALERTS } from "./load.ts";
 
-type NamesIn<One> = One extends { readonly alerts: infer Alerts } ? keyof Alerts : never;
+type AlertNamesOf<One> = One extends { readonly alerts: infer Alerts } ? keyof Alerts : never;
 export type AlertName =
-  | keyof (typeof CLUSTER & typeof LOAD & typeof INFRASTRUCTURE)
-  | NamesIn<(typeof COMPONENTS)[number]>;
+  | keyof (typeof CLUSTER_HEALTH_ALERTS & typeof KAFKA_LOAD_ALERTS & typeof INFRASTRUCTURE_ALERTS)
+  | AlertNamesOf<(typeof COMPONENT_TABLE)[number]>;
 
-const ofPart = (part: Part<never>) =>
-  Object.entries(part.alerts ?? {}).map(([name, alert]) => [
+const componentAlerts = (component: ComponentDefinition<never>) =>
+  Object.entries(component.alerts ?? {}).map(([name, alert]) => [
     name,
-    { when: (stack: AlertStack) => isOn(part, stack), ...alert },
+    { when: (stack: AlertSettingsView) => isComponentEnabled(component, stack), ...alert },
   ]);
 
-export const ALERTS = {
-  ...CLUSTER,
-  ...LOAD,
-  ...Object.fromEntries(COMPONENTS.flatMap(ofPart)),
-  ...INFRASTRUCTURE,
-} as Readonly<Record<AlertName, Alert>>;
+export const ALL_ALERTS = {
+  ...CLUSTER_HEALTH_ALERTS,
+  ...KAFKA_LOAD_ALERTS,
+  ...Object.fromEntries(COMPONENT_TABLE.flatMap(componentAlerts)),
+  ...INFRASTRUCTURE_ALERTS,
+} as Readonly<Record<AlertName, MonitoringAlert>>;

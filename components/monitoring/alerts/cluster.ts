@@ -1,33 +1,42 @@
-/** Alerts on the cluster as a whole: brokers, controllers, partitions and their replicas. */
+/** Alerts on the cluster as a whole: brokers, controllers, partitions and replicas. */
 
-import { phaseFacts } from "../../../kafka/coordination.ts";
-import { running } from "../../shared/alert.ts";
-import type { Alert, AlertStack, Query } from "./alert.ts";
-import { AVAILABLE, ROLLING } from "./recorded.ts";
+import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
+import { runningPodsQuery } from "../../shared/alert.ts";
+import type { AlertSettingsView, MonitoringAlert, MonitoringQueryContext } from "./alert.ts";
+import { AVAILABILITY_METRIC, ROLLING_RESTART_METRIC } from "./recordingRules.ts";
 
-const MONTH = 30 * 86_400;
+const MONTH_SECONDS = 30 * 86_400;
 
 /**
- * Running nodes of a set, below what it has: while a planned restart goes through them, one may be away.
- * @param up query of their number, without labels
+ * Returns a PromQL condition for a StatefulSet that has too few running pods. One pod may be missing during a rolling
+ * restart.
+ * @param up the query for the number of running pods, without labels
  */
-export const tooFew = ({ of }: Query, set: string, up: string, expected: number): string =>
-  `${up} < ${expected} - (max(${of(ROLLING, `statefulset="${set}"`)}) or vector(0))`;
+export const tooFewNodesExpr = (
+  { of }: MonitoringQueryContext,
+  statefulSet: string,
+  up: string,
+  expected: number,
+): string => `${up} < ${expected} - (max(${of(ROLLING_RESTART_METRIC, `statefulset="${statefulSet}"`)}) or vector(0))`;
 
-/** Rules may be there minutes before the first scrape: what is missing until then was never there. */
-export const onceSeen = ({ of }: Query): string => `and on () ${of(AVAILABLE)}`;
+/**
+ * Returns a PromQL clause that suppresses an alert until the first scrape, because the rules can be loaded minutes
+ * earlier.
+ */
+export const afterFirstScrapeClause = ({ of }: MonitoringQueryContext): string =>
+  `and on () ${of(AVAILABILITY_METRIC)}`;
 
-/** Leaves out what a planned restart of the brokers brings with it. */
-const unlessRolling = ({ of, stack }: Query): string =>
-  `unless on () ${of(ROLLING, `statefulset="${stack.names.brokers}"`)}`;
+/** Returns a PromQL clause that suppresses an alert during a rolling restart of the brokers. */
+const unlessRolling = ({ of, stack }: MonitoringQueryContext): string =>
+  `unless on () ${of(ROLLING_RESTART_METRIC, `statefulset="${stack.names.brokers}"`)}`;
 
-const hasControllers = ({ coordination, controllers }: AlertStack): boolean =>
-  controllers.mode === "dedicated" && phaseFacts(coordination).controllers.startsWith("kraft");
+const hasDedicatedControllers = ({ coordination, controllers }: AlertSettingsView): boolean =>
+  controllers.mode === "dedicated" && migrationPhaseLayout(coordination).controllers.startsWith("kraft");
 
-const controllers = ({ of }: Query): string =>
+const activeControllersExpr = ({ of }: MonitoringQueryContext): string =>
   `(sum(${of("kafka_controller_kafkacontroller_activecontrollercount")}) or vector(0))`;
 
-export const CLUSTER = {
+export const CLUSTER_HEALTH_ALERTS = {
   KafkaBrokerDown: {
     summary: "Only {{ $value }} brokers are up",
     runbook: "alerts.md#nodes-that-are-down",
@@ -36,12 +45,12 @@ export const CLUSTER = {
     below: true,
     for: "5m",
     severity: "critical",
-    // With all brokers the exporter is gone that counts them.
+    // Fall back to the scrape targets, because the exporter reports no broker count when all brokers are down.
     expr: (query, threshold) =>
-      tooFew(
+      tooFewNodesExpr(
         query,
         query.stack.names.brokers,
-        `(max(${query.of("kafka_brokers")}) or ${running(query, "kafka")})`,
+        `(max(${query.of("kafka_brokers")}) or ${runningPodsQuery(query, "kafka")})`,
         threshold,
       ),
   },
@@ -53,9 +62,9 @@ export const CLUSTER = {
     below: true,
     for: "5m",
     severity: "critical",
-    when: hasControllers,
+    when: hasDedicatedControllers,
     expr: (query, threshold) =>
-      tooFew(query, query.stack.names.controllers, running(query, "kafka-controller"), threshold),
+      tooFewNodesExpr(query, query.stack.names.controllers, runningPodsQuery(query, "kafka-controller"), threshold),
   },
   KafkaVoterMissing: {
     summary: "The metadata quorum has only {{ $value }} voters",
@@ -65,8 +74,8 @@ export const CLUSTER = {
     below: true,
     for: "30m",
     severity: "warning",
-    when: ({ coordination }) => phaseFacts(coordination).controllers.startsWith("kraft"),
-    // Kafka 4 has this metric; the voters of an older quorum can't change.
+    when: ({ coordination }) => migrationPhaseLayout(coordination).controllers.startsWith("kraft"),
+    // Only Kafka 4 has this metric. The voters of an older quorum cannot change anyway.
     expr: ({ of }, threshold) => `max(${of("kafka_server_raft_metrics_number_of_voters")}) < ${threshold}`,
   },
   KafkaNoActiveController: {
@@ -77,7 +86,7 @@ export const CLUSTER = {
     below: true,
     for: "1m",
     severity: "critical",
-    expr: (query, threshold) => `${controllers(query)} < ${threshold} ${onceSeen(query)}`,
+    expr: (query, threshold) => `${activeControllersExpr(query)} < ${threshold} ${afterFirstScrapeClause(query)}`,
   },
   KafkaMultipleActiveControllers: {
     summary: "{{ $value }} controllers report that they are the active one",
@@ -86,7 +95,7 @@ export const CLUSTER = {
     unit: "active controllers",
     for: "1m",
     severity: "critical",
-    expr: (query, threshold) => `${controllers(query)} > ${threshold}`,
+    expr: (query, threshold) => `${activeControllersExpr(query)} > ${threshold}`,
   },
   KafkaOfflinePartitions: {
     summary: "{{ $value }} partitions are offline: they have no leader, so nobody can read or write them",
@@ -95,7 +104,7 @@ export const CLUSTER = {
     unit: "partitions",
     for: "1m",
     severity: "critical",
-    // Each controller tells the same number.
+    // Use max instead of sum, because every controller reports the same number.
     expr: ({ of }, threshold) => `max(${of("kafka_controller_kafkacontroller_offlinepartitionscount")}) > ${threshold}`,
   },
   KafkaAvailabilityLow: {
@@ -106,11 +115,12 @@ export const CLUSTER = {
     below: true,
     for: "0s",
     severity: "warning",
-    // What lies before the first record counts as good: one bad minute of a young cluster is no month.
+    // The time before the first sample counts as available, so that one bad minute in a new cluster does not count as a
+    // bad month.
     expr: ({ of }, threshold) => {
-      const known = of(AVAILABLE);
+      const known = of(AVAILABILITY_METRIC);
       const seconds = `(time() - min_over_time(timestamp(${known})[30d:1h]))`;
-      return `100 * (1 - (1 - avg_over_time(${known}[30d])) * ${seconds} / ${MONTH}) < ${threshold}`;
+      return `100 * (1 - (1 - avg_over_time(${known}[30d])) * ${seconds} / ${MONTH_SECONDS}) < ${threshold}`;
     },
   },
   KafkaUncleanLeaderElection: {
@@ -130,7 +140,7 @@ export const CLUSTER = {
     unit: "elections a second",
     for: "10m",
     severity: "warning",
-    // KRaft counts no elections. Each one gives a broker a partition to lead.
+    // KRaft has no election metric, so count the increases in each broker's number of leaders.
     expr: (query, threshold) => {
       const { of, range } = query;
       const led = of("kafka_server_replicamanager_leadercount");
@@ -164,7 +174,7 @@ export const CLUSTER = {
     runbook: "kafka-operations.md#under-replicated-partitions",
     threshold: 0,
     unit: "replicas a second",
-    // Longer than the range: one restart of a broker is over by then.
+    // This is longer than the query range, so that a single broker restart does not fire the alert.
     for: "10m",
     severity: "warning",
     expr: ({ of, range }, threshold) =>
@@ -179,4 +189,4 @@ export const CLUSTER = {
     severity: "warning",
     expr: ({ of }, threshold) => `max by (pod) (${of("kafka_server_replicafetchermanager_maxlag")}) > ${threshold}`,
   },
-} as const satisfies Readonly<Record<string, Alert>>;
+} as const satisfies Readonly<Record<string, MonitoringAlert>>;

@@ -1,30 +1,37 @@
-/** Alerts on what brokers stand on and what stands around them: disks, ZooKeeper, certificates and metrics themselves. */
+/** Alerts on the brokers' infrastructure: disks, ZooKeeper, certificates and the metrics themselves. */
 
-import { phaseFacts } from "../../../kafka/coordination.ts";
-import { encrypts } from "../../../kafka/security/modes.ts";
-import { running } from "../../shared/alert.ts";
-import { SERVICES } from "../../shared/services.ts";
-import { certifiesEnsemble } from "../../zookeeper/ensembleTls.ts";
-import type { Alert, AlertStack, Query } from "./alert.ts";
-import { onceSeen, tooFew } from "./cluster.ts";
+import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
+import { usesTls } from "../../../kafka/security/modes.ts";
+import { runningPodsQuery } from "../../shared/alert.ts";
+import { SHARED_SERVICES } from "../../shared/services.ts";
+import { hasZooKeeperCertificate } from "../../zookeeper/ensembleTls.ts";
+import type { AlertSettingsView, MonitoringAlert, MonitoringQueryContext } from "./alert.ts";
+import { afterFirstScrapeClause, tooFewNodesExpr } from "./cluster.ts";
 
-/** Pods that expose metrics, but for the exporter, which has an alert of its own. */
-const SCRAPED = ["kafka", "kafka-controller", "zookeeper", SERVICES.connect.app, SERVICES.mirrorMaker.app];
-const DAY = 86_400;
-export const hasEnsemble = ({ coordination }: AlertStack): boolean => phaseFacts(coordination).ensemble;
+/** The jobs that expose metrics, except for the exporter, which has a dedicated alert. */
+const SCRAPED_JOBS = [
+  "kafka",
+  "kafka-controller",
+  "zookeeper",
+  SHARED_SERVICES.connect.app,
+  SHARED_SERVICES.mirrorMaker.app,
+];
+const DAY_SECONDS = 86_400;
+export const runsZooKeeper = ({ coordination }: AlertSettingsView): boolean =>
+  migrationPhaseLayout(coordination).ensemble;
 
-/** Claims of nodes' volumes: `data-kafka-0`. */
-const claims = ({ names }: AlertStack): string =>
+/** Returns a label matcher for the volume claims of the Kafka and ZooKeeper nodes, such as `data-kafka-0`. */
+const volumeClaimMatcher = ({ names }: AlertSettingsView): string =>
   `persistentvolumeclaim=~"(data|logs)-(${names.brokers}|${names.controllers}|${names.zookeeper})-[0-9]+"`;
 
-const usedPercent = ({ of, stack }: Query): string => {
+const usedPercent = ({ of, stack }: MonitoringQueryContext): string => {
   const [available, capacity] = ["available", "capacity"].map((what) =>
-    of(`kubelet_volume_stats_${what}_bytes`, claims(stack)),
+    of(`kubelet_volume_stats_${what}_bytes`, volumeClaimMatcher(stack)),
   );
   return `100 * max by (persistentvolumeclaim) (1 - ${available} / ${capacity})`;
 };
 
-export const INFRASTRUCTURE = {
+export const INFRASTRUCTURE_ALERTS = {
   KafkaDiskUsageHigh: {
     summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full",
     runbook: "alerts.md#disks",
@@ -50,9 +57,9 @@ export const INFRASTRUCTURE = {
     unit: "hours",
     for: "30m",
     severity: "warning",
-    // A disk that is hardly used yet fills up at first, until records reach their retention.
+    // The disk must be more than half full, because a new disk always fills up until its records reach their retention.
     expr: (query, threshold) => {
-      const free = query.of("kubelet_volume_stats_available_bytes", claims(query.stack));
+      const free = query.of("kubelet_volume_stats_available_bytes", volumeClaimMatcher(query.stack));
       return `max by (persistentvolumeclaim) (predict_linear(${free}[6h], ${threshold * 3600})) < 0 and ${usedPercent(query)} > 50`;
     },
   },
@@ -73,8 +80,9 @@ export const INFRASTRUCTURE = {
     below: true,
     for: "5m",
     severity: "critical",
-    when: hasEnsemble,
-    expr: (query, threshold) => tooFew(query, query.stack.names.zookeeper, running(query, "zookeeper"), threshold),
+    when: runsZooKeeper,
+    expr: (query, threshold) =>
+      tooFewNodesExpr(query, query.stack.names.zookeeper, runningPodsQuery(query, "zookeeper"), threshold),
   },
   ZookeeperNoLeader: {
     summary: "ZooKeeper has no leader: the cluster's metadata cannot change",
@@ -84,10 +92,10 @@ export const INFRASTRUCTURE = {
     below: true,
     for: "1m",
     severity: "critical",
-    when: hasEnsemble,
-    // Only the leader tells how many follow it.
+    when: runsZooKeeper,
+    // Only the leader reports the number of followers.
     expr: (query, threshold) =>
-      `(count(${query.of("zookeeper_synced_followers")}) or vector(0)) < ${threshold} ${onceSeen(query)}`,
+      `(count(${query.of("zookeeper_synced_followers")}) or vector(0)) < ${threshold} ${afterFirstScrapeClause(query)}`,
   },
   ZookeeperLatencyHigh: {
     summary: "Requests to {{ $labels.pod }} take {{ $value | humanize }} ms",
@@ -96,8 +104,8 @@ export const INFRASTRUCTURE = {
     unit: "ms",
     for: "5m",
     severity: "warning",
-    when: hasEnsemble,
-    // Its own average is one since its start.
+    when: runsZooKeeper,
+    // Compute the average from rates, because ZooKeeper's own average covers its whole uptime.
     expr: ({ of, range }, threshold) => {
       const [sum, count] = ["sum", "count"].map((what) => `rate(${of(`zookeeper_updatelatency_${what}`)}[${range}s])`);
       return `max by (pod) (${sum} / ${count}) > ${threshold}`;
@@ -106,50 +114,53 @@ export const INFRASTRUCTURE = {
   ZookeeperConnectionsHigh: {
     summary: "{{ $labels.pod }} has {{ $value }} connections",
     runbook: "alerts.md#zookeeper",
-    // 80 % of what a member grants to one address, maxClientCnxns of components/zookeeper/zookeeper.ts.
+    // This is 80 % of the connections that a server allows per address (`maxClientCnxns` in
+    // components/zookeeper/zookeeper.ts).
     threshold: 48,
     unit: "connections of a server",
     for: "5m",
     severity: "warning",
-    when: hasEnsemble,
+    when: runsZooKeeper,
     expr: ({ of }, threshold) => `max by (pod) (${of("zookeeper_num_alive_connections")}) > ${threshold}`,
   },
   KafkaCertificateExpiring: {
     summary: "The certificate {{ $labels.name }} expires in {{ $value | humanize }} days",
     runbook: "alerts.md#certificates",
-    // Half of the time in which it is renewed, so that a renewal is late by then.
-    threshold: ({ certificates: { renewBefore } }) => Math.min(14, renewBefore / 1000 / DAY / 2),
+    // The threshold is half of the renewal window, so that the renewal is overdue when the alert fires.
+    threshold: ({ certificates: { renewBefore } }) => Math.min(14, renewBefore / 1000 / DAY_SECONDS / 2),
     unit: "days",
     below: true,
     for: "1h",
     severity: "warning",
-    when: (stack) => encrypts(stack) || certifiesEnsemble(stack),
+    when: (stack) => usesTls(stack) || hasZooKeeperCertificate(stack),
     expr: ({ of, stack }, threshold) => {
-      // The second is how Prometheus calls the label where that of cert-manager's own pod has taken its place.
+      // Prometheus renames the label to `exported_namespace` if the namespace of cert-manager's pod overrides it.
       const [expiry, renewal] = ["expiration", "renewal"]
         .map((what) => `certmanager_certificate_${what}_timestamp_seconds`)
         .map((name) => `min by (name) (${of(name)} or ${name}{exported_namespace="${stack.namespace.name}"})`);
-      // An issuer may grant so short a lifetime that the renewal is not due by then.
-      return `(${expiry} - time()) / ${DAY} < ${threshold} unless ${renewal} > time()`;
+      // An issuer may grant such a short lifetime that the renewal is not yet due at the threshold.
+      return `(${expiry} - time()) / ${DAY_SECONDS} < ${threshold} unless ${renewal} > time()`;
     },
   },
   KafkaServedCertificateExpiring: {
     summary:
       "Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }} % of its lifetime left",
     runbook: "alerts.md#certificates",
-    // A share fits every lifetime: half of that at which certificates are renewed, a third for clients outside.
+    // A percentage suits any lifetime. It is half of the share at which certificates are renewed, which is a third for
+    // the external listener.
     threshold: ({ certificates: { renewBefore, duration = renewBefore } }) =>
       Math.min(16, Number(((50 * renewBefore) / duration).toPrecision(2))),
     unit: "percent",
     below: true,
     for: "15m",
     severity: "critical",
-    when: encrypts,
+    when: usesTls,
     expr: ({ of, stack }, threshold) => {
       const metric = (what: string) => `kafka_certificate_not_${what}_timestamp_seconds`;
       const [start, end] = [of(metric("before")), of(metric("after"))];
       const share = `min by (broker, listener) (100 * (${end} - time()) / (${end} - ${start}))`;
-      // The nodes' certificate is renewed a fixed time before its end, which is a smaller share where an issuer grants more.
+      // The Kafka nodes' certificate is renewed at a fixed time before expiry, which is a smaller share if the issuer
+      // grants a longer lifetime.
       const { renewBefore, duration = renewBefore } = stack.certificates;
       const seconds = Math.round((threshold / 100) * (duration / 1000));
       const notLate = `${of(metric("after"), 'listener="client"')} - time() > ${seconds}`;
@@ -164,7 +175,7 @@ export const INFRASTRUCTURE = {
     below: true,
     for: "5m",
     severity: "warning",
-    expr: (query, threshold) => `${running(query, "kafka-exporter")} < ${threshold}`,
+    expr: (query, threshold) => `${runningPodsQuery(query, "kafka-exporter")} < ${threshold}`,
   },
   KafkaMetricsMissing: {
     summary: "{{ $labels.pod }} exposes no metrics",
@@ -174,6 +185,6 @@ export const INFRASTRUCTURE = {
     below: true,
     for: "15m",
     severity: "warning",
-    expr: ({ of }, threshold) => `min by (pod) (${of("up", `job=~"${SCRAPED.join("|")}"`)}) < ${threshold}`,
+    expr: ({ of }, threshold) => `min by (pod) (${of("up", `job=~"${SCRAPED_JOBS.join("|")}"`)}) < ${threshold}`,
   },
-} as const satisfies Readonly<Record<string, Alert>>;
+} as const satisfies Readonly<Record<string, MonitoringAlert>>;

@@ -1,27 +1,33 @@
-/** Alerts on how brokers and applications keep up: requests, consumer groups, memory. */
+/** Alerts on whether brokers and applications keep up with the load: requests, consumer groups and memory. */
 
-import { otherThanSinks } from "../../connect/sinks.ts";
-import type { Alert, Query } from "./alert.ts";
+import { nonSinkGroupMatchers } from "../../connect/sinks.ts";
+import type { MonitoringAlert, MonitoringQueryContext } from "./alert.ts";
 
-const HUNDRED = 100;
+const MIN_REQUESTS = 100;
 /**
- * Longest requests of a kind but for one in a hundred. Of fewer than that it is the slowest alone, and brokers go on telling the last ones
- * when there are no more: hence the second half.
+ * Returns a PromQL condition on the 99th percentile of a request type. It also requires enough recent requests, because
+ * the percentile of a few requests is just the slowest one, and brokers keep reporting old values when requests stop.
  */
-const slowest = ({ of, range }: Query, request: string, threshold: number, stage = "total"): string => {
+const p99LatencyExpr = (
+  { of, range }: MonitoringQueryContext,
+  request: string,
+  threshold: number,
+  stage = "total",
+): string => {
   const kind = `request="${request}"`;
   const time = of(`kafka_network_requestmetrics_${stage}timems`, kind, 'quantile="0.99"');
   const count = of("kafka_network_requestmetrics_totaltimems_count", kind);
-  return `max by (pod) (${time}) > ${threshold} and sum by (pod) (increase(${count}[${range}s])) > ${HUNDRED}`;
+  return `max by (pod) (${time}) > ${threshold} and sum by (pod) (increase(${count}[${range}s])) > ${MIN_REQUESTS}`;
 };
 
-const NODES = 'job=~"kafka|kafka-controller"';
-/** Of sinks only time tells, see connect/sinks.ts. */
-const lagOf = ({ of, stack }: Query): string =>
-  `max by (consumergroup, topic) (${of("kafka_consumergroup_lag", ...otherThanSinks(stack))})`;
-const lag = (query: Query, threshold: number): string => `${lagOf(query)} > ${threshold}`;
+const KAFKA_NODE_JOBS = 'job=~"kafka|kafka-controller"';
+/** Sink connectors are excluded, because only their lag in time is meaningful. See components/connect/sinks.ts. */
+const consumerLagExpr = ({ of, stack }: MonitoringQueryContext): string =>
+  `max by (consumergroup, topic) (${of("kafka_consumergroup_lag", ...nonSinkGroupMatchers(stack))})`;
+const lagAboveThreshold = (query: MonitoringQueryContext, threshold: number): string =>
+  `${consumerLagExpr(query)} > ${threshold}`;
 
-export const LOAD = {
+export const KAFKA_LOAD_ALERTS = {
   KafkaProducerLatencyHigh: {
     summary: "{{ $labels.pod }} takes {{ $value | humanize }} ms on average for a produce request",
     runbook: "alerts.md#slow-requests",
@@ -38,7 +44,7 @@ export const LOAD = {
     unit: "ms",
     for: "5m",
     severity: "warning",
-    expr: (query, threshold) => slowest(query, "Produce", threshold),
+    expr: (query, threshold) => p99LatencyExpr(query, "Produce", threshold),
   },
   KafkaFetchLatencyHigh: {
     summary:
@@ -48,8 +54,9 @@ export const LOAD = {
     unit: "ms",
     for: "5m",
     severity: "warning",
-    // Not in total, which counts the wait for new records: as long as each client likes, by its fetch.max.wait.ms.
-    expr: (query, threshold) => slowest(query, "FetchConsumer", threshold, "local"),
+    // Use the local time, because the total time includes the wait for new records, which each client sets with
+    // `fetch.max.wait.ms`.
+    expr: (query, threshold) => p99LatencyExpr(query, "FetchConsumer", threshold, "local"),
   },
   KafkaRequestQueueSizeHigh: {
     summary: "{{ $value }} requests are queued on {{ $labels.pod }}",
@@ -89,7 +96,7 @@ export const LOAD = {
     below: true,
     for: "10m",
     severity: "warning",
-    // Nanoseconds, whatever the name says.
+    // Despite its name, this metric counts nanoseconds.
     expr: ({ of, range }, threshold) =>
       `100 * min by (pod) (rate(${of("kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent_total", 'job="kafka"')}[${range}s])) / 1e9 < ${threshold}`,
   },
@@ -100,7 +107,7 @@ export const LOAD = {
     unit: "records",
     for: "10m",
     severity: "warning",
-    expr: lag,
+    expr: lagAboveThreshold,
   },
   KafkaConsumerLagCritical: {
     summary: "{{ $labels.consumergroup }} is {{ $value }} records behind on {{ $labels.topic }}",
@@ -109,7 +116,7 @@ export const LOAD = {
     unit: "records",
     for: "10m",
     severity: "critical",
-    expr: lag,
+    expr: lagAboveThreshold,
   },
   KafkaConsumerGroupStalled: {
     summary:
@@ -122,9 +129,9 @@ export const LOAD = {
     expr: (query, threshold) => {
       const read = `changes(${query.of("kafka_consumergroup_current_offset")}[${query.range}s])`;
       const members = `max by (consumergroup) (${query.of("kafka_consumergroup_members")})`;
-      // A transaction ends with a mark that takes an offset, so one a partition may stay when all is read.
+      // A transaction marker takes up an offset, so a lag of one per partition can remain after everything is read.
       const marks = `max by (topic) (${query.of("kafka_topic_partitions")})`;
-      return `${lagOf(query)} > on (topic) group_left () (${marks} + ${threshold}) and max by (consumergroup, topic) (${read}) == 0 and on (consumergroup) ${members} > 0`;
+      return `${consumerLagExpr(query)} > on (topic) group_left () (${marks} + ${threshold}) and max by (consumergroup, topic) (${read}) == 0 and on (consumergroup) ${members} > 0`;
     },
   },
   KafkaHeapUsageHigh: {
@@ -134,9 +141,9 @@ export const LOAD = {
     unit: "percent",
     for: "10m",
     severity: "warning",
-    // The least of some minutes: between two collections a heap fills up, and is well.
+    // Use the minimum over several minutes, because a healthy heap also fills up between two garbage collections.
     expr: ({ of, range }, threshold) => {
-      const bytes = (metric: string) => of(metric, 'area="heap"', NODES);
+      const bytes = (metric: string) => of(metric, 'area="heap"', KAFKA_NODE_JOBS);
       const used = `min_over_time(${bytes("jvm_memory_used_bytes")}[${range}s])`;
       return `100 * max by (pod) (${used} / ${bytes("jvm_memory_max_bytes")}) > ${threshold}`;
     },
@@ -149,7 +156,7 @@ export const LOAD = {
     for: "5m",
     severity: "warning",
     expr: ({ of, range }, threshold) =>
-      `100 * sum by (pod) (rate(${of("jvm_gc_collection_seconds_sum", NODES)}[${range}s])) > ${threshold}`,
+      `100 * sum by (pod) (rate(${of("jvm_gc_collection_seconds_sum", KAFKA_NODE_JOBS)}[${range}s])) > ${threshold}`,
   },
   KafkaThreadDeadlock: {
     summary: "{{ $value }} threads of {{ $labels.pod }} are deadlocked",
@@ -158,6 +165,6 @@ export const LOAD = {
     unit: "threads",
     for: "1m",
     severity: "critical",
-    expr: ({ of }, threshold) => `max by (pod) (${of("jvm_threads_deadlocked", NODES)}) > ${threshold}`,
+    expr: ({ of }, threshold) => `max by (pod) (${of("jvm_threads_deadlocked", KAFKA_NODE_JOBS)}) > ${threshold}`,
   },
-} as const satisfies Readonly<Record<string, Alert>>;
+} as const satisfies Readonly<Record<string, MonitoringAlert>>;

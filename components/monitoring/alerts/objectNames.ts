@@ -1,3 +1,3 @@
-/** Names of the objects with a stack's rules and dashboards, by that of the brokers' set. */
-export const rulesName = (brokers: string): string => `${brokers}-rules`;
-export const dashboardName = (brokers: string, key: string): string => `${brokers}-dashboard-${key}`;
+/** The objects with a stack's Prometheus rules and dashboards are named after the brokers' StatefulSet. */
+export const prometheusRulesName = (brokers: string): string => `${brokers}-rules`;
+export const dashboardConfigMapName = (brokers: string, key: string): string => `${brokers}-dashboard-${key}`;

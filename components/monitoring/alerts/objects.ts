@@ -1,29 +1,29 @@
-/** Rules where Prometheus finds them: as an object of its operator, or as a file in a ConfigMap that `rule_files` names. */
+/** Publishes the Prometheus rules, either as a PrometheusRule for the operator or as a ConfigMap for `rule_files`. */
 import { stringify } from "yaml";
 import type { PlatformObject } from "../../shared/objects.ts";
-import type { PartInput } from "../../shared/part.ts";
-import { EXPORTER_APP } from "../part.ts";
-import type { AlertStack } from "./alert.ts";
-import { rulesName } from "./objectNames.ts";
-import { ruleGroups } from "./ruleGroups.ts";
+import type { ComponentContext } from "../../shared/part.ts";
+import { EXPORTER_APP_LABEL } from "../part.ts";
+import type { AlertSettingsView } from "./alert.ts";
+import { prometheusRulesName } from "./objectNames.ts";
+import { prometheusRuleGroups } from "./ruleGroups.ts";
 
-export function rulesObject({ stack, labels }: PartInput<AlertStack>): PlatformObject {
-  const own = labels(EXPORTER_APP);
-  const { operator, labels: pickedBy } = stack.monitoring;
-  const groups = ruleGroups(stack, {
-    system: own["kafka-platform/system"] ?? "",
-    environment: own["kafka-platform/environment"] ?? "",
+export function prometheusRulesObject({ stack, labels }: ComponentContext<AlertSettingsView>): PlatformObject {
+  const exporterLabels = labels(EXPORTER_APP_LABEL);
+  const { operator, labels: discoveryLabels } = stack.monitoring;
+  const groups = prometheusRuleGroups(stack, {
+    system: exporterLabels["kafka-platform/system"] ?? "",
+    environment: exporterLabels["kafka-platform/environment"] ?? "",
   });
-  const named = {
+  const metadata = {
     id: "rules",
-    name: rulesName(stack.names.brokers),
-    labels: { ...(operator ? pickedBy : {}), ...own },
+    name: prometheusRulesName(stack.names.brokers),
+    labels: { ...(operator ? discoveryLabels : {}), ...exporterLabels },
   };
   return operator
     ? {
         kind: "CustomResource",
-        ...named,
+        ...metadata,
         body: { apiVersion: "monitoring.coreos.com/v1", kind: "PrometheusRule", spec: { groups } },
       }
-    : { kind: "ConfigMap", ...named, body: { data: { "kafka-rules.yaml": stringify({ groups }) } } };
+    : { kind: "ConfigMap", ...metadata, body: { data: { "kafka-rules.yaml": stringify({ groups }) } } };
 }

@@ -1,9 +1,9 @@
-/** Who receives alerts. Each Secret is one that the user has made in the namespace. */
+/** The settings schema for alert receivers. The user must create each referenced Secret in the platform's namespace. */
 import * as z from "zod";
 import type { DeepReadonly } from "../../shared/settings/section.ts";
-import { existingSecret } from "../../shared/settings/values.ts";
+import { existingSecretNameSchema } from "../../shared/settings/values.ts";
 
-export const notify = z.strictObject({
+export const alertReceiversSchema = z.strictObject({
   contact: z.string().min(1).nullable().meta({
     description: "Contact, shown with each alert, e.g. team streaming, #kafka-support, then the on-call lead",
   }),
@@ -32,7 +32,7 @@ export const notify = z.strictObject({
       login: z
         .strictObject({
           username: z.string().min(1).meta({ description: "User name of Alertmanager" }),
-          secret: existingSecret.meta({
+          secret: existingSecretNameSchema.meta({
             description: "Secret of the namespace whose key password holds the password",
           }),
         })
@@ -43,14 +43,23 @@ export const notify = z.strictObject({
     .meta({ description: "Mailbox that receives alerts" }),
 });
 
-export type Notify = DeepReadonly<z.output<typeof notify>>;
-export type MailReceiver = NonNullable<Notify["email"]>;
+export type AlertReceiverSettings = DeepReadonly<z.output<typeof alertReceiversSchema>>;
+export type EmailAlertReceiver = NonNullable<AlertReceiverSettings["email"]>;
 
-/** Key of each receiver's Secret that holds Alertmanager's credential. */
-export const RECEIVER_KEYS = { slack: "url", pagerduty: "key", email: "password" } as const;
+/** The key in each receiver's Secret that holds the credential for Alertmanager. */
+export const ALERT_RECEIVER_SECRET_KEYS = { slack: "url", pagerduty: "key", email: "password" } as const;
 
-/** Secrets and their keys without which Prometheus Operator takes no receiver of a stack. */
-export const receiverSecrets = ({ slack, pagerduty, email }: Notify): { secret: string; key: string }[] =>
+/**
+ * Returns the Secrets and keys that must exist. If one is missing, Prometheus Operator rejects all receivers of the
+ * stack.
+ */
+export const alertReceiverSecrets = ({
+  slack,
+  pagerduty,
+  email,
+}: AlertReceiverSettings): { secret: string; key: string }[] =>
   Object.entries({ slack, pagerduty, email: email?.login }).flatMap(([kind, receiver]) =>
-    receiver ? [{ secret: receiver.secret, key: RECEIVER_KEYS[kind as keyof typeof RECEIVER_KEYS] }] : [],
+    receiver
+      ? [{ secret: receiver.secret, key: ALERT_RECEIVER_SECRET_KEYS[kind as keyof typeof ALERT_RECEIVER_SECRET_KEYS] }]
+      : [],
   );

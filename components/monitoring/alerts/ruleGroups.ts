@@ -1,12 +1,12 @@
-/** The rules of a stack, in the form that Prometheus and its operator both read. */
+/** Builds a stack's rule groups in the format that both Prometheus and its operator read. */
 
-import { durationMs, humanDuration } from "../../../kafka/values/units.ts";
-import type { Identity } from "../../shared/labels.ts";
-import type { Alert, AlertStack, Query } from "./alert.ts";
-import { ALERTS } from "./catalogue.ts";
-import { type Recorded, recorded } from "./recorded.ts";
+import { formatDuration, parseDurationMs } from "../../../kafka/values/units.ts";
+import type { SystemAndEnvironment } from "../../shared/labels.ts";
+import type { AlertSettingsView, MonitoringAlert, MonitoringQueryContext } from "./alert.ts";
+import { ALL_ALERTS } from "./catalogue.ts";
+import { type PrometheusRecordingRule, prometheusRecordingRules } from "./recordingRules.ts";
 
-export interface AlertRule {
+export interface PrometheusAlertRule {
   readonly alert: string;
   readonly expr: string;
   readonly for: string;
@@ -14,56 +14,66 @@ export interface AlertRule {
   readonly annotations: Readonly<Record<string, string>>;
 }
 
-export interface RuleGroup {
+export interface PrometheusRuleGroup {
   readonly name: string;
-  readonly rules: readonly (AlertRule | Recorded)[];
+  readonly rules: readonly (PrometheusAlertRule | PrometheusRecordingRule)[];
 }
 
-const LEAST_RANGE = 300;
-/** Two are enough for a rate; one that fails leaves others. */
-const SCRAPES = 4;
+const MIN_RANGE_SECONDS = 300;
+/** A rate needs two samples, so four scrapes per range leave room for failed ones. */
+const SCRAPES_PER_RANGE = 4;
 
-export function query(stack: AlertStack): Query {
-  const own = `namespace="${stack.namespace.name}"`;
+export function createAlertQueryContext(stack: AlertSettingsView): MonitoringQueryContext {
+  const namespaceMatcher = `namespace="${stack.namespace.name}"`;
   return {
-    of: (metric, ...matchers) => `${metric}{${[own, ...matchers].join(",")}}`,
-    range: Math.max(LEAST_RANGE, Math.ceil((SCRAPES * stack.monitoring.interval) / 1000)),
+    of: (metric, ...matchers) => `${metric}{${[namespaceMatcher, ...matchers].join(",")}}`,
+    range: Math.max(MIN_RANGE_SECONDS, Math.ceil((SCRAPES_PER_RANGE * stack.monitoring.interval) / 1000)),
     stack,
   };
 }
 
-/** Alerts that a stack has, by name. */
-export function alertsOf(stack: AlertStack): (readonly [name: string, alert: Alert])[] {
+/** Returns the alerts that are enabled for a stack, each with its name. */
+export function listEnabledAlerts(stack: AlertSettingsView): (readonly [name: string, alert: MonitoringAlert])[] {
   const { allAlerts, alerts } = stack.monitoring;
-  return Object.entries<Alert>(ALERTS).filter(
+  return Object.entries<MonitoringAlert>(ALL_ALERTS).filter(
     ([name, { when = () => true }]) => (allAlerts || name in alerts) && when(stack),
   );
 }
 
-/** Where an alert fires in a stack, and how loudly. */
-export function limitOf(stack: AlertStack, name: string, { threshold, severity }: Alert) {
-  const own = stack.monitoring.alerts[name];
-  const usual = typeof threshold === "function" ? threshold(stack) : threshold;
-  return { threshold: own?.threshold ?? usual, severity: own?.severity ?? severity };
+/** Returns an alert's threshold and severity, with the stack's overrides applied. */
+export function resolveAlertThreshold(
+  stack: AlertSettingsView,
+  name: string,
+  { threshold, severity }: MonitoringAlert,
+) {
+  const override = stack.monitoring.alerts[name];
+  const defaultThreshold = typeof threshold === "function" ? threshold(stack) : threshold;
+  return { threshold: override?.threshold ?? defaultThreshold, severity: override?.severity ?? severity };
 }
 
-/** A pod that goes takes its series along, and what follows from it shows with the next scrape of the others. */
-export const LEAST_SCRAPES = 2;
+/**
+ * An alert waits for two scrapes, because a pod's series vanish when it goes down and the effects show only in the next
+ * scrape of the other pods.
+ */
+export const MIN_SCRAPES_BEFORE_ALERT = 2;
 
-const lasting = (stated: number, interval: number): string =>
-  stated === 0 ? "0s" : humanDuration(Math.max(stated, LEAST_SCRAPES * interval));
+const pendingDuration = (duration: number, interval: number): string =>
+  duration === 0 ? "0s" : formatDuration(Math.max(duration, MIN_SCRAPES_BEFORE_ALERT * interval));
 
-export function ruleGroups(stack: AlertStack, { system, environment }: Identity): RuleGroup[] {
-  const about = query(stack);
+export function prometheusRuleGroups(
+  stack: AlertSettingsView,
+  { system, environment }: SystemAndEnvironment,
+): PrometheusRuleGroup[] {
+  const queryContext = createAlertQueryContext(stack);
   const { alerts, notify, runbooks } = stack.monitoring;
   const contact = notify.contact === null ? {} : { contact: notify.contact };
-  const rules = alertsOf(stack).map(([name, alert]): AlertRule => {
-    const own = alerts[name];
-    const { threshold, severity } = limitOf(stack, name, alert);
+  const rules = listEnabledAlerts(stack).map(([name, alert]): PrometheusAlertRule => {
+    const override = alerts[name];
+    const { threshold, severity } = resolveAlertThreshold(stack, name, alert);
     return {
       alert: name,
-      expr: alert.expr(about, threshold),
-      for: lasting(own?.for ?? durationMs(alert.for) ?? 0, stack.monitoring.interval),
+      expr: alert.expr(queryContext, threshold),
+      for: pendingDuration(override?.for ?? parseDurationMs(alert.for) ?? 0, stack.monitoring.interval),
       labels: { severity, system, environment, namespace: stack.namespace.name },
       annotations: {
         summary: alert.summary,
@@ -74,8 +84,8 @@ export function ruleGroups(stack: AlertStack, { system, environment }: Identity)
   });
   const name = `${stack.namespace.name}-${stack.names.brokers}`;
   return [
-    // First: alerts read some of them.
-    { name: `${name}-recorded`, rules: recorded(about) },
+    // The recording rules come first, because some alerts read their results.
+    { name: `${name}-recorded`, rules: prometheusRecordingRules(queryContext) },
     { name: `${name}-alerts`, rules },
   ];
 }

@@ -1,49 +1,49 @@
-/** Limits of alerts as a stack states them: in the unit that each one has, and in an order that makes sense. */
+/** Rules that check a stack's alert overrides for the right unit and a sensible order. */
 
-import { humanDuration } from "../../../kafka/values/units.ts";
-import type { PartRule } from "../../shared/part.ts";
-import type { Finding } from "../../shared/settings/problem.ts";
-import type { Alert, AlertStack } from "./alert.ts";
-import { ALERTS } from "./catalogue.ts";
-import { alertsOf, LEAST_SCRAPES, limitOf } from "./ruleGroups.ts";
+import { formatDuration } from "../../../kafka/values/units.ts";
+import type { ComponentRule } from "../../shared/part.ts";
+import type { RuleFinding } from "../../shared/settings/problem.ts";
+import type { AlertSettingsView, MonitoringAlert } from "./alert.ts";
+import { ALL_ALERTS } from "./catalogue.ts";
+import { listEnabledAlerts, MIN_SCRAPES_BEFORE_ALERT, resolveAlertThreshold } from "./ruleGroups.ts";
 
 const WARNING = { severity: { development: "warning", production: "warning" }, overridable: true } as const;
 
-const at = (name: string, key: string): string => `monitoring.alerts.${name}.${key}`;
+const alertKeyPath = (name: string, key: string): string => `monitoring.alerts.${name}.${key}`;
 
-/** What a stack says of alerts that it has. */
-const stated = (stack: AlertStack) =>
+/** Returns the enabled alerts that the stack overrides, each with its override. */
+const overriddenAlerts = (stack: AlertSettingsView) =>
   stack.monitoring.enabled
-    ? alertsOf(stack).flatMap(([name, alert]) => {
+    ? listEnabledAlerts(stack).flatMap(([name, alert]) => {
         const own = stack.monitoring.alerts[name];
         return own === undefined ? [] : [{ name, alert, own }];
       })
     : [];
 
-/** `0.85` is 85 %, and not 85.00000000000001. */
-const inPercent = (fraction: number): number => Number((fraction * 100).toPrecision(12));
+/** Rounds the result, so that `0.85` becomes 85 and not 85.00000000000001. */
+const toPercent = (fraction: number): number => Number((fraction * 100).toPrecision(12));
 
-/** Alerts of one thing, the first of which is to fire before the second. */
-const STEPS = Object.keys(ALERTS).flatMap((name) => {
+/** The pairs of alerts on the same metric in which the first should fire before the second. */
+const ESCALATION_PAIRS = Object.keys(ALL_ALERTS).flatMap((name) => {
   const later = name.replace(/High$/, "Critical");
-  return later !== name && Object.hasOwn(ALERTS, later) ? [[name, later] as const] : [];
+  return later !== name && Object.hasOwn(ALL_ALERTS, later) ? [[name, later] as const] : [];
 });
 
-export const ALERT_RULES: readonly PartRule<AlertStack>[] = [
+export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] = [
   {
     ...WARNING,
     id: "alert-threshold-fraction",
     summary: "Thresholds in percent are above 1: as a fraction an alert would fire always, or never.",
     check: (stack) =>
-      stated(stack).flatMap(({ name, alert: { unit, below }, own: { threshold = 0 } }): Finding[] => {
+      overriddenAlerts(stack).flatMap(({ name, alert: { unit, below }, own: { threshold = 0 } }): RuleFinding[] => {
         if (!unit.startsWith("percent") || threshold <= 0 || threshold > 1) return [];
-        const path = at(name, "threshold");
+        const path = alertKeyPath(name, "threshold");
         return [
           {
             path,
             found: `${threshold}, ${below ? "below" : "above"} which it fires`,
             expected: "a number of percent, from 1 to 100",
-            remedy: `set ${path}=${inPercent(threshold)}`,
+            remedy: `set ${path}=${toPercent(threshold)}`,
           },
         ];
       }),
@@ -53,21 +53,24 @@ export const ALERT_RULES: readonly PartRule<AlertStack>[] = [
     id: "alert-steps-reversed",
     summary: "A warning alert has a lower threshold than its critical counterpart, so that it fires first.",
     check: (stack) => {
-      const all = new Map<string, Alert>(stack.monitoring.enabled ? alertsOf(stack) : []);
-      return STEPS.flatMap(([first, second]) => {
+      const all = new Map<string, MonitoringAlert>(stack.monitoring.enabled ? listEnabledAlerts(stack) : []);
+      return ESCALATION_PAIRS.flatMap(([first, second]) => {
         const [warning, critical] = [all.get(first), all.get(second)];
         if (warning === undefined || critical === undefined) return [];
-        const [low, high] = [limitOf(stack, first, warning).threshold, limitOf(stack, second, critical).threshold];
+        const [low, high] = [
+          resolveAlertThreshold(stack, first, warning).threshold,
+          resolveAlertThreshold(stack, second, critical).threshold,
+        ];
         if (low <= high) return [];
-        const isOwn = stack.monitoring.alerts[first]?.threshold !== undefined;
+        const isWarningOverridden = stack.monitoring.alerts[first]?.threshold !== undefined;
         return [
           {
-            path: at(isOwn ? first : second, "threshold"),
+            path: alertKeyPath(isWarningOverridden ? first : second, "threshold"),
             found: `${first} from ${low} on, and ${second} from ${high} on`,
             expected: "the critical alert after the warning",
-            remedy: isOwn
-              ? `set ${at(second, "threshold")} above ${low}`
-              : `set ${at(first, "threshold")} below ${high}`,
+            remedy: isWarningOverridden
+              ? `set ${alertKeyPath(second, "threshold")} above ${low}`
+              : `set ${alertKeyPath(first, "threshold")} below ${high}`,
           },
         ];
       });
@@ -78,16 +81,16 @@ export const ALERT_RULES: readonly PartRule<AlertStack>[] = [
     id: "alert-under-scrapes",
     summary: "An alert's `for` is at least two scrape intervals: a shorter one is raised to that.",
     check: (stack) => {
-      const least = LEAST_SCRAPES * stack.monitoring.interval;
-      return stated(stack).flatMap(({ name, own: { for: lasts = least } }) =>
+      const least = MIN_SCRAPES_BEFORE_ALERT * stack.monitoring.interval;
+      return overriddenAlerts(stack).flatMap(({ name, own: { for: lasts = least } }) =>
         lasts >= least
           ? []
           : [
               {
-                path: at(name, "for"),
-                found: humanDuration(lasts),
-                expected: `${humanDuration(least)} at least, as pods are scraped every ${humanDuration(stack.monitoring.interval)}`,
-                remedy: `set ${at(name, "for")}=${humanDuration(least)}, or a shorter monitoring.interval`,
+                path: alertKeyPath(name, "for"),
+                found: formatDuration(lasts),
+                expected: `${formatDuration(least)} at least, as pods are scraped every ${formatDuration(stack.monitoring.interval)}`,
+                remedy: `set ${alertKeyPath(name, "for")}=${formatDuration(least)}, or a shorter monitoring.interval`,
               },
             ],
       );

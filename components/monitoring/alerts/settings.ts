@@ -1,34 +1,34 @@
-/** The part of the schema that says which alerts there are, when they fire, and what Grafana shows. */
+/** The settings schema for which alerts exist, when they fire, and which dashboards Grafana shows. */
 
 import * as z from "zod";
 import { ALERT_SEVERITIES } from "../../shared/alert.ts";
-import { duration } from "../../shared/settings/values.ts";
+import { durationSchema } from "../../shared/settings/values.ts";
 import { DASHBOARD_KEYS } from "../dashboards/dashboards.ts";
-import { ALERTS } from "./catalogue.ts";
-import { nearestAlert } from "./nearestAlert.ts";
-import { notify } from "./receivers.ts";
+import { ALL_ALERTS } from "./catalogue.ts";
+import { suggestAlertName } from "./nearestAlert.ts";
+import { alertReceiversSchema } from "./receivers.ts";
 
-const NAMES = Object.keys(ALERTS);
+const ALERT_NAMES = Object.keys(ALL_ALERTS);
 
-const change = z.strictObject({
+const alertOverride = z.strictObject({
   threshold: z
     .number()
     .min(0)
     .optional()
     .meta({ description: "Threshold, in the unit that docs/runbooks/alerts.md names" }),
-  for: duration.optional().meta({ description: "How long the condition must hold, e.g. 10m" }),
+  for: durationSchema.optional().meta({ description: "How long the condition must hold, e.g. 10m" }),
   severity: z.enum(ALERT_SEVERITIES).optional().meta({ description: "Label by which Alertmanager routes it" }),
 });
 
-export const alerts = {
+export const alertSettingsShape = {
   allAlerts: z.boolean().meta({
     description: "true: every alert of docs/runbooks/alerts.md; false: only those that monitoring.alerts names",
   }),
   alerts: z
-    .record(z.string(), change)
-    .superRefine((said, context) => {
-      for (const name of Object.keys(said).filter((one) => !NAMES.includes(one))) {
-        const guess = nearestAlert(name);
+    .record(z.string(), alertOverride)
+    .superRefine((overrides, context) => {
+      for (const name of Object.keys(overrides).filter((key) => !ALERT_NAMES.includes(key))) {
+        const guess = suggestAlertName(name);
         context.addIssue({
           code: "custom",
           path: [name],
@@ -40,11 +40,11 @@ export const alerts = {
         });
       }
     })
-    .meta({ description: "Alerts that differ, by name", propertyNames: { enum: NAMES } }),
+    .meta({ description: "Alerts that differ, by name", propertyNames: { enum: ALERT_NAMES } }),
   dashboards: z
     .array(z.enum(DASHBOARD_KEYS))
     .meta({ description: "Dashboards that Grafana gets; docs/monitoring.md names them" }),
-  notify,
+  notify: alertReceiversSchema,
   runbooks: z.string().min(1).meta({
     description:
       "Where people on call open docs/runbooks, e.g. https://git.example.com/kafka/docs/runbooks; alerts link there",

@@ -1,4 +1,7 @@
-/** Grafana's own builders: some two hundred files, which are loaded once a dashboard is written, and not to check a stack file. */
+/**
+ * Loads Grafana's builders lazily. They consist of about two hundred files, which are needed to write a dashboard but
+ * not to check a stack file.
+ */
 import { createRequire } from "node:module";
 import type * as bargauge from "@grafana/grafana-foundation-sdk/bargauge";
 import type * as common from "@grafana/grafana-foundation-sdk/common";
@@ -18,5 +21,5 @@ interface Builders {
 
 const load = createRequire(import.meta.url);
 
-export const builders = <Part extends keyof Builders>(part: Part): Builders[Part] =>
+export const loadGrafanaBuilders = <Part extends keyof Builders>(part: Part): Builders[Part] =>
   load(`@grafana/grafana-foundation-sdk/${part}`) as Builders[Part];

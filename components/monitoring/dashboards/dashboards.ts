@@ -1,15 +1,18 @@
-/** The dashboards: which panels stand in which row. */
-import type { PANELS } from "./panels.ts";
+/** Defines the dashboards by listing the panels in each of their rows. */
+import type { DASHBOARD_PANELS } from "./panels.ts";
 
-export interface Dashboard {
+export interface DashboardLayout {
   readonly title: string;
-  /** Title of a row → its panels. */
-  readonly rows: Readonly<Record<string, readonly (keyof typeof PANELS)[]>>;
-  /** Numbers that a reader types on top of the page: name → label. Each begins with 0. */
+  /** Maps the title of each row to its panels. */
+  readonly rows: Readonly<Record<string, readonly (keyof typeof DASHBOARD_PANELS)[]>>;
+  /**
+   * The numeric variables that a viewer can enter at the top of the page, as a map from name to label. Each defaults to
+   * 0.
+   */
   readonly numbers?: Readonly<Record<string, string>>;
 }
 
-export const DASHBOARDS = {
+export const DASHBOARD_LAYOUTS = {
   overview: {
     title: "Kafka Overview",
     rows: {
@@ -82,14 +85,14 @@ export const DASHBOARDS = {
       "Over time": ["lag", "lagSeconds", "producerLatency", "disk", "isrShrinks", "leaders"],
     },
   },
-} as const satisfies Readonly<Record<string, Dashboard>>;
+} as const satisfies Readonly<Record<string, DashboardLayout>>;
 
-export type DashboardKey = keyof typeof DASHBOARDS;
+export type DashboardKey = keyof typeof DASHBOARD_LAYOUTS;
 
-/** Those that a stack asks for, and that of teams where it has some. */
-export const dashboardsOf = (stack: {
+/** Returns the dashboards that the stack selects, plus the teams dashboard if the stack has teams. */
+export const enabledDashboards = (stack: {
   readonly monitoring: { readonly dashboards: readonly DashboardKey[] };
   readonly teams?: unknown;
 }): ReadonlySet<DashboardKey> =>
   new Set([...stack.monitoring.dashboards, ...(stack.teams === undefined ? [] : ["teams" as const])]);
-export const DASHBOARD_KEYS = Object.keys(DASHBOARDS) as DashboardKey[];
+export const DASHBOARD_KEYS = Object.keys(DASHBOARD_LAYOUTS) as DashboardKey[];

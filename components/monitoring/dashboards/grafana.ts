@@ -1,34 +1,40 @@
-/** Dashboards in Grafana's form, by its own builders. */
+/** Builds dashboards in Grafana's format with Grafana's own builders. */
 import type { Dashboard as GrafanaDashboard } from "@grafana/grafana-foundation-sdk/dashboard";
-import type { AlertStack } from "../alerts/alert.ts";
-import { builders } from "./builders.ts";
-import type { Dashboard } from "./dashboards.ts";
-import { grafanaPanel, SOURCE } from "./grafanaPanel.ts";
-import { PANELS, type Panel } from "./panels.ts";
+import type { AlertSettingsView } from "../alerts/alert.ts";
+import { loadGrafanaBuilders } from "./builders.ts";
+import type { DashboardLayout } from "./dashboards.ts";
+import { buildGrafanaPanel, GRAFANA_DATASOURCE } from "./grafanaPanel.ts";
+import { DASHBOARD_PANELS, type DashboardPanelSpec } from "./panels.ts";
 
-/** By which the dashboards link to each other. */
-const TAG = "kafka";
-/** Columns of a line; Grafana starts a new one where they are full. */
-const COLUMNS = 24;
+/** The tag through which the dashboards link to each other. */
+const DASHBOARD_TAG = "kafka";
+/** The width of Grafana's grid. Grafana starts a new line when a line is full. */
+const GRID_COLUMNS = 24;
 
-const panelsOf = (keys: readonly (keyof typeof PANELS)[], stack: AlertStack): Panel[] =>
-  keys.map((key): Panel => PANELS[key]).filter(({ when }) => when?.(stack) ?? true);
+const applicablePanels = (
+  keys: readonly (keyof typeof DASHBOARD_PANELS)[],
+  stack: AlertSettingsView,
+): DashboardPanelSpec[] =>
+  keys.map((key): DashboardPanelSpec => DASHBOARD_PANELS[key]).filter(({ when }) => when?.(stack) ?? true);
 
-/** Whether a stack has anything of what a dashboard is about. */
-export const hasPanels = ({ rows }: Dashboard, stack: AlertStack): boolean =>
-  Object.values(rows).some((keys) => panelsOf(keys, stack).length > 0);
+/** Whether any panel of a dashboard applies to the stack. */
+export const hasApplicablePanels = ({ rows }: DashboardLayout, stack: AlertSettingsView): boolean =>
+  Object.values(rows).some((keys) => applicablePanels(keys, stack).length > 0);
 
-/** @param uid by which links find it: different for each stack that one Grafana shows */
-export function grafanaDashboard(
+/**
+ * Builds one dashboard.
+ * @param uid the id that links use. It must differ between stacks that share a Grafana.
+ */
+export function buildGrafanaDashboard(
   uid: string,
-  { title, rows, numbers = {} }: Dashboard,
-  stack: AlertStack,
+  { title, rows, numbers = {} }: DashboardLayout,
+  stack: AlertSettingsView,
 ): GrafanaDashboard {
-  const board = builders("dashboard");
+  const board = loadGrafanaBuilders("dashboard");
   const namespace = stack.namespace.name;
   const builder = new board.DashboardBuilder(title)
     .uid(uid)
-    .tags([TAG])
+    .tags([DASHBOARD_TAG])
     .readonly()
     .refresh("1m")
     .time({ from: "now-3h", to: "now" })
@@ -37,7 +43,7 @@ export function grafanaDashboard(
     .link(
       new board.DashboardLinkBuilder("Kafka dashboards")
         .type(board.DashboardLinkType.Dashboards)
-        .tags([TAG])
+        .tags([DASHBOARD_TAG])
         .asDropdown(true)
         .includeVars(true)
         .keepTime(true),
@@ -46,7 +52,7 @@ export function grafanaDashboard(
     .withVariable(
       new board.QueryVariableBuilder("namespace")
         .label("Namespace")
-        .datasource(SOURCE)
+        .datasource(GRAFANA_DATASOURCE)
         .query("label_values(kafka_brokers, namespace)")
         .refresh(board.VariableRefresh.OnTimeRangeChanged)
         .current({ text: namespace, value: namespace }),
@@ -55,15 +61,16 @@ export function grafanaDashboard(
     builder.withVariable(new board.TextBoxVariableBuilder(name).label(label).defaultValue("0"));
   let id = 1;
   for (const [row, keys] of Object.entries(rows)) {
-    const panels = panelsOf(keys, stack);
+    const panels = applicablePanels(keys, stack);
     if (panels.length === 0) continue;
     builder.withRow(new board.RowBuilder(row).id(id++));
-    // Numbers are less high than charts: they have a line of their own.
-    const single = panels.filter(({ as }) => as === "number");
+    // Single numbers get a separate line, because they are not as tall as charts.
+    const statPanels = panels.filter(({ as }) => as === "number");
     const charts = panels.filter(({ as }) => as !== "number");
-    const beside = charts.length % 3 === 0 ? 3 : Math.min(charts.length, 2);
-    for (const panel of single) builder.withPanel(grafanaPanel(panel, id++, COLUMNS / single.length, stack));
-    for (const panel of charts) builder.withPanel(grafanaPanel(panel, id++, COLUMNS / beside, stack));
+    const chartsPerLine = charts.length % 3 === 0 ? 3 : Math.min(charts.length, 2);
+    for (const panel of statPanels)
+      builder.withPanel(buildGrafanaPanel(panel, id++, GRID_COLUMNS / statPanels.length, stack));
+    for (const panel of charts) builder.withPanel(buildGrafanaPanel(panel, id++, GRID_COLUMNS / chartsPerLine, stack));
   }
   return builder.build();
 }

@@ -1,27 +1,29 @@
-/** One ConfigMap a dashboard, with the label by which Grafana's usual chart finds it. */
-import { shortDigest } from "../../shared/digest.ts";
-import { textLater } from "../../shared/learned.ts";
-import type { PlatformObject } from "../../shared/objects.ts";
-import type { PartInput } from "../../shared/part.ts";
-import { dashboardName } from "../alerts/objectNames.ts";
-import { EXPORTER_APP, type MonitoredStack } from "../part.ts";
-import { DASHBOARDS, dashboardsOf } from "./dashboards.ts";
-import { grafanaDashboard, hasPanels } from "./grafana.ts";
+/** Builds one ConfigMap per dashboard, with the label by which the usual Grafana chart discovers it. */
 
-export function dashboardObjects({ stack, labels }: PartInput<MonitoredStack>): PlatformObject[] {
+import { lazyString } from "../../shared/deferred.ts";
+import { shortDigest } from "../../shared/digest.ts";
+import type { PlatformObject } from "../../shared/objects.ts";
+import type { ComponentContext } from "../../shared/part.ts";
+import { dashboardConfigMapName } from "../alerts/objectNames.ts";
+import { EXPORTER_APP_LABEL, type MonitoringSettingsView } from "../part.ts";
+import { DASHBOARD_LAYOUTS, enabledDashboards } from "./dashboards.ts";
+import { buildGrafanaDashboard, hasApplicablePanels } from "./grafana.ts";
+
+export function dashboardObjects({ stack, labels }: ComponentContext<MonitoringSettingsView>): PlatformObject[] {
   const { brokers } = stack.names;
-  // Grafana takes one of two with the same uid, and puts all files into one folder.
-  const owner = shortDigest([stack.namespace.name, brokers]);
-  return [...dashboardsOf(stack)]
-    .filter((key) => hasPanels(DASHBOARDS[key], stack))
+  // The uid and file name must be unique per stack, because Grafana keeps only one dashboard per uid and puts all files
+  // into one folder.
+  const stackDigest = shortDigest([stack.namespace.name, brokers]);
+  return [...enabledDashboards(stack)]
+    .filter((key) => hasApplicablePanels(DASHBOARD_LAYOUTS[key], stack))
     .map((key) => {
-      const uid = `kafka-${key}-${owner}`;
-      const text = textLater(() => JSON.stringify(grafanaDashboard(uid, DASHBOARDS[key], stack), null, 2));
+      const uid = `kafka-${key}-${stackDigest}`;
+      const text = lazyString(() => JSON.stringify(buildGrafanaDashboard(uid, DASHBOARD_LAYOUTS[key], stack), null, 2));
       return {
         kind: "ConfigMap",
         id: `dashboard-${key}`,
-        name: dashboardName(brokers, key),
-        labels: { ...labels(EXPORTER_APP), grafana_dashboard: "1" },
+        name: dashboardConfigMapName(brokers, key),
+        labels: { ...labels(EXPORTER_APP_LABEL), grafana_dashboard: "1" },
         body: { data: { [`${uid}.json`]: text } },
       };
     });

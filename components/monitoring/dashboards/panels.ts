@@ -1,55 +1,59 @@
-/** What dashboards show, each panel once: several dashboards share most of them. */
+/** Defines each dashboard panel once, because most panels appear on several dashboards. */
 
-import { mirrors, runsConnectors, WORKERS } from "../../connect/alerts.ts";
-import type { AlertStack } from "../alerts/alert.ts";
+import { CONNECT_WORKERS_MATCHER, isMirrorMakerEnabled, runsConnectors } from "../../connect/alerts.ts";
+import type { AlertSettingsView } from "../alerts/alert.ts";
 import type { AlertName } from "../alerts/catalogue.ts";
-import { hasEnsemble } from "../alerts/infrastructure.ts";
+import { runsZooKeeper } from "../alerts/infrastructure.ts";
 
-export interface Panel {
+export interface DashboardPanelSpec {
   readonly title: string;
-  /** What a reader should know of the number. */
+  /** The description that explains the panel to a viewer. */
   readonly about: string;
-  /** As Grafana names units. */
+  /** The unit, as Grafana names it. */
   readonly unit: string;
-  /** Query → legend, in which `{{pod}}` is that label. */
+  /** Maps each query to its legend, in which `{{pod}}` stands for the value of that label. */
   readonly queries: Readonly<Record<string, string>>;
-  /** Top of the scale, where there is one. */
+  /** The upper end of the scale, if it is fixed. */
   readonly max?: number;
-  /** Digits after the point; default as many as Grafana likes. */
+  /** The number of decimal places. By default, Grafana decides. */
   readonly decimals?: number;
-  /** Default: lines over time. */
+  /** The type of visualization. The default is a time series. */
   readonly as?: "number" | "bars";
-  /** Alerts on the same number: where they fire, it is marked. */
+  /** The alerts on the same value, whose thresholds are marked in the panel. */
   readonly alerts?: readonly AlertName[];
-  /** Whether a stack has what this is about. Default: each has. */
-  readonly when?: (stack: AlertStack) => boolean;
+  /** Whether the panel applies to a stack. By default, it applies to every stack. */
+  readonly when?: (stack: AlertSettingsView) => boolean;
 }
 
-const of = (metric: string, ...matchers: readonly string[]): string =>
+const series = (metric: string, ...matchers: readonly string[]): string =>
   `${metric}{${['namespace="$namespace"', ...matchers].join(",")}}`;
 const rate = (metric: string, ...matchers: readonly string[]): string =>
-  `rate(${of(metric, ...matchers)}[$__rate_interval])`;
-const by = (label: string, query: string, sum = "sum"): string => `${sum} by (${label}) (${query})`;
+  `rate(${series(metric, ...matchers)}[$__rate_interval])`;
+const aggregateBy = (label: string, query: string, aggregation = "sum"): string =>
+  `${aggregation} by (${label}) (${query})`;
 
-const NODES = 'job=~"kafka|kafka-controller"';
-/** Claims that nodes' volumes are: `data-kafka-0`. */
-const CLAIMS = 'persistentvolumeclaim=~"(data|logs)-.+-[0-9]+"';
+const KAFKA_NODE_JOBS = 'job=~"kafka|kafka-controller"';
+/** Matches the volume claims of the Kafka and ZooKeeper nodes, such as `data-kafka-0`. */
+const VOLUME_CLAIM_MATCHER = 'persistentvolumeclaim=~"(data|logs)-.+-[0-9]+"';
 const topicMetric = (name: string): string => `kafka_server_brokertopicmetrics_${name}persec_total`;
 const perPod = (metric: string, ...matchers: readonly string[]) => ({
-  [by("pod", of(metric, ...matchers), "max")]: "{{pod}}",
+  [aggregateBy("pod", series(metric, ...matchers), "max")]: "{{pod}}",
 });
-const teamMetric = (name: string) => ({ [by("team", of(`kafka_team_${name}`), "max")]: "{{team}}" });
-const slowest = (request: string, legend: string) => ({
-  [by("pod", of("kafka_network_requestmetrics_totaltimems", `request="${request}"`, 'quantile="0.99"'), "max")]:
-    `{{pod}} ${legend}`,
+const teamMetric = (name: string) => ({ [aggregateBy("team", series(`kafka_team_${name}`), "max")]: "{{team}}" });
+const p99RequestTime = (request: string, legend: string) => ({
+  [aggregateBy(
+    "pod",
+    series("kafka_network_requestmetrics_totaltimems", `request="${request}"`, 'quantile="0.99"'),
+    "max",
+  )]: `{{pod}} ${legend}`,
 });
 
-export const PANELS = {
+export const DASHBOARD_PANELS = {
   brokersUp: {
     title: "Brokers that are up",
     about: "Brokers that answer; red where some are missing.",
     unit: "short",
-    queries: { [`max(${of("kafka_brokers")})`]: "" },
+    queries: { [`max(${series("kafka_brokers")})`]: "" },
     as: "number",
     alerts: ["KafkaBrokerDown"],
   },
@@ -57,7 +61,7 @@ export const PANELS = {
     title: "Active controllers",
     about: "One controller is active; none or two is an alarm.",
     unit: "short",
-    queries: { [`sum(${of("kafka_controller_kafkacontroller_activecontrollercount")})`]: "" },
+    queries: { [`sum(${series("kafka_controller_kafkacontroller_activecontrollercount")})`]: "" },
     as: "number",
     alerts: ["KafkaNoActiveController", "KafkaMultipleActiveControllers"],
   },
@@ -65,7 +69,7 @@ export const PANELS = {
     title: "Offline partitions",
     about: "Partitions without a leader: nobody can read or write them.",
     unit: "short",
-    queries: { [`max(${of("kafka_controller_kafkacontroller_offlinepartitionscount")})`]: "" },
+    queries: { [`max(${series("kafka_controller_kafkacontroller_offlinepartitionscount")})`]: "" },
     as: "number",
     alerts: ["KafkaOfflinePartitions"],
   },
@@ -73,7 +77,7 @@ export const PANELS = {
     title: "Under-replicated",
     about: "Partitions with replicas out of sync, as while a broker restarts.",
     unit: "short",
-    queries: { [`sum(${of("kafka_server_replicamanager_underreplicatedpartitions")})`]: "" },
+    queries: { [`sum(${series("kafka_server_replicamanager_underreplicatedpartitions")})`]: "" },
     as: "number",
     alerts: ["KafkaUnderReplicatedPartitions"],
   },
@@ -81,7 +85,7 @@ export const PANELS = {
     title: "Under min ISR",
     about: "Partitions with fewer in-sync replicas than min.insync.replicas: writes with acks=all fail.",
     unit: "short",
-    queries: { [`sum(${of("kafka_server_replicamanager_underminisrpartitioncount")})`]: "" },
+    queries: { [`sum(${series("kafka_server_replicamanager_underminisrpartitioncount")})`]: "" },
     as: "number",
     alerts: ["KafkaUnderMinIsrPartitions"],
   },
@@ -90,7 +94,7 @@ export const PANELS = {
     about: "Share of the last 30 days in which every partition could be read and written.",
     unit: "percent",
     decimals: 2,
-    queries: { [`100 * avg_over_time(${of("kafka_available")}[30d])`]: "" },
+    queries: { [`100 * avg_over_time(${series("kafka_available")}[30d])`]: "" },
     as: "number",
     alerts: ["KafkaAvailabilityLow"],
   },
@@ -98,39 +102,41 @@ export const PANELS = {
     title: "Topics",
     about: "Topics, with those that Kafka makes for itself.",
     unit: "short",
-    queries: { [`count(${of("kafka_topic_partitions")})`]: "" },
+    queries: { [`count(${series("kafka_topic_partitions")})`]: "" },
     as: "number",
   },
   partitions: {
     title: "Partitions",
     about: "Partitions of all topics, replicas not counted.",
     unit: "short",
-    queries: { [`sum(${of("kafka_topic_partitions")})`]: "" },
+    queries: { [`sum(${series("kafka_topic_partitions")})`]: "" },
     as: "number",
   },
   messages: {
     title: "Records written, by topic",
     about: "Records a second that producers write, by topic.",
     unit: "recps",
-    queries: { [by("topic", of("kafka_messages_per_sec"))]: "{{topic}}" },
+    queries: { [aggregateBy("topic", series("kafka_messages_per_sec"))]: "{{topic}}" },
   },
   bytes: {
     title: "Bytes written and read",
     about: "Bytes a second that clients write and read, without replication between brokers.",
     unit: "Bps",
-    queries: { [by("direction", of("kafka_bytes_per_sec"))]: "{{direction}}" },
+    queries: { [aggregateBy("direction", series("kafka_bytes_per_sec"))]: "{{direction}}" },
   },
   topicBytes: {
     title: "Bytes written, by topic",
     about: "Bytes a second that producers write, by topic.",
     unit: "Bps",
-    queries: { [by("topic", of("kafka_bytes_per_sec", 'direction="in"'))]: "{{topic}}" },
+    queries: { [aggregateBy("topic", series("kafka_bytes_per_sec", 'direction="in"'))]: "{{topic}}" },
   },
   lag: {
     title: "Lag in records",
     about: "Records that a group has not read yet.",
     unit: "short",
-    queries: { [by("consumergroup, topic", of("kafka_consumer_lag"), "max")]: "{{consumergroup}} {{topic}}" },
+    queries: {
+      [aggregateBy("consumergroup, topic", series("kafka_consumer_lag"), "max")]: "{{consumergroup}} {{topic}}",
+    },
     alerts: ["KafkaConsumerLagHigh", "KafkaConsumerLagCritical"],
   },
   lagSeconds: {
@@ -138,7 +144,8 @@ export const PANELS = {
     about: "Age of the oldest record that a group has not read yet.",
     unit: "s",
     queries: {
-      [by("consumergroup, topic", of("kafka_consumergroup_lag_seconds"), "max")]: "{{consumergroup}} {{topic}}",
+      [aggregateBy("consumergroup, topic", series("kafka_consumergroup_lag_seconds"), "max")]:
+        "{{consumergroup}} {{topic}}",
     },
   },
   groupThroughput: {
@@ -146,7 +153,7 @@ export const PANELS = {
     about: "Records a second that a group has read and committed.",
     unit: "recps",
     queries: {
-      [`clamp_min(${by("consumergroup", `deriv(${of("kafka_consumergroup_current_offset")}[$__rate_interval])`)}, 0)`]:
+      [`clamp_min(${aggregateBy("consumergroup", `deriv(${series("kafka_consumergroup_current_offset")}[$__rate_interval])`)}, 0)`]:
         "{{consumergroup}}",
     },
   },
@@ -154,25 +161,25 @@ export const PANELS = {
     title: "Groups by state",
     about: "Groups by state: Stable ones read, Empty ones have no members.",
     unit: "short",
-    queries: { [by("state", of("kafka_consumergroup_state"))]: "{{state}}" },
+    queries: { [aggregateBy("state", series("kafka_consumergroup_state"))]: "{{state}}" },
   },
   groupMembers: {
     title: "Members by group",
     about: "Consumers of each group.",
     unit: "short",
-    queries: { [by("consumergroup", of("kafka_consumergroup_members"), "max")]: "{{consumergroup}}" },
+    queries: { [aggregateBy("consumergroup", series("kafka_consumergroup_members"), "max")]: "{{consumergroup}}" },
   },
   cpu: {
     title: "CPU cores in use",
     about: "Cores that a node's JVM uses.",
     unit: "short",
-    queries: { [by("pod", rate("process_cpu_seconds_total", NODES))]: "{{pod}}" },
+    queries: { [aggregateBy("pod", rate("process_cpu_seconds_total", KAFKA_NODE_JOBS))]: "{{pod}}" },
   },
   memory: {
     title: "Memory of the JVM",
     about: "Memory of a node's JVM, without the page cache.",
     unit: "bytes",
-    queries: perPod("process_resident_memory_bytes", NODES),
+    queries: perPod("process_resident_memory_bytes", KAFKA_NODE_JOBS),
   },
   disk: {
     title: "Disk usage",
@@ -180,7 +187,7 @@ export const PANELS = {
     unit: "percent",
     max: 100,
     queries: {
-      [`100 - 100 * ${by("persistentvolumeclaim", `${of("kubelet_volume_stats_available_bytes", CLAIMS)} / ${of("kubelet_volume_stats_capacity_bytes", CLAIMS)}`, "min")}`]:
+      [`100 - 100 * ${aggregateBy("persistentvolumeclaim", `${series("kubelet_volume_stats_available_bytes", VOLUME_CLAIM_MATCHER)} / ${series("kubelet_volume_stats_capacity_bytes", VOLUME_CLAIM_MATCHER)}`, "min")}`]:
         "{{persistentvolumeclaim}}",
     },
     alerts: ["KafkaDiskUsageHigh", "KafkaDiskUsageCritical"],
@@ -189,21 +196,21 @@ export const PANELS = {
     title: "Time until a disk is full",
     about: "By the last hour's writes and the retention of topics; 30 days stands for never.",
     unit: "s",
-    queries: { [by("broker", of("kafka_broker_disk_full_seconds"), "min")]: "broker {{broker}}" },
+    queries: { [aggregateBy("broker", series("kafka_broker_disk_full_seconds"), "min")]: "broker {{broker}}" },
     alerts: ["KafkaDiskFullBeforeRetention"],
   },
   overAverage: {
     title: "Load over the average",
     about: "Disk usage or writes of each busy broker. `deploy balance` evens them out.",
     unit: "percent",
-    queries: { [by("broker", of("kafka_broker_over_average_percent"), "max")]: "broker {{broker}}" },
+    queries: { [aggregateBy("broker", series("kafka_broker_over_average_percent"), "max")]: "broker {{broker}}" },
     alerts: ["KafkaBrokersUneven"],
   },
   guardRate: {
     title: "Quota of the disk guard",
     about: "What each producer may write while a disk is nearly full; 0 while nobody is throttled.",
     unit: "Bps",
-    queries: { [`max(${of("kafka_disk_guard_producer_byte_rate")})`]: "quota" },
+    queries: { [`max(${series("kafka_disk_guard_producer_byte_rate")})`]: "quota" },
     alerts: ["KafkaProducersThrottled"],
   },
   network: {
@@ -211,8 +218,8 @@ export const PANELS = {
     about: "Bytes a second of clients, in and out of each broker.",
     unit: "Bps",
     queries: {
-      [by("pod", rate(topicMetric("bytesin"), 'topic=""'))]: "{{pod}} in",
-      [by("pod", rate(topicMetric("bytesout"), 'topic=""'))]: "{{pod}} out",
+      [aggregateBy("pod", rate(topicMetric("bytesin"), 'topic=""'))]: "{{pod}} in",
+      [aggregateBy("pod", rate(topicMetric("bytesout"), 'topic=""'))]: "{{pod}} out",
     },
   },
   networkIdle: {
@@ -221,7 +228,7 @@ export const PANELS = {
     unit: "percent",
     max: 100,
     queries: {
-      [`100 * ${by("pod", of("kafka_network_socketserver_networkprocessoravgidlepercent", 'job="kafka"'), "min")}`]:
+      [`100 * ${aggregateBy("pod", series("kafka_network_socketserver_networkprocessoravgidlepercent", 'job="kafka"'), "min")}`]:
         "{{pod}}",
     },
     alerts: ["KafkaNetworkProcessorIdleLow"],
@@ -231,8 +238,9 @@ export const PANELS = {
     about: "Requests queued for a request thread, and responses queued for a network thread.",
     unit: "short",
     queries: {
-      [by("pod", of("kafka_network_requestchannel_requestqueuesize"), "max")]: "{{pod}} requests",
-      [by("pod", of("kafka_network_requestchannel_responsequeuesize", 'processor=""'), "max")]: "{{pod}} responses",
+      [aggregateBy("pod", series("kafka_network_requestchannel_requestqueuesize"), "max")]: "{{pod}} requests",
+      [aggregateBy("pod", series("kafka_network_requestchannel_responsequeuesize", 'processor=""'), "max")]:
+        "{{pod}} responses",
     },
     alerts: ["KafkaRequestQueueSizeHigh"],
   },
@@ -240,21 +248,21 @@ export const PANELS = {
     title: "99th percentile of request time",
     about: "Slowest 1 % of requests. A fetch waits for records, so half a second is usual.",
     unit: "ms",
-    queries: { ...slowest("Produce", "write"), ...slowest("FetchConsumer", "read") },
+    queries: { ...p99RequestTime("Produce", "write"), ...p99RequestTime("FetchConsumer", "read") },
     alerts: ["KafkaProduceTailLatencyHigh"],
   },
   producerLatency: {
     title: "Mean time of a produce request",
     about: "Mean time that a broker takes for a produce request, with replication where acks=all.",
     unit: "ms",
-    queries: { [by("pod", of("kafka_producer_request_latency_avg"), "max")]: "{{pod}}" },
+    queries: { [aggregateBy("pod", series("kafka_producer_request_latency_avg"), "max")]: "{{pod}}" },
     alerts: ["KafkaProducerLatencyHigh"],
   },
   isrShrinks: {
     title: "ISR shrinks",
     about: "Replicas a second that leave the ISR.",
     unit: "cps",
-    queries: { [by("pod", rate("kafka_server_replicamanager_isrshrinkspersec_total"))]: "{{pod}}" },
+    queries: { [aggregateBy("pod", rate("kafka_server_replicamanager_isrshrinkspersec_total"))]: "{{pod}}" },
   },
   leaders: {
     title: "Leaders by broker",
@@ -272,15 +280,18 @@ export const PANELS = {
     title: "Partitions by topic",
     about: "Partitions of each topic: as many consumers of a group can share it.",
     unit: "short",
-    // Without those of Kafka and its tools, whose names begin with `_`: they are nobody's to share, and have most.
-    queries: { [`sort_desc(${by("topic", of("kafka_topic_partitions", 'topic!~"_.+"'), "max")})`]: "{{topic}}" },
+    // Topics that start with `_` belong to Kafka and its tools. They are left out because applications do not consume
+    // them and they have the most partitions.
+    queries: {
+      [`sort_desc(${aggregateBy("topic", series("kafka_topic_partitions", 'topic!~"_.+"'), "max")})`]: "{{topic}}",
+    },
     as: "bars",
   },
   retained: {
     title: "Bytes on disk, by topic",
     about: "What retention leaves of each topic on disk, all replicas together.",
     unit: "bytes",
-    queries: { [by("topic", of("kafka_log_size"), "max")]: "{{topic}}" },
+    queries: { [aggregateBy("topic", series("kafka_log_size"), "max")]: "{{topic}}" },
   },
   teamPartitions: {
     title: "Partitions by team",
@@ -300,7 +311,7 @@ export const PANELS = {
     unit: "percent",
     max: 100,
     queries: {
-      [`100 * ${by("team", of("kafka_team_partitions"), "max")} / ${by("team", of("kafka_team_limit", 'of="partitions"'), "max")}`]:
+      [`100 * ${aggregateBy("team", series("kafka_team_partitions"), "max")} / ${aggregateBy("team", series("kafka_team_limit", 'of="partitions"'), "max")}`]:
         "{{team}}",
     },
   },
@@ -309,7 +320,7 @@ export const PANELS = {
     about: "Partitions and GiB on disk, each by the price on top of the page.",
     unit: "short",
     queries: {
-      [`sort_desc(${by("team", of("kafka_team_partitions"), "max")} * $partitionPrice + ${by("team", of("kafka_team_bytes"), "max")} / 2^30 * $gibPrice)`]:
+      [`sort_desc(${aggregateBy("team", series("kafka_team_partitions"), "max")} * $partitionPrice + ${aggregateBy("team", series("kafka_team_bytes"), "max")} / 2^30 * $gibPrice)`]:
         "{{team}}",
     },
     as: "bars",
@@ -320,7 +331,7 @@ export const PANELS = {
     unit: "percent",
     max: 100,
     queries: {
-      [`100 * ${by("pod", `${of("jvm_memory_used_bytes", 'area="heap"', NODES)} / ${of("jvm_memory_max_bytes", 'area="heap"', NODES)}`, "max")}`]:
+      [`100 * ${aggregateBy("pod", `${series("jvm_memory_used_bytes", 'area="heap"', KAFKA_NODE_JOBS)} / ${series("jvm_memory_max_bytes", 'area="heap"', KAFKA_NODE_JOBS)}`, "max")}`]:
         "{{pod}}",
     },
     alerts: ["KafkaHeapUsageHigh"],
@@ -329,7 +340,7 @@ export const PANELS = {
     title: "Time spent on garbage collection",
     about: "Share of time that a node spends on garbage collection.",
     unit: "percent",
-    queries: { [`100 * ${by("pod", rate("jvm_gc_collection_seconds_sum", NODES))}`]: "{{pod}}" },
+    queries: { [`100 * ${aggregateBy("pod", rate("jvm_gc_collection_seconds_sum", KAFKA_NODE_JOBS))}`]: "{{pod}}" },
     alerts: ["KafkaGcTimeHigh"],
   },
   connectorTasks: {
@@ -337,8 +348,10 @@ export const PANELS = {
     about: "Running tasks of each connector. A worker that restarts hands its tasks to the others.",
     unit: "short",
     queries: {
-      [by("connector", of("kafka_connect_connect_worker_metrics_connector_running_task_count", WORKERS))]:
-        "{{connector}}",
+      [aggregateBy(
+        "connector",
+        series("kafka_connect_connect_worker_metrics_connector_running_task_count", CONNECT_WORKERS_MATCHER),
+      )]: "{{connector}}",
     },
     when: runsConnectors,
   },
@@ -347,8 +360,10 @@ export const PANELS = {
     about: "Failed tasks of each connector: they stay so until somebody starts them again.",
     unit: "short",
     queries: {
-      [by("connector", of("kafka_connect_connect_worker_metrics_connector_failed_task_count", WORKERS))]:
-        "{{connector}}",
+      [aggregateBy(
+        "connector",
+        series("kafka_connect_connect_worker_metrics_connector_failed_task_count", CONNECT_WORKERS_MATCHER),
+      )]: "{{connector}}",
     },
     when: runsConnectors,
     alerts: ["KafkaConnectorFailed"],
@@ -358,7 +373,10 @@ export const PANELS = {
     about: "Records since the tasks' start that a connector could not read, change or write.",
     unit: "short",
     queries: {
-      [by("connector", of("kafka_connect_task_error_metrics_total_record_errors", WORKERS))]: "{{connector}}",
+      [aggregateBy(
+        "connector",
+        series("kafka_connect_task_error_metrics_total_record_errors", CONNECT_WORKERS_MATCHER),
+      )]: "{{connector}}",
     },
     when: runsConnectors,
   },
@@ -367,10 +385,10 @@ export const PANELS = {
     about: "Time from a record's writing to its arrival at the other cluster.",
     unit: "s",
     queries: {
-      [`${by("target, topic", of("kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg"), "max")} / 1000`]:
+      [`${aggregateBy("target, topic", series("kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg"), "max")} / 1000`]:
         "{{target}} {{topic}}",
     },
-    when: mirrors,
+    when: isMirrorMakerEnabled,
     alerts: ["KafkaMirrorMakerLagHigh"],
   },
   copyRate: {
@@ -378,19 +396,20 @@ export const PANELS = {
     about: "Records a second that arrive at the other cluster.",
     unit: "recps",
     queries: {
-      [by("target, topic", of("kafka_connect_mirror_mirrorsourceconnector_record_rate"))]: "{{target}} {{topic}}",
+      [aggregateBy("target, topic", series("kafka_connect_mirror_mirrorsourceconnector_record_rate"))]:
+        "{{target}} {{topic}}",
     },
-    when: mirrors,
+    when: isMirrorMakerEnabled,
   },
   zookeeperLatency: {
     title: "ZooKeeper: request latency",
     about: "Mean time that a server takes for a request.",
     unit: "ms",
     queries: {
-      [by("pod", `${rate("zookeeper_updatelatency_sum")} / ${rate("zookeeper_updatelatency_count")}`, "max")]:
+      [aggregateBy("pod", `${rate("zookeeper_updatelatency_sum")} / ${rate("zookeeper_updatelatency_count")}`, "max")]:
         "{{pod}}",
     },
-    when: hasEnsemble,
+    when: runsZooKeeper,
     alerts: ["ZookeeperLatencyHigh"],
   },
   zookeeperConnections: {
@@ -398,7 +417,7 @@ export const PANELS = {
     about: "Connections of each server.",
     unit: "short",
     queries: perPod("zookeeper_num_alive_connections"),
-    when: hasEnsemble,
+    when: runsZooKeeper,
     alerts: ["ZookeeperConnectionsHigh"],
   },
-} as const satisfies Readonly<Record<string, Panel>>;
+} as const satisfies Readonly<Record<string, DashboardPanelSpec>>;

@@ -1,6 +1,7 @@
 /**
- * Makes reporter.jar, by which Kafka tells Prometheus its metrics: `node components/monitoring/reporter/make.ts`. Needs Maven and a
- * JDK 17, and Maven Central the first time. The jar is committed, so nobody needs them to deploy.
+ * Builds reporter.jar, which exposes Kafka's metrics to Prometheus. Run `node components/monitoring/reporter/make.ts`.
+ * It needs Maven and JDK 17, and access to Maven Central on the first run. The jar is committed, so none of these is
+ * needed to deploy.
  */
 import { createHash } from "node:crypto";
 import {
@@ -15,11 +16,11 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fetchJars } from "../../../local/build/maven.ts";
-import { run } from "../../../local/run.ts";
+import { downloadMavenJars } from "../../../local/build/maven.ts";
+import { runHostCommand } from "../../../local/run.ts";
 
-/** SHA-256 of everything that the reporter needs. */
-const JARS: Readonly<Record<string, string>> = {
+/** The SHA-256 checksum of every jar that the reporter needs. */
+const JAR_CHECKSUMS: Readonly<Record<string, string>> = {
   "client-metrics-reporter-0.4.0.jar": "b3402521238bb5e39726821e838b84a18292df0f52cb4519460f3335b9bd4d8c",
   "prometheus-metrics-config-1.3.6.jar": "32e6ecf39f3ab76eee94ee69102795f8ed80024d27fda0ba41d54f25ac887fad",
   "prometheus-metrics-core-1.3.6.jar": "681eb8f906dbd30e396bb69b1aeff711a652f1464e2c87b36813f895d124ac67",
@@ -38,8 +39,11 @@ const JARS: Readonly<Record<string, string>> = {
   "prometheus-metrics-tracer-otel-agent-1.3.6.jar": "5dfb4c10c0834563909c185efab8675e513541847bb8e4751a882a37cc778417",
   "server-metrics-reporter-0.4.0.jar": "c5d1539fc768ebb2346c0cb9b165dee0ca4392d82740505423aba21feeddf345",
 };
-/** Six times as large as all others together, and only for Protobuf: without it the reporter answers in text. */
-const LEFT_OUT = "prometheus-metrics-exposition-formats-1.3.6.jar";
+/**
+ * This jar is six times as large as all others together and only adds Protobuf support. Without it, the reporter uses
+ * the text format.
+ */
+const OMITTED_JAR = "prometheus-metrics-exposition-formats-1.3.6.jar";
 
 const NOTICE = `Holds, with their class files unchanged:
   Strimzi Metrics Reporter 0.4.0 (github.com/strimzi/metrics-reporter), Copyright Strimzi authors
@@ -52,36 +56,36 @@ const work = mkdtempSync(join(tmpdir(), "reporter-"));
 try {
   const [jars, root] = [join(work, "jars"), join(work, "root")];
   const log = join(work, "maven.log");
-  await fetchJars([["io.strimzi", "server-metrics-reporter", "0.4.0"]], jars, log);
-  for (const file of new Set([...Object.keys(JARS), ...readdirSync(jars)])) check(jars, file);
+  await downloadMavenJars([["io.strimzi", "server-metrics-reporter", "0.4.0"]], jars, log);
+  for (const file of new Set([...Object.keys(JAR_CHECKSUMS), ...readdirSync(jars)])) assertChecksum(jars, file);
 
   mkdirSync(join(root, "META-INF"), { recursive: true });
-  for (const file of Object.keys(JARS).filter((name) => name !== LEFT_OUT)) {
-    await run("jar", ["--extract", "--file", join(jars, file)], { cwd: root });
+  for (const file of Object.keys(JAR_CHECKSUMS).filter((name) => name !== OMITTED_JAR)) {
+    await runHostCommand("jar", ["--extract", "--file", join(jars, file)], { cwd: root });
   }
   rmSync(join(root, "META-INF"), { recursive: true });
   mkdirSync(join(root, "META-INF"));
   writeFileSync(join(root, "META-INF/MANIFEST.MF"), "Manifest-Version: 1.0\r\nPremain-Class: ClassPath\r\n\r\n");
   writeFileSync(join(root, "META-INF/NOTICE"), NOTICE);
   copyFileSync(join(here, "../../../LICENSE"), join(root, "META-INF/LICENSE"));
-  await run("javac", ["--release", "11", "-g:none", "-d", root, join(here, "ClassPath.java")]);
+  await runHostCommand("javac", ["--release", "11", "-g:none", "-d", root, join(here, "ClassPath.java")]);
 
-  // The same content gives the same bytes: names are sorted, and times are left out.
+  // The build is reproducible, because file names are sorted and timestamps are fixed.
   const files = readdirSync(root, { recursive: true, encoding: "utf8" }).filter((file) =>
     statSync(join(root, file)).isFile(),
   );
   const options = ["--create", "--no-manifest", "--date=1980-01-01T00:00:02Z", "--file", join(here, "reporter.jar")];
   writeFileSync(join(work, "files"), files.sort().join("\n"));
-  await run("jar", [...options, `@${join(work, "files")}`], { cwd: root });
+  await runHostCommand("jar", [...options, `@${join(work, "files")}`], { cwd: root });
   console.log(`reporter.jar: ${statSync(join(here, "reporter.jar")).size} bytes`);
 } finally {
   rmSync(work, { recursive: true });
 }
 
-function check(folder: string, file: string): void {
+function assertChecksum(folder: string, file: string): void {
   const found = createHash("sha256")
     .update(readFileSync(join(folder, file)))
     .digest("hex");
-  if (found !== JARS[file])
-    throw new Error(`${file}: found SHA-256 ${found}, expected ${JARS[file] ?? "no such file"}`);
+  if (found !== JAR_CHECKSUMS[file])
+    throw new Error(`${file}: found SHA-256 ${found}, expected ${JAR_CHECKSUMS[file] ?? "no such file"}`);
 }

@@ -1,40 +1,55 @@
-/** The brokers' StatefulSet, pods and claims, by the API server. */
-import { ownNodes } from "../../rollout/renewals/kubernetes.ts";
-import { claimBytes } from "../../rollout/volumes/claims.ts";
-import { type ApiServer, accepted, acceptedOrNone } from "../../shared/runtime/apiServer.ts";
-import { type ClaimSpec, makesWanted, type PlannedClaim, podNames, sizeOf, type WantedVolumes } from "../order.ts";
+/** Accesses the brokers' StatefulSet, pods and claims through the API server. */
+import { createNodePodClient } from "../../rollout/job/renewals/kubernetes.ts";
+import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
+import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../shared/runtime/apiServer.ts";
+import {
+  brokerPodNames,
+  type ClaimToReplace,
+  claimTemplatesMatch,
+  type DesiredBrokerVolumes,
+  requestedClaimSize,
+  type VolumeClaimSpec,
+} from "./input.ts";
 
-export interface BrokerClaim extends PlannedClaim {
+export interface ObservedBrokerClaim extends ClaimToReplace {
   readonly uid: string;
-  /** Name of its template. */
+  /** The name of the claim's template. */
   readonly volume: string;
-  /** Of another class, or larger. One that is too small is expanded by an `up`. */
+  /**
+   * Whether the claim has the wrong storage class or is too large. A claim that is too small is expanded by a normal
+   * deployment instead.
+   */
   readonly isOutdated: boolean;
-  /** Deleted, and kept only until no pod uses it. */
+  /** Whether the claim has been deleted and only remains until no pod uses it. */
   readonly isDeleted: boolean;
 }
 
-export interface Broker {
-  /** Its node id, which is its pod's ordinal. */
+export interface BrokerWithClaims {
+  /** The broker's node id, which equals its pod's ordinal. */
   readonly id: number;
   readonly name: string;
-  /** Its pod, where that has a node and was not asked to stop: only such a one keeps using the claims. */
+  /**
+   * The uid of the broker's pod, if the pod is scheduled and not terminating. Only such a pod keeps using the claims.
+   */
   readonly podUid: string | undefined;
   readonly isReady: boolean;
-  readonly claims: readonly BrokerClaim[];
+  readonly claims: readonly ObservedBrokerClaim[];
 }
 
-export interface BrokerSet {
-  /** Why a broker that stops now would not come back as it should; undefined where it would. */
+export interface BrokerStatefulSetState {
+  /** The reason why a broker that stopped now would not come back correctly, or undefined if it would. */
   readonly problem: string | undefined;
-  readonly brokers: readonly Broker[];
+  readonly brokers: readonly BrokerWithClaims[];
 }
 
-export interface Brokers {
-  look(): Promise<BrokerSet>;
-  /** Deletes the claim that was judged, and no younger one of its name. */
-  deleteClaim(claim: BrokerClaim): Promise<void>;
-  /** @returns why the pod may not go now; undefined where it goes, or would */
+export interface BrokerVolumeClient {
+  /** Reads the StatefulSet with its pods and claims. */
+  look(): Promise<BrokerStatefulSetState>;
+  /** Deletes the claim that was checked, never a newer claim with the same name. */
+  deleteClaim(claim: ObservedBrokerClaim): Promise<void>;
+  /**
+   * @returns the reason why the pod cannot be evicted now, or undefined if the eviction (or its dry run) was accepted
+   */
   evict(name: string, uid: string, dryRun?: boolean): Promise<string | undefined>;
 }
 
@@ -46,7 +61,7 @@ interface Pod extends Metadata {
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
 }
 interface StatefulSet extends Metadata {
-  readonly spec: { readonly replicas: number; readonly volumeClaimTemplates?: readonly ClaimSpec[] };
+  readonly spec: { readonly replicas: number; readonly volumeClaimTemplates?: readonly VolumeClaimSpec[] };
   readonly status?: {
     readonly observedGeneration?: number;
     readonly replicas?: number;
@@ -54,58 +69,63 @@ interface StatefulSet extends Metadata {
   };
 }
 
-function setProblem(set: StatefulSet | undefined, wanted: WantedVolumes): string | undefined {
-  const name = `StatefulSet ${wanted.set}`;
+function findStatefulSetProblem(set: StatefulSet | undefined, desired: DesiredBrokerVolumes): string | undefined {
+  const name = `StatefulSet ${desired.set}`;
   if (set === undefined || set.metadata.deletionTimestamp !== undefined) return `there is no ${name}`;
   const { spec, status = {} } = set;
-  if (!makesWanted(spec.volumeClaimTemplates ?? [], wanted)) return `${name} has other claim templates`;
-  if (spec.replicas !== wanted.replicas) return `${name} has ${spec.replicas} replicas, expected ${wanted.replicas}`;
+  if (!claimTemplatesMatch(spec.volumeClaimTemplates ?? [], desired)) return `${name} has other claim templates`;
+  if (spec.replicas !== desired.replicas) return `${name} has ${spec.replicas} replicas, expected ${desired.replicas}`;
   const isRolled = status.observedGeneration === set.metadata.generation && status.updatedReplicas === status.replicas;
   return isRolled ? undefined : `${name} is in a rolling restart`;
 }
 
-export function ownBrokers(api: ApiServer, wanted: WantedVolumes): Brokers {
-  const tried: ApiServer = {
+export function createBrokerVolumeClient(api: ApiServerClient, desired: DesiredBrokerVolumes): BrokerVolumeClient {
+  const dryRunApi: ApiServerClient = {
     ...api,
     send: (method, place, body) => api.send(method, { ...place, query: { dryRun: "All" } }, body),
   };
   const read = async <T>(plural: string, name: string, group = "api/v1") =>
-    acceptedOrNone(await api.send<T>("GET", { api: group, plural, name }), `${plural}/${name}`);
+    bodyOrUndefined(await api.send<T>("GET", { api: group, plural, name }), `${plural}/${name}`);
 
-  // A claim that this run has made is never replaced again, not even where the disk guard has expanded it since.
+  // A claim that this run has created is never replaced again, even if the disk guard has expanded it since.
   const firstUids = new Map<string, string>();
-  const claimOf = async (pod: string, volume: string, size: string): Promise<BrokerClaim[]> => {
+  const readClaim = async (pod: string, volume: string, size: string): Promise<ObservedBrokerClaim[]> => {
     const name = `${volume}-${pod}`;
-    const claim = await read<Metadata & ClaimSpec>("persistentvolumeclaims", name);
+    const claim = await read<Metadata & VolumeClaimSpec>("persistentvolumeclaims", name);
     if (claim === undefined) return [];
-    const found = { class: claim.spec?.storageClassName ?? null, size: sizeOf(claim) };
+    const found = { class: claim.spec?.storageClassName ?? null, size: requestedClaimSize(claim) };
     const { uid, deletionTimestamp } = claim.metadata;
     if (!firstUids.has(name)) firstUids.set(name, uid);
-    const differs = (wanted.class ?? found.class) !== found.class || claimBytes(found.size) > claimBytes(size);
+    const differs =
+      (desired.class ?? found.class) !== found.class || parseClaimBytes(found.size) > parseClaimBytes(size);
     const isOutdated = differs && firstUids.get(name) === uid;
     return [{ ...found, name, uid, volume, isOutdated, isDeleted: deletionTimestamp !== undefined }];
   };
 
-  const brokerOf = async (name: string, id: number): Promise<Broker> => {
-    // The pod first: once its claim is gone, the pod that is read is a younger one, which must not be taken for the claim's.
+  const readBroker = async (name: string, id: number): Promise<BrokerWithClaims> => {
+    // Read the pod first. A pod that is read after its claim is gone is a newer pod, and must not be mistaken for the
+    // user of that claim.
     const pod = await read<Pod>("pods", name);
-    const claims = await Promise.all(Object.entries(wanted.sizes).map(([volume, size]) => claimOf(name, volume, size)));
-    const stays = pod?.spec.nodeName !== undefined && pod.metadata.deletionTimestamp === undefined;
+    const claims = await Promise.all(
+      Object.entries(desired.sizes).map(([volume, size]) => readClaim(name, volume, size)),
+    );
+    const isActive = pod?.spec.nodeName !== undefined && pod.metadata.deletionTimestamp === undefined;
     const isReady =
-      stays && (pod.status?.conditions ?? []).some((one) => one.type === "Ready" && one.status === "True");
-    return { id, name, podUid: stays ? pod.metadata.uid : undefined, isReady, claims: claims.flat() };
+      isActive &&
+      (pod.status?.conditions ?? []).some((condition) => condition.type === "Ready" && condition.status === "True");
+    return { id, name, podUid: isActive ? pod.metadata.uid : undefined, isReady, claims: claims.flat() };
   };
 
   return {
     look: async () => ({
-      problem: setProblem(await read<StatefulSet>("statefulsets", wanted.set, "apis/apps/v1"), wanted),
-      brokers: await Promise.all(podNames(wanted).map(brokerOf)),
+      problem: findStatefulSetProblem(await read<StatefulSet>("statefulsets", desired.set, "apis/apps/v1"), desired),
+      brokers: await Promise.all(brokerPodNames(desired).map(readBroker)),
     }),
     deleteClaim: async ({ name, uid }) => {
       const options = { apiVersion: "v1", kind: "DeleteOptions", preconditions: { uid } };
       const answer = await api.send("DELETE", { api: "api/v1", plural: "persistentvolumeclaims", name }, options);
-      if (answer.code !== 404) accepted(answer, `claim ${name}`);
+      if (answer.code !== 404) bodyOrThrow(answer, `claim ${name}`);
     },
-    evict: (name, uid, dryRun) => ownNodes(dryRun === true ? tried : api).evict(name, uid),
+    evict: (name, uid, dryRun) => createNodePodClient(dryRun === true ? dryRunApi : api).evict(name, uid),
   };
 }

@@ -1,69 +1,69 @@
-/** Confluent's API of a schema registry, as far as schemas are declared by it. */
-import { type Ask, asker } from "../../shared/runtime/registryRequest.ts";
+/** A client for the parts of Confluent's schema registry API that are needed to register declared schemas. */
+import { createRegistryRequester, type RegistryRequester } from "../../shared/runtime/registryRequest.ts";
 
-export class RegistryApi {
-  readonly #ask: Ask;
+export class SchemaRegistryClient {
+  readonly #request: RegistryRequester;
 
   /**
-   * @param url such as `http://schema-registry:8081`
-   * @param key what the registry's proxy asks of whoever changes something; default: nothing
+   * @param url the registry's URL, such as `http://schema-registry:8081`
+   * @param key the key that the registry's proxy requires for changes. By default no key is sent.
    */
   constructor(url: string, key?: string) {
-    this.#ask = asker(url, key);
+    this.#request = createRegistryRequester(url, key);
   }
 
   async subjects(): Promise<string[]> {
-    return this.#told(await this.#get<string[]>("/subjects"), "its subjects");
+    return this.#required(await this.#get<string[]>("/subjects"), "its subjects");
   }
 
-  /** How new versions are compared with those before, where a subject says nothing of its own. */
+  /** Returns the global compatibility level, which applies to subjects that do not set their own. */
   async compatibility(): Promise<string | undefined> {
     return (await this.#get<{ compatibilityLevel: string }>("/config"))?.compatibilityLevel;
   }
 
-  /** Number of the newest version of a subject; undefined without any. */
+  /** Returns the number of a subject's newest version, or undefined if it has no versions. */
   async newest(subject: string): Promise<number | undefined> {
-    return (await this.#get<{ version: number }>(`${path(subject)}/versions/latest`))?.version;
+    return (await this.#get<{ version: number }>(`${subjectPath(subject)}/versions/latest`))?.version;
   }
 
-  /** Number of the version that a schema is; undefined where it is none. */
+  /** Returns the version number of a schema, or undefined if the schema is not registered under the subject. */
   async versionOf(subject: string, schema: string): Promise<number | undefined> {
-    return (await this.#post<{ version: number }>(path(subject), schema))?.version;
+    return (await this.#post<{ version: number }>(subjectPath(subject), schema))?.version;
   }
 
-  /** Whether a schema may follow those that are registered, as its registration would see it; nothing is changed by asking. */
+  /** Returns whether registering a schema would pass the compatibility check. The request changes nothing. */
   async fits(subject: string, schema: string): Promise<boolean> {
-    const own = `/config/${encodeURIComponent(subject)}?defaultToGlobal=true`;
-    const level = (await this.#get<{ compatibilityLevel: string }>(own))?.compatibilityLevel ?? "";
-    // Apicurio compares with all versions there, whatever the level says.
+    const configPath = `/config/${encodeURIComponent(subject)}?defaultToGlobal=true`;
+    const level = (await this.#get<{ compatibilityLevel: string }>(configPath))?.compatibilityLevel ?? "";
+    // Without `/latest`, Apicurio compares with all versions, whatever the level is.
     const versions = level.endsWith("_TRANSITIVE") ? "" : "/latest";
-    const to = `/compatibility${path(subject)}/versions${versions}`;
-    const answer = await this.#post<{ is_compatible: boolean }>(to, schema);
-    return this.#told(answer, `whether a schema fits ${subject}`).is_compatible;
+    const requestPath = `/compatibility${subjectPath(subject)}/versions${versions}`;
+    const response = await this.#post<{ is_compatible: boolean }>(requestPath, schema);
+    return this.#required(response, `whether a schema fits ${subject}`).is_compatible;
   }
 
-  /** @returns id of the schema, by which records name it */
+  /** Registers a schema and returns its id, which records refer to. */
   async register(subject: string, schema: string): Promise<number> {
-    const made = await this.#post<{ id: number }>(`${path(subject)}/versions`, schema);
-    return this.#told(made, `the id of ${subject}`).id;
+    const registered = await this.#post<{ id: number }>(`${subjectPath(subject)}/versions`, schema);
+    return this.#required(registered, `the id of ${subject}`).id;
   }
 
-  /** @returns undefined for what is not there */
-  async #get<T>(to: string): Promise<T | undefined> {
-    return read(await this.#ask(to)) as T | undefined;
+  /** Returns the parsed response, or undefined if the resource does not exist. */
+  async #get<T>(requestPath: string): Promise<T | undefined> {
+    return parseBody(await this.#request(requestPath)) as T | undefined;
   }
 
-  async #post<T>(to: string, schema: string): Promise<T | undefined> {
-    return read(await this.#ask(to, { method: "POST", body: { schema } })) as T | undefined;
+  async #post<T>(requestPath: string, schema: string): Promise<T | undefined> {
+    return parseBody(await this.#request(requestPath, { method: "POST", body: { schema } })) as T | undefined;
   }
 
-  #told<T>(answer: T | undefined, what: string): T {
-    if (answer === undefined) throw new Error(`the schema registry does not tell ${what}`);
-    return answer;
+  #required<T>(response: T | undefined, what: string): T {
+    if (response === undefined) throw new Error(`the schema registry does not tell ${what}`);
+    return response;
   }
 }
 
-const read = (answer: Buffer | undefined): unknown =>
-  answer === undefined ? undefined : JSON.parse(answer.toString());
+const parseBody = (response: Buffer | undefined): unknown =>
+  response === undefined ? undefined : JSON.parse(response.toString());
 
-const path = (subject: string): string => `/subjects/${encodeURIComponent(subject)}`;
+const subjectPath = (subject: string): string => `/subjects/${encodeURIComponent(subject)}`;

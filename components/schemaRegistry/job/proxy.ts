@@ -1,6 +1,6 @@
 /**
- * What stands in front of each schema registry: it has Confluent's API at the root path, whichever registry is behind it, and where
- * applications may not register schemas only those who know the platform's key can change something.
+ * The proxy in front of each schema registry. It serves Confluent's API at the root path, whichever registry is behind
+ * it. If applications may not register schemas, it only allows changes from callers that present the platform's key.
  */
 
 import { createHash, timingSafeEqual } from "node:crypto";
@@ -14,101 +14,117 @@ import {
   type ServerResponse,
 } from "node:http";
 import { buffer } from "node:stream/consumers";
-import { messageOf } from "../../../kafka/values/words.ts";
+import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 
-export interface ProxyOptions {
-  /** Where the registry answers, such as `http://127.0.0.1:8082`. */
+export interface RegistryProxyOptions {
+  /** The registry's URL, such as `http://127.0.0.1:8082`. */
   readonly upstream: URL;
-  /** Path below which it has Confluent's API; empty for its root. */
+  /** The path under which the registry serves Confluent's API, or an empty string for the root. */
   readonly prefix: string;
-  /** What the platform's own requests show; undefined where everybody may register. */
+  /** Returns the key that the platform's own requests present. It is undefined if everyone may register schemas. */
   readonly key: (() => string) | undefined;
 }
 
-/** Apicurio's own API beside Confluent's, and what redirects to it. */
-const OWN_PATHS = /^\/apis(?:[/?]|$)/;
-const REGISTER = /^\/subjects\/[^/?]+\/versions(?=\?|$)/;
-/** Asked by POST, as a schema is too long for a path: whether it is there, and whether it would fit; the last is of Apicurio's clients. */
-const QUESTIONS =
+/** Matches Apicurio's native API, which is served next to Confluent's, and the paths that redirect to it. */
+const APICURIO_PATHS = /^\/apis(?:[/?]|$)/;
+const REGISTER_PATH = /^\/subjects\/[^/?]+\/versions(?=\?|$)/;
+/**
+ * Matches the read-only requests that use POST because a schema is too long for a path: schema lookups, compatibility
+ * checks, and the searches of Apicurio's clients.
+ */
+const READ_ONLY_POST_PATHS =
   /^\/(?:subjects\/[^/?]+|compatibility\/subjects\/[^/?]+\/versions(?:\/[^/?]+)?|apis\/registry\/v3\/search\/(?:artifacts|versions))(?:\?|$)/;
-/** What the registry says where it does not have a subject or schema; any other 404 is of something else on the way. */
-const ABSENT = /"error_code"\s*:\s*404\d\d\b/;
+/**
+ * Matches the registry's response for an unknown subject or schema. Any other 404 comes from something else along the
+ * way.
+ */
+const NOT_FOUND_BODY = /"error_code"\s*:\s*404\d\d\b/;
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 
-/** Not listening yet. */
-export function registryProxy({ upstream, prefix, key }: ProxyOptions): Server {
-  const behind = (path: string): string => {
-    if (prefix === "" || OWN_PATHS.test(path)) return path;
+/** Returns the proxy server, which is not listening yet. */
+export function createRegistryProxy({ upstream, prefix, key }: RegistryProxyOptions): Server {
+  const upstreamPath = (path: string): string => {
+    if (prefix === "" || APICURIO_PATHS.test(path)) return path;
     return prefix + (path === "/" ? "/subjects" : path);
   };
   const { hostname, port } = upstream;
-  const open = ({ method }: IncomingMessage, path: string, headers: OutgoingHttpHeaders) =>
-    request({ hostname, port, method, path: behind(path), headers });
-  const pass = (from: IncomingMessage, to: ServerResponse, path: string): void => {
-    // The registry has no use for a login, and the key is none of its business.
-    const onward = open(from, path, without(from.headers, "authorization"));
-    onward.on("response", (answer) => {
-      to.writeHead(answer.statusCode ?? 502, answer.headers);
-      answer.pipe(to);
+  const openUpstream = ({ method }: IncomingMessage, path: string, headers: OutgoingHttpHeaders) =>
+    request({ hostname, port, method, path: upstreamPath(path), headers });
+  const forward = (incoming: IncomingMessage, outgoing: ServerResponse, path: string): void => {
+    // Drop the authorization header, because the registry needs no credentials and should not see the key.
+    const upstreamRequest = openUpstream(incoming, path, omitHeaders(incoming.headers, "authorization"));
+    upstreamRequest.on("response", (response) => {
+      outgoing.writeHead(response.statusCode ?? 502, response.headers);
+      response.pipe(outgoing);
     });
-    onward.on("error", (error) => {
-      if (to.headersSent) to.destroy();
-      else refuse(to, 502, 50002, `The schema registry does not answer: ${error.message}`);
+    upstreamRequest.on("error", (error) => {
+      if (outgoing.headersSent) outgoing.destroy();
+      else sendError(outgoing, 502, 50002, `The schema registry does not answer: ${error.message}`);
     });
-    to.on("close", () => onward.destroy());
-    from.pipe(onward);
+    outgoing.on("close", () => upstreamRequest.destroy());
+    incoming.pipe(upstreamRequest);
   };
 
-  /** Clients register what they write by default: to somebody who may not, a schema that is there has been registered. */
-  const find = async (from: IncomingMessage, to: ServerResponse, path: string): Promise<void> => {
-    const body = await buffer(from);
-    // The body goes whole, and the answer is to be read here.
-    const headers = without(from.headers, "authorization", "transfer-encoding", "accept-encoding");
-    const onward = open(from, path.replace(/\/versions(?=\?|$)/, ""), { ...headers, "content-length": body.length });
-    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-      onward.on("response", resolve).on("error", reject).end(body);
+  /**
+   * Answers a registration with a lookup. Clients register their schemas by default, so a client that may not register
+   * still gets a success if the schema already exists.
+   */
+  const lookUpInsteadOfRegister = async (
+    incoming: IncomingMessage,
+    outgoing: ServerResponse,
+    path: string,
+  ): Promise<void> => {
+    const body = await buffer(incoming);
+    // Drop the encoding headers, because the body is sent in one piece and the response is parsed here.
+    const headers = omitHeaders(incoming.headers, "authorization", "transfer-encoding", "accept-encoding");
+    const upstreamRequest = openUpstream(incoming, path.replace(/\/versions(?=\?|$)/, ""), {
+      ...headers,
+      "content-length": body.length,
     });
-    const text = (await buffer(answer)).toString("utf8");
-    if (answer.statusCode === 200) {
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      upstreamRequest.on("response", resolve).on("error", reject).end(body);
+    });
+    const text = (await buffer(response)).toString("utf8");
+    if (response.statusCode === 200) {
       const { id } = JSON.parse(text) as { id: number };
-      to.writeHead(200, { "content-type": CONTENT_TYPE }).end(JSON.stringify({ id }));
-    } else if (answer.statusCode === 404 && ABSENT.test(text)) {
-      refuse(to, 403, 40301, `This schema is not registered, and ${ONLY_THE_STACK}`);
+      outgoing.writeHead(200, { "content-type": CONTENT_TYPE }).end(JSON.stringify({ id }));
+    } else if (response.statusCode === 404 && NOT_FOUND_BODY.test(text)) {
+      sendError(outgoing, 403, 40301, `This schema is not registered, and ${READ_ONLY_MESSAGE}`);
     } else {
-      to.writeHead(answer.statusCode ?? 502, { "content-type": CONTENT_TYPE }).end(text);
+      outgoing.writeHead(response.statusCode ?? 502, { "content-type": CONTENT_TYPE }).end(text);
     }
   };
 
-  return createServer((from, to) => {
-    const path = from.url ?? "/";
-    if (key === undefined || reads(from.method, path) || shows(from, key())) {
-      pass(from, to, path);
-    } else if (from.method === "POST" && REGISTER.test(path)) {
-      find(from, to, path).catch((error: unknown) => {
-        const why = messageOf(error);
-        refuse(to, 502, 50002, `The schema registry does not answer: ${why}`);
+  return createServer((incoming, outgoing) => {
+    const path = incoming.url ?? "/";
+    if (key === undefined || isReadOnly(incoming.method, path) || presentsKey(incoming, key())) {
+      forward(incoming, outgoing, path);
+    } else if (incoming.method === "POST" && REGISTER_PATH.test(path)) {
+      lookUpInsteadOfRegister(incoming, outgoing, path).catch((error: unknown) => {
+        const why = getErrorMessage(error);
+        sendError(outgoing, 502, 50002, `The schema registry does not answer: ${why}`);
       });
     } else {
-      from.resume();
-      refuse(to, 403, 40301, ONLY_THE_STACK.replace(/^o/, "O"));
+      incoming.resume();
+      sendError(outgoing, 403, 40301, READ_ONLY_MESSAGE.replace(/^o/, "O"));
     }
   });
 }
 
-const ONLY_THE_STACK =
+const READ_ONLY_MESSAGE =
   "only the stack file of the platform changes schemas here: schemaRegistry.schemas, or schemaRegistry.applicationsRegister to let applications do so";
 
-const without = (headers: IncomingHttpHeaders, ...names: readonly string[]): OutgoingHttpHeaders =>
+const omitHeaders = (headers: IncomingHttpHeaders, ...names: readonly string[]): OutgoingHttpHeaders =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => !names.includes(name)));
 
-const reads = (method: string | undefined, path: string): boolean =>
-  ["GET", "HEAD", "OPTIONS"].includes(method ?? "") || (method === "POST" && QUESTIONS.test(path));
+const isReadOnly = (method: string | undefined, path: string): boolean =>
+  ["GET", "HEAD", "OPTIONS"].includes(method ?? "") || (method === "POST" && READ_ONLY_POST_PATHS.test(path));
 
 const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
 
-const shows = ({ headers }: IncomingMessage, key: string): boolean =>
+const presentsKey = ({ headers }: IncomingMessage, key: string): boolean =>
   timingSafeEqual(digest(headers.authorization ?? ""), digest(`Bearer ${key}`));
 
-function refuse(to: ServerResponse, status: number, code: number, message: string): void {
-  to.writeHead(status, { "content-type": CONTENT_TYPE }).end(JSON.stringify({ error_code: code, message }));
+function sendError(outgoing: ServerResponse, status: number, code: number, message: string): void {
+  outgoing.writeHead(status, { "content-type": CONTENT_TYPE }).end(JSON.stringify({ error_code: code, message }));
 }

@@ -1,26 +1,33 @@
-/** The role that brings schemas in line: all are compared first, so that one that does not fit leaves every other as it was. */
+/**
+ * Implements the command that reconciles schemas. All schemas are checked first, so that nothing changes if one of them
+ * is incompatible.
+ */
 
-import { type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
-import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
-import type { Output } from "../../shared/runtime/output.ts";
-import type { RegistryApi } from "./api.ts";
+import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
+import type { Reporter } from "../../shared/runtime/reporter.ts";
+import type { SchemaRegistryClient } from "./api.ts";
 
-export interface SchemasAsked {
-  /** Subject → schema. */
+export interface ReconcileSchemasOptions {
+  /** The declared schemas, keyed by subject. */
   readonly declared: Readonly<Record<string, string>>;
-  /** Only say what differs. */
+  /** If true, the command only reports differences. */
   readonly check: boolean;
-  /** Whether nobody else registers schemas: those of others are drift then. */
+  /** Whether only the platform registers schemas. If so, schemas that others have registered count as drift. */
   readonly alone: boolean;
   readonly deadline: number;
-  /** Called once where something was registered. */
+  /** Called once if any schema was registered. */
   readonly registered?: () => Promise<void>;
 }
 
-export async function reconcileSchemas(api: RegistryApi, asked: SchemasAsked, out: Output): Promise<ExitCode> {
-  const retry: RetryOptions = { deadline: asked.deadline, say: out.progress };
-  const retrying = <T>(what: string, ask: () => Promise<T>) => retryUntil(what, retry, ask);
-  const declared = Object.entries(asked.declared);
+export async function reconcileSchemas(
+  api: SchemaRegistryClient,
+  options: ReconcileSchemasOptions,
+  out: Reporter,
+): Promise<AgentExitCode> {
+  const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
+  const retrying = <T>(what: string, request: () => Promise<T>) => retryUntilDeadline(what, retry, request);
+  const declared = Object.entries(options.declared);
   const known = await retrying("the schema registry", () => api.subjects());
 
   const missing: (readonly [subject: string, schema: string])[] = [];
@@ -40,28 +47,28 @@ export async function reconcileSchemas(api: RegistryApi, asked: SchemasAsked, ou
       drift.push(`${subject}: the newest version is ${newest}, the declared schema is version ${version}`);
     }
   }
-  const others = known.filter((subject) => !Object.hasOwn(asked.declared, subject)).sort();
-  if (asked.alone) drift.push(...others.map((subject) => `${subject}: not declared, left alone`));
+  const others = known.filter((subject) => !Object.hasOwn(options.declared, subject)).sort();
+  if (options.alone) drift.push(...others.map((subject) => `${subject}: not declared, left alone`));
   const report = { missing: missing.map(([subject]) => subject), drift };
 
   if (refused > 0) {
     out.document({ outcome: "refused", ...report });
-    return EXIT.refused;
+    return AGENT_EXIT_CODES.refused;
   }
-  const tell = asked.check ? out.error : out.line;
-  for (const line of drift) tell(`drift: ${line}`);
-  if (asked.check) {
+  const print = options.check ? out.error : out.line;
+  for (const line of drift) print(`drift: ${line}`);
+  if (options.check) {
     for (const [subject] of missing) out.error(`drift: ${subject}: the declared schema is not registered`);
     const differs = missing.length + drift.length > 0;
     out.document({ outcome: differs ? "drift" : "done", ...report });
-    return differs ? EXIT.drift : EXIT.ok;
+    return differs ? AGENT_EXIT_CODES.drift : AGENT_EXIT_CODES.ok;
   }
   for (const [subject, schema] of missing) {
     const id = await retrying(`the schema of ${subject}`, () => api.register(subject, schema));
     out.line(`registered ${subject}: id ${id}`);
   }
-  if (missing.length > 0) await asked.registered?.();
+  if (missing.length > 0) await options.registered?.();
   out.line(`${declared.length} schemas are registered`);
   out.document({ outcome: "done", ...report });
-  return EXIT.ok;
+  return AGENT_EXIT_CODES.ok;
 }

@@ -1,95 +1,111 @@
-/** The pod of a Job, CronJob or Deployment that runs one role of the agent. */
+/** Builds the pod spec for a Job, CronJob or Deployment that runs one agent command. */
 
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { API_ACCESS } from "../../../kafka/paths.ts";
-import { CLUSTER_ID, learned } from "../learned.ts";
-import { anywhere, type ContainerResources, hardenedContainer, hardenedPod, type NodeChoice, scratch } from "../pod.ts";
+import { API_TOKEN_DIR } from "../../../kafka/paths.ts";
+import { CLUSTER_ID_KEY, deferred } from "../deferred.ts";
+import {
+  type ContainerResources,
+  emptyDirVolume,
+  HARDENED_CONTAINER_SPEC,
+  HARDENED_POD_SPEC,
+  type NodeSelection,
+  statelessPodPlacement,
+} from "../pod.ts";
 
 export interface AgentRuntime {
-  /** ConfigMap that holds the agent's program. */
+  /** The ConfigMap that holds the agent's program. */
   readonly configMap: string;
   readonly serviceAccount: string;
   readonly image: string;
   readonly resources: ContainerResources;
-  /** Which nodes it may run on, as far as that concerns pods that hold nothing. */
-  readonly nodes: NodeChoice;
-  /** Secret with the `client.properties` by which it logs in; default: nobody logs in. */
+  /** The node selector and tolerations. Only the entries that apply to stateless pods are used. */
+  readonly nodes: NodeSelection;
+  /** The Secret with the `client.properties` that the agent authenticates with. By default it does not authenticate. */
   readonly login?: string | undefined;
 }
 
-export interface AgentRun {
-  /** Role of the agent, also the container's name. A role's `order()` gives this and `args`, see runtime/role.ts. */
+export interface AgentInvocation {
+  /**
+   * The agent command, which is also the container's name. A command's `order()` returns this field and `args` (see
+   * components/shared/runtime/agentCommand.ts).
+   */
   readonly role: string;
   readonly args: readonly string[];
-  /** Every broker, `host:port` separated by commas. */
+  /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
-  /** Folder → ConfigMaps whose keys appear in it as files. */
+  /** The ConfigMaps to mount, by mount path. */
   readonly inputs: Readonly<Record<string, readonly string[]>>;
-  /** Folder → Secret whose keys appear in it as files. Default none. */
+  /** The Secrets to mount, by mount path. Defaults to none. */
   readonly secrets?: Readonly<Record<string, string>>;
-  /** Folder → Secret that a person makes: the pod starts without it too, and the agent says what is missing. Default none. */
+  /**
+   * Secrets that a person creates, by mount path. The pod starts even if one is missing, and the agent then reports it.
+   * Defaults to none.
+   */
   readonly ownSecrets?: Readonly<Record<string, string>>;
-  /** Folder → ConfigMap that may come later than the pod, and appears in it then. Default none. */
+  /**
+   * ConfigMaps that may be created after the pod starts, by mount path. Their files appear once they exist. Defaults to
+   * none.
+   */
   readonly laterInputs?: Readonly<Record<string, string>>;
-  /** Variables beside the brokers, such as values that only an `up` knows. Default none. */
+  /** Additional environment variables, which may hold deferred values. Defaults to none. */
   readonly variables?: Readonly<Record<string, pulumi.Input<string>>>;
-  /** Whether the pod gets the token of its ServiceAccount. Default false. */
+  /** Whether the pod gets its ServiceAccount's token. Defaults to false. */
   readonly apiToken?: boolean;
-  /** `Always` for the pod of a Deployment. Default `Never`: a Job's failed pod stays, and its log with it. */
+  /** Use `Always` for a Deployment. The default is `Never`, which keeps a Job's failed pod and its log. */
   readonly restartPolicy?: "Always" | "Never";
-  /** Ports that the role listens on. Default none. */
+  /** The ports that the command listens on. Defaults to none. */
   readonly ports?: readonly types.input.core.v1.ContainerPort[];
   readonly probes?: Pick<types.input.core.v1.Container, "startupProbe" | "readinessProbe" | "livenessProbe">;
 }
 
-/** Variables that give a role the stack's cluster id, so that it can refuse to change another cluster. */
-export const OWN_CLUSTER = { CLUSTER_ID: learned(CLUSTER_ID) };
+/** Passes the stack's cluster id to an agent command, so that the command can avoid changing the wrong cluster. */
+export const CLUSTER_ID_ENV = { CLUSTER_ID: deferred(CLUSTER_ID_KEY) };
 
-export const API_MOUNT = { name: "api", mountPath: API_ACCESS, readOnly: true } as const;
+export const API_TOKEN_MOUNT = { name: "api", mountPath: API_TOKEN_DIR, readOnly: true } as const;
 
-const PROGRAM = "/opt/agent";
-const LOGIN = "/etc/kafka-platform/login";
+const PROGRAM_DIR = "/opt/agent";
+const CREDENTIALS_DIR = "/etc/kafka-platform/login";
 
 /**
- * How often a Job tries: once. The agent itself retries what may pass, and what it refuses no second try mends; the Job
- * then fails with BackoffLimitExceeded, which Pulumi's await knows, unlike the reasons of a pod failure policy. A pod that
- * its node evicts does not count.
+ * Makes a Job try only once. The agent retries transient errors itself, and a second run would not fix other errors.
+ * The Job then fails with BackoffLimitExceeded, which Pulumi's await logic recognizes, unlike the reasons from a pod
+ * failure policy. An evicted pod does not count as a try.
  */
-export const oneTry: Pick<types.input.batch.v1.JobSpec, "backoffLimit" | "podFailurePolicy"> = {
+export const NO_RETRY_JOB_POLICY: Pick<types.input.batch.v1.JobSpec, "backoffLimit" | "podFailurePolicy"> = {
   backoffLimit: 0,
   podFailurePolicy: { rules: [{ action: "Ignore", onPodConditions: [{ type: "DisruptionTarget", status: "True" }] }] },
 };
 
-export function agentPod(runtime: AgentRuntime, run: AgentRun): types.input.core.v1.PodSpec {
+export function agentPodSpec(runtime: AgentRuntime, run: AgentInvocation): types.input.core.v1.PodSpec {
   const folders = Object.entries(run.inputs);
   const { login } = runtime;
-  const secrets = Object.entries({ ...run.secrets, ...(login === undefined ? {} : { [LOGIN]: login }) });
-  const own = Object.entries(run.ownSecrets ?? {});
-  const later = Object.entries(run.laterInputs ?? {});
-  const access = login === undefined ? [] : ["--client-config", `${LOGIN}/client.properties`];
+  const secrets = Object.entries({ ...run.secrets, ...(login === undefined ? {} : { [CREDENTIALS_DIR]: login }) });
+  const optionalSecrets = Object.entries(run.ownSecrets ?? {});
+  const optionalConfigMaps = Object.entries(run.laterInputs ?? {});
+  const clientConfigArgs = login === undefined ? [] : ["--client-config", `${CREDENTIALS_DIR}/client.properties`];
   return {
-    ...hardenedPod,
-    ...anywhere(runtime.nodes),
+    ...HARDENED_POD_SPEC,
+    ...statelessPodPlacement(runtime.nodes),
     serviceAccountName: runtime.serviceAccount,
     restartPolicy: run.restartPolicy ?? "Never",
     containers: [
       {
-        ...hardenedContainer,
+        ...HARDENED_CONTAINER_SPEC,
         name: run.role,
         image: runtime.image,
-        command: ["node", `${PROGRAM}/agent.mjs`, run.role, ...run.args, ...access],
+        command: ["node", `${PROGRAM_DIR}/agent.mjs`, run.role, ...run.args, ...clientConfigArgs],
         env: Object.entries({ KAFKA_BROKERS: run.brokers, ...run.variables }).map(([name, value]) => ({ name, value })),
         resources: runtime.resources,
         ...(run.ports && { ports: [...run.ports] }),
         ...run.probes,
         volumeMounts: [
-          { name: "program", mountPath: PROGRAM, readOnly: true },
+          { name: "program", mountPath: PROGRAM_DIR, readOnly: true },
           ...folders.map(([mountPath], index) => ({ name: `inputs-${index}`, mountPath, readOnly: true })),
           ...secrets.map(([mountPath], index) => ({ name: `secrets-${index}`, mountPath, readOnly: true })),
-          ...own.map(([mountPath], index) => ({ name: `own-${index}`, mountPath, readOnly: true })),
-          ...later.map(([mountPath], index) => ({ name: `later-${index}`, mountPath, readOnly: true })),
-          ...(run.apiToken ? [API_MOUNT] : []),
+          ...optionalSecrets.map(([mountPath], index) => ({ name: `own-${index}`, mountPath, readOnly: true })),
+          ...optionalConfigMaps.map(([mountPath], index) => ({ name: `later-${index}`, mountPath, readOnly: true })),
+          ...(run.apiToken ? [API_TOKEN_MOUNT] : []),
           { name: "tmp", mountPath: "/tmp" },
         ],
       },
@@ -101,16 +117,22 @@ export function agentPod(runtime: AgentRuntime, run: AgentRun): types.input.core
         projected: { sources: configMaps.map((name) => ({ configMap: { name } })) },
       })),
       ...secrets.map(([, secretName], index) => ({ name: `secrets-${index}`, secret: { secretName } })),
-      ...own.map(([, secretName], index) => ({ name: `own-${index}`, secret: { secretName, optional: true } })),
-      ...later.map(([, name], index) => ({ name: `later-${index}`, configMap: { name, optional: true } })),
-      ...(run.apiToken ? [apiAccess] : []),
-      scratch("tmp", "64Mi"),
+      ...optionalSecrets.map(([, secretName], index) => ({
+        name: `own-${index}`,
+        secret: { secretName, optional: true },
+      })),
+      ...optionalConfigMaps.map(([, name], index) => ({ name: `later-${index}`, configMap: { name, optional: true } })),
+      ...(run.apiToken ? [API_TOKEN_VOLUME] : []),
+      emptyDirVolume("tmp", "64Mi"),
     ],
   };
 }
 
-/** A token that ends by itself and is renewed while its pod runs, and what is needed to use it. */
-export const apiAccess: types.input.core.v1.Volume = {
+/**
+ * A volume with an expiring ServiceAccount token that is renewed while the pod runs, plus the CA certificate and the
+ * namespace.
+ */
+export const API_TOKEN_VOLUME: types.input.core.v1.Volume = {
   name: "api",
   projected: {
     sources: [

@@ -1,35 +1,41 @@
-/** A ServiceAccount for a Job that asks the API server: rights in its own namespace, and those alone. */
+/**
+ * Builds the ServiceAccount and RBAC objects for a Job that calls the API server. Its permissions are limited to one
+ * namespace.
+ */
 import type { types } from "@pulumi/kubernetes";
+import { serviceAccountObject } from "../commonObjects.ts";
+import { deferred, NAMESPACE_KEY } from "../deferred.ts";
 import type { Labels } from "../labels.ts";
-import { learned, NAMESPACE } from "../learned.ts";
 import type { PlatformObject } from "../objects.ts";
-import { accountObject } from "../partObjects.ts";
 import type { AgentRuntime } from "./agentPod.ts";
 
-/** How a role runs that asks the API server alone: under that account, and without a login at the brokers. */
-export const apiRuntime = (runtime: AgentRuntime, serviceAccount: string): AgentRuntime => ({
+/**
+ * Returns the runtime for a command that only calls the API server. It uses the given ServiceAccount and has no Kafka
+ * credentials.
+ */
+export const apiOnlyAgentRuntime = (runtime: AgentRuntime, serviceAccount: string): AgentRuntime => ({
   ...runtime,
   serviceAccount,
   login: undefined,
 });
 
-export interface RoleArgs {
-  /** Name of the Role and of the binding. */
+export interface RbacRoleArgs {
+  /** The name of both the Role and the RoleBinding. */
   readonly name: string;
   readonly labels: Labels;
-  /** Who gets the rights. Default the account of that name. */
+  /** The ServiceAccount that gets the permissions. Defaults to `name`. */
   readonly account?: string;
-  /** Where that one is. Default the platform's namespace, which is waited for. */
+  /** The ServiceAccount's namespace. Defaults to the platform's namespace, which the binding then waits for. */
   readonly accountIn?: string;
-  /** Where they hold. Default the platform's namespace. */
+  /** The namespace in which the permissions apply. Defaults to the platform's namespace. */
   readonly namespace?: string;
-  /** Of the ids. Default none. */
+  /** The prefix of the object ids. Defaults to none. */
   readonly prefix?: string;
 }
 
-/** Rights of an account of the platform's. */
-export function roleObjects(
-  { name, labels, account = name, accountIn, namespace, prefix = "" }: RoleArgs,
+/** Creates a Role and binds it to one of the platform's ServiceAccounts. */
+export function rbacRoleObjects(
+  { name, labels, account = name, accountIn, namespace, prefix = "" }: RbacRoleArgs,
   rules: readonly types.input.rbac.v1.PolicyRule[],
 ): PlatformObject[] {
   const metadata = { name, labels, ...(namespace === undefined ? {} : { namespace }) };
@@ -41,7 +47,7 @@ export function roleObjects(
       ...metadata,
       body: {
         roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name },
-        subjects: [{ kind: "ServiceAccount", name: account, namespace: accountIn ?? learned(NAMESPACE) }],
+        subjects: [{ kind: "ServiceAccount", name: account, namespace: accountIn ?? deferred(NAMESPACE_KEY) }],
       },
       after: [`${prefix}role`],
     },
@@ -50,13 +56,16 @@ export function roleObjects(
 
 interface ApiAccountArgs {
   readonly labels: Labels;
-  /** Name of the account, of its Role and of the binding between them. */
+  /** The name of the ServiceAccount, its Role and their RoleBinding. */
   readonly name: string;
   readonly imagePullSecrets?: readonly string[] | undefined;
 }
 
-/** What has to be there before a pod that runs under the account. */
-export const apiAccountObjects = (
+/** Creates the ServiceAccount, Role and RoleBinding that must exist before a pod can run under the account. */
+export const serviceAccountWithRoleObjects = (
   { name, labels, imagePullSecrets }: ApiAccountArgs,
   rules: readonly types.input.rbac.v1.PolicyRule[],
-): PlatformObject[] => [accountObject(name, labels, { imagePullSecrets }), ...roleObjects({ name, labels }, rules)];
+): PlatformObject[] => [
+  serviceAccountObject(name, labels, { imagePullSecrets }),
+  ...rbacRoleObjects({ name, labels }, rules),
+];

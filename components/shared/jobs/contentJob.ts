@@ -1,61 +1,76 @@
-/** One-shot Jobs whose names follow from their content: an unchanged one runs nothing, a failed one is made again. */
+/**
+ * Builds one-shot Jobs that are named after a digest of their content. An unchanged Job does not run again, and a
+ * failed Job is recreated.
+ */
 import type { types } from "@pulumi/kubernetes";
-import { seconds } from "../availability.ts";
+import { toSecondsRoundedUp } from "../availability.ts";
 import { shortDigest } from "../digest.ts";
-import { type Labels, WITHOUT_MESH } from "../labels.ts";
-import type { ObjectOf } from "../objects.ts";
-import { type AgentRun, type AgentRuntime, agentPod, oneTry } from "./agentPod.ts";
+import { type Labels, SERVICE_MESH_OPT_OUT } from "../labels.ts";
+import type { KubernetesObjectSpec } from "../objects.ts";
+import { type AgentInvocation, type AgentRuntime, agentPodSpec, NO_RETRY_JOB_POLICY } from "./agentPod.ts";
 
 /**
- * Spec of a Job that tries once. No TTL: a Job that vanished would be drift, and would run again.
- * @param deadline longest run, in seconds
+ * Returns the spec of a Job that tries once. It has no TTL, because a deleted Job would count as drift and run again.
+ * @param deadline the time limit, in seconds
  */
-export function jobSpec(labels: Labels, pod: types.input.core.v1.PodSpec, deadline: number) {
-  const metadata = { labels: { ...labels, ...WITHOUT_MESH.labels }, annotations: WITHOUT_MESH.annotations };
+export function oneShotJobSpec(labels: Labels, pod: types.input.core.v1.PodSpec, deadline: number) {
+  const metadata = {
+    labels: { ...labels, ...SERVICE_MESH_OPT_OUT.labels },
+    annotations: SERVICE_MESH_OPT_OUT.annotations,
+  };
   const template = { metadata, spec: pod };
-  return { ...oneTry, activeDeadlineSeconds: deadline, template };
+  return { ...NO_RETRY_JOB_POLICY, activeDeadlineSeconds: deadline, template };
 }
 
-export interface JobArgs {
+export interface OneShotJobArgs {
   readonly id: string;
   readonly labels: Labels;
-  /** Name before the hash. */
+  /** The Job's name without the digest. */
   readonly name: string;
-  /** Changes with whatever the Job is to run again for. */
+  /** A digest of everything that should make the Job run again when it changes. */
   readonly digest: string;
-  readonly spec: ReturnType<typeof jobSpec>;
+  readonly spec: ReturnType<typeof oneShotJobSpec>;
   readonly after?: readonly string[];
 }
 
-export const jobObject = ({ id, labels, name, digest, spec, after }: JobArgs): ObjectOf<"Job"> => ({
+export const oneShotJobObject = ({
+  id,
+  labels,
+  name,
+  digest,
+  spec,
+  after,
+}: OneShotJobArgs): KubernetesObjectSpec<"Job"> => ({
   kind: "Job",
   id,
   name: `${name}-${digest}`,
   labels,
-  // A failed Job never runs again by itself: the next `up` replaces it, so that it resumes.
+  // A failed Job never restarts by itself, so the next deployment replaces it to resume the work.
   annotations: { "pulumi.com/replaceUnready": "true" },
   body: { spec },
   ...(after === undefined ? {} : { after }),
   options: {
-    // The name follows from the content: after a failed `up` the way back needs the old name, which must be free.
+    // The name depends on the content. Reverting a failed deployment needs the old name again, so that name must be
+    // free.
     deleteBeforeReplace: true,
-    // Above the Job's own deadline, so that its own words arrive first.
+    // This is longer than the Job's own deadline, so that the Job's error message arrives first.
     customTimeouts: { create: `${spec.activeDeadlineSeconds + 60}s` },
   },
 });
 
-export interface AgentJobArgs extends Omit<JobArgs, "digest" | "spec"> {
+export interface AgentJobArgs extends Omit<OneShotJobArgs, "digest" | "spec"> {
   readonly agent: AgentRuntime;
-  readonly run: AgentRun;
-  /** What the Job is about, as plain data, beside what it runs: it runs again when any of it changes. */
+  readonly run: AgentInvocation;
+  /** Plain data that describes what the Job works on. The Job runs again when this data or its pod spec changes. */
   readonly subject: unknown;
-  /** Longest run, in milliseconds. */
+  /** The time limit, in milliseconds. */
   readonly deadline: number;
 }
 
-export function agentJobObject({ agent, run, subject, deadline, ...args }: AgentJobArgs): ObjectOf<"Job"> {
-  const specOf = (one: AgentRun) => jobSpec(args.labels, agentPod(agent, one), seconds(deadline));
-  // A preview may not know the variables yet, and names the Job all the same.
-  const digest = shortDigest({ spec: specOf({ ...run, variables: {} }), subject });
-  return jobObject({ ...args, digest, spec: specOf(run) });
+export function agentJobObject({ agent, run, subject, deadline, ...args }: AgentJobArgs): KubernetesObjectSpec<"Job"> {
+  const buildSpec = (invocation: AgentInvocation) =>
+    oneShotJobSpec(args.labels, agentPodSpec(agent, invocation), toSecondsRoundedUp(deadline));
+  // The digest omits the variables, because a preview must name the Job even if it does not know them yet.
+  const digest = shortDigest({ spec: buildSpec({ ...run, variables: {} }), subject });
+  return oneShotJobObject({ ...args, digest, spec: buildSpec(run) });
 }

@@ -1,15 +1,25 @@
-/** What the platform's CronJobs have in common: one run at a time, and schedules that are in UTC on every cluster. */
+/**
+ * Defines what the platform's CronJobs have in common. They never run concurrently, and their schedules are in UTC on
+ * every cluster.
+ */
 import type { types } from "@pulumi/kubernetes";
-import type { jobSpec } from "./contentJob.ts";
+import type { oneShotJobSpec } from "./contentJob.ts";
 
-/** The schedule of a suspended CronJob, whose Jobs only a command starts: it needs one, and February 31 never comes. */
-export const NEVER = "0 0 31 2 *";
+/**
+ * The schedule for a suspended CronJob whose Jobs are only started by a command. A schedule is required, and February
+ * 31 never comes.
+ */
+export const NEVER_SCHEDULE = "0 0 31 2 *";
 
-/** @param suspend only a person starts its Jobs; default false */
-export const cronJobSpec = (schedule: string, job: ReturnType<typeof jobSpec>, suspend?: boolean) =>
+/**
+ * Returns the spec of a CronJob.
+ * @param suspend whether its Jobs are only started manually; defaults to false
+ */
+export const cronJobSpec = (schedule: string, job: ReturnType<typeof oneShotJobSpec>, suspend?: boolean) =>
   ({
     schedule,
-    // Otherwise that of kube-controller-manager, which is its host's where it runs as a process.
+    // The default is the time zone of kube-controller-manager, which is the host's time zone if it runs as a plain
+    // process.
     timeZone: "Etc/UTC",
     ...(suspend === undefined ? {} : { suspend }),
     concurrencyPolicy: "Forbid",

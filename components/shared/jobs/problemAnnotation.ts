@@ -1,2 +1,5 @@
-/** Annotation of a Job that has ended well, and could not do all of its work: why. The `up` shows it as a warning. */
-export const JOB_PROBLEM = "kafka-platform/problem";
+/**
+ * The annotation in which a successful Job explains why it could not do all of its work. The deployment shows it as a
+ * warning.
+ */
+export const JOB_PROBLEM_ANNOTATION = "kafka-platform/problem";

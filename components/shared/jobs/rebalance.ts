@@ -1,27 +1,32 @@
-import { quantityBytes } from "../../../kafka/values/units.ts";
+import { parseQuantityBytes } from "../../../kafka/values/units.ts";
 
-/** How replicas may move when brokers join or go, or topics get another replication factor; {@link Settings}.kafka.rebalance fits. */
-export interface Rebalance {
-  /** Most that each broker copies a second, such as `50Mi`, or `unlimited`. */
+/**
+ * The `kafka.rebalance` settings. They control how replicas move when brokers are added or removed, or when a
+ * replication factor changes.
+ */
+export interface RebalanceSettings {
+  /** The most data that each broker copies per second, such as `50Mi`, or `unlimited`. */
   readonly throttle: string;
-  /** Longest wait for a move, in milliseconds. */
+  /** The longest time to wait for a reassignment, in milliseconds. */
   readonly timeout: number;
-  /** Whether partitions move onto brokers that join. */
+  /** Whether partitions are moved to new brokers. */
   readonly onScaleUp: "spread" | "leave";
-  /** The share of each volume that moves must leave free, from 0 to 1; default 0.1. */
+  /** The fraction of each volume that reassignments must leave free, from 0 to 1. Defaults to 0.1. */
   readonly keepFree?: number | undefined;
 }
 
-/** Time for what surrounds a move: starting, asking, ending. Milliseconds. */
+/**
+ * The time that a Job needs in addition to the reassignment itself, for starting, querying the cluster and finishing.
+ */
 export const JOB_OVERHEAD_MS = 600_000;
 
-/** `--timeout` of a role that moves replicas, in milliseconds. */
-export const movingTimeout = ({ timeout }: Rebalance): number => timeout + JOB_OVERHEAD_MS / 2;
+/** Returns the `--timeout` for an agent command that moves replicas. */
+export const reassignmentTimeoutMs = ({ timeout }: RebalanceSettings): number => timeout + JOB_OVERHEAD_MS / 2;
 
-/** Bytes a second; null for no limit. */
-export function throttleOf({ throttle }: Rebalance): number | null {
+/** Returns the replication throttle in bytes per second, or null if it is unlimited. */
+export function throttleBytesPerSecond({ throttle }: RebalanceSettings): number | null {
   if (throttle === "unlimited") return null;
-  const bytes = Math.floor(quantityBytes(throttle) ?? 0);
+  const bytes = Math.floor(parseQuantityBytes(throttle) ?? 0);
   if (bytes < 1) throw new Error(`rebalance.throttle: found "${throttle}", expected a size such as 50Mi, or unlimited`);
   return bytes;
 }

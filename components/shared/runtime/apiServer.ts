@@ -1,43 +1,48 @@
-/** The API server, asked with the pod's own token about objects of a namespace, by default the pod's own. */
+/** A minimal Kubernetes API client for pods. It uses the pod's token and defaults to the pod's namespace. */
 
 import { TransientError } from "../../../kafka/client/retry.ts";
-import { API_ACCESS } from "../../../kafka/paths.ts";
-import { accessFile, apiRequest, send } from "./https.ts";
+import { API_TOKEN_DIR } from "../../../kafka/paths.ts";
+import { buildApiServerRequest, readServiceAccountFile, sendHttpsRequest } from "./https.ts";
 
-/** An object, or all of a kind. */
-export interface ObjectRef {
-  /** Default that of the pod. */
+/** A reference to one object, or to all objects of a kind. */
+export interface ApiObjectRef {
+  /** Defaults to the pod's namespace. */
   readonly namespace?: string;
-  /** Group and version as in a path: `api/v1`, `apis/cert-manager.io/v1`. */
+  /** The API group and version as they appear in a path, such as `api/v1` or `apis/cert-manager.io/v1`. */
   readonly api: string;
   readonly plural: string;
-  /** Left out for all of them. */
+  /** Omit the name to refer to all objects of the kind. */
   readonly name?: string;
   readonly subresource?: string;
-  /** Which of them, such as `{ labelSelector: "app=kafka" }`. */
+  /** Query parameters, such as `{ labelSelector: "app=kafka" }`. */
   readonly query?: Readonly<Record<string, string>>;
-  /** Asks for names, labels and the like alone, however large the objects are. */
+  /** Whether to fetch only metadata such as names and labels, which keeps the response small even for large objects. */
   readonly metadataOnly?: boolean;
 }
 
-export interface Answer<T> {
+export interface ApiServerResponse<T> {
   readonly code: number;
   readonly body: T & { readonly message?: string };
 }
 
-export interface ApiServer {
+export interface ApiServerClient {
   readonly namespace: string;
   /**
-   * @returns whatever it answered, refusals too
-   * @throws TransientError where it did not answer in JSON, or not at all
+   * Sends one request.
+   * @returns the response, even if it has an error status
+   * @throws TransientError if there is no response, or if it is not JSON
    */
-  readonly send: <T>(method: keyof typeof CONTENT, place: ObjectRef, body?: unknown) => Promise<Answer<T>>;
+  readonly send: <T>(
+    method: keyof typeof CONTENT_TYPE_BY_METHOD,
+    ref: ApiObjectRef,
+    body?: unknown,
+  ) => Promise<ApiServerResponse<T>>;
 }
 
-const TIMEOUT = 10_000;
-const METADATA = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
-/** What the body of a request is. */
-const CONTENT = {
+const TIMEOUT_MS = 10_000;
+const METADATA_ONLY_ACCEPT = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
+/** The content type of the request body for each HTTP method. */
+const CONTENT_TYPE_BY_METHOD = {
   GET: undefined,
   PATCH: "application/merge-patch+json",
   POST: "application/json",
@@ -45,39 +50,48 @@ const CONTENT = {
 } as const;
 
 /**
- * @param env where Kubernetes says how to reach the API server
- * @throws Error where the pod has no token
+ * Creates a client that authenticates with the pod's token.
+ * @param env the environment in which Kubernetes provides the API server's address
+ * @throws Error if the pod has no token
  */
-export function ownApi(env: NodeJS.ProcessEnv, access = API_ACCESS): ApiServer {
-  const namespace = accessFile(access, "namespace");
-  const ask = async <T>(method: keyof typeof CONTENT, place: ObjectRef, body?: unknown): Promise<Answer<T>> => {
-    const content = CONTENT[method];
-    const sent = body === undefined ? undefined : JSON.stringify(body);
-    const { url, ...options } = apiRequest(env, access, pathOf(place, namespace), {
-      accept: place.metadataOnly === true ? METADATA : "application/json",
-      ...(content === undefined ? {} : { "content-type": content }),
-      // Node states no length for a DELETE, whose body, and so its preconditions, would then be ignored.
-      ...(sent === undefined ? {} : { "content-length": String(Buffer.byteLength(sent)) }),
+export function createInClusterApiClient(env: NodeJS.ProcessEnv, tokenDir = API_TOKEN_DIR): ApiServerClient {
+  const namespace = readServiceAccountFile(tokenDir, "namespace");
+  const sendApiRequest = async <T>(
+    method: keyof typeof CONTENT_TYPE_BY_METHOD,
+    ref: ApiObjectRef,
+    body?: unknown,
+  ): Promise<ApiServerResponse<T>> => {
+    const contentType = CONTENT_TYPE_BY_METHOD[method];
+    const payload = body === undefined ? undefined : JSON.stringify(body);
+    const { url, ...options } = buildApiServerRequest(env, tokenDir, objectPath(ref, namespace), {
+      accept: ref.metadataOnly === true ? METADATA_ONLY_ACCEPT : "application/json",
+      ...(contentType === undefined ? {} : { "content-type": contentType }),
+      // Node.js sends no content length for a DELETE. The server would then ignore the body, including its
+      // preconditions.
+      ...(payload === undefined ? {} : { "content-length": String(Buffer.byteLength(payload)) }),
     });
-    const { code, text } = await send(url, { ...options, method, body: sent, timeout: TIMEOUT }).catch(
-      (error: unknown) => {
-        throw new TransientError(`the API server: ${(error as Error).message}`);
-      },
-    );
+    const { code, text } = await sendHttpsRequest(url, {
+      ...options,
+      method,
+      body: payload,
+      timeout: TIMEOUT_MS,
+    }).catch((error: unknown) => {
+      throw new TransientError(`the API server: ${(error as Error).message}`);
+    });
     try {
-      return { code, body: JSON.parse(text) as Answer<T>["body"] };
+      return { code, body: JSON.parse(text) as ApiServerResponse<T>["body"] };
     } catch {
       throw new TransientError(`the API server answered ${code} without JSON`);
     }
   };
-  return { namespace, send: ask };
+  return { namespace, send: sendApiRequest };
 }
 
-function pathOf({ api, namespace, plural, name, subresource, query }: ObjectRef, own: string): string {
+function objectPath({ api, namespace, plural, name, subresource, query }: ApiObjectRef, podNamespace: string): string {
   const parts = [
     api,
     "namespaces",
-    namespace ?? own,
+    namespace ?? podNamespace,
     plural,
     name === undefined ? name : encodeURIComponent(name),
     subresource,
@@ -86,16 +100,16 @@ function pathOf({ api, namespace, plural, name, subresource, query }: ObjectRef,
 }
 
 /**
- * What was answered, unless that is a refusal.
- * @param what is asked about, in words: `claim data-kafka-0`
- * @throws TransientError where another try may help; Error with the API server's own words where none does
+ * Returns the body of a successful response.
+ * @param subject describes the object for error messages, such as `claim data-kafka-0`
+ * @throws TransientError if a retry may help, and otherwise an Error with the API server's message
  */
-export function accepted<T>({ code, body }: Answer<T>, what: string): T {
+export function bodyOrThrow<T>({ code, body }: ApiServerResponse<T>, subject: string): T {
   if (code < 300) return body;
-  const message = `${what}: the API server answered ${code} ${body.message ?? ""}`.trimEnd();
+  const message = `${subject}: the API server answered ${code} ${body.message ?? ""}`.trimEnd();
   throw code === 429 || code >= 500 || code === 409 ? new TransientError(message) : new Error(message);
 }
 
-/** The same, and undefined where there is no such object. */
-export const acceptedOrNone = <T>(answer: Answer<T>, what: string): T | undefined =>
-  answer.code === 404 ? undefined : accepted(answer, what);
+/** Like {@link bodyOrThrow}, but returns undefined if the object does not exist. */
+export const bodyOrUndefined = <T>(response: ApiServerResponse<T>, subject: string): T | undefined =>
+  response.code === 404 ? undefined : bodyOrThrow(response, subject);

@@ -1,26 +1,31 @@
-/** The files that a role reads before it asks the cluster. */
+/** Reads the input files that an agent command needs before it contacts the cluster. */
 
 import { readFileSync } from "node:fs";
 import { type ClientSecurity, parseClientConfig } from "../../../kafka/client/clientConfig.ts";
-import { messageOf } from "../../../kafka/values/words.ts";
+import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 
-/** Wrong input: the agent ends with `EXIT.usage`. */
-export class UsageError extends Error {}
+/** An error for invalid input. It makes the agent exit with `AGENT_EXIT_CODES.usage`. */
+export class AgentUsageError extends Error {}
 
-export const readText = (path: string): string => readFileSync(path, "utf8");
+export const readTextFile = (path: string): string => readFileSync(path, "utf8");
 
-/** @throws UsageError with the message of whatever `read` throws */
-export function readable<T>(read: () => T): T {
+/**
+ * Returns the result of `read`.
+ * @throws AgentUsageError with the message of any error that `read` throws
+ */
+export function rethrowAsUsageError<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {
-    throw new UsageError(messageOf(error), { cause: error });
+    throw new AgentUsageError(getErrorMessage(error), { cause: error });
   }
 }
 
-export const parseFile = <T>(file: string, parse: (file: string, text: string) => T): T =>
-  readable(() => parse(file, readText(file)));
+export const parseInputFile = <T>(file: string, parse: (file: string, text: string) => T): T =>
+  rethrowAsUsageError(() => parse(file, readTextFile(file)));
 
-/** @param file client properties; PLAINTEXT without one */
-export const securityOf = (file: string | undefined): ClientSecurity =>
-  file === undefined ? { protocol: "PLAINTEXT" } : readable(() => parseClientConfig(file, readText(file), readText));
+/** Reads the security settings from a client properties file. Without a file, the protocol is PLAINTEXT. */
+export const readClientSecurity = (file: string | undefined): ClientSecurity =>
+  file === undefined
+    ? { protocol: "PLAINTEXT" }
+    : rethrowAsUsageError(() => parseClientConfig(file, readTextFile(file), readTextFile));

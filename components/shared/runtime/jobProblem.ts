@@ -1,25 +1,30 @@
-/** Tells the `up` what a Job could not do though nothing has to wait for it: the Job succeeds, and has the problem as an annotation. */
+/**
+ * Lets a Job report a problem that should not block the deployment. The Job still succeeds and records the problem in
+ * an annotation.
+ */
 import { hostname } from "node:os";
-import { explain, retryUntil } from "../../../kafka/client/retry.ts";
-import { JOB_PROBLEM } from "../jobs/problemAnnotation.ts";
-import { type ApiServer, accepted } from "./apiServer.ts";
-import type { Output } from "./output.ts";
+import { describeError, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { JOB_PROBLEM_ANNOTATION } from "../jobs/problemAnnotation.ts";
+import { type ApiServerClient, bodyOrThrow } from "./apiServer.ts";
+import type { Reporter } from "./reporter.ts";
 
-/** How long the API server is asked: a change waits for it. */
-const ASKING_MS = 20_000;
+/** How long to keep trying the API server. It is short because the deployment waits for the Job. */
+const REPORT_TIMEOUT_MS = 20_000;
 
-/** A Job's pods have its name and five characters. */
-export const ownJob = (): string => hostname().replace(/-[^-]+$/, "");
+/**
+ * Returns the name of the Job that this pod belongs to. A pod's name is the Job's name plus a five-character suffix.
+ */
+export const currentJobName = (): string => hostname().replace(/-[^-]+$/, "");
 
-export async function tellProblem(api: () => ApiServer, problem: string, out: Output): Promise<void> {
-  const job = ownJob();
+export async function reportJobProblem(api: () => ApiServerClient, problem: string, out: Reporter): Promise<void> {
+  const job = currentJobName();
   try {
-    const change = { metadata: { annotations: { [JOB_PROBLEM]: problem } } };
-    const place = { api: "apis/batch/v1", plural: "jobs", name: job };
-    await retryUntil(`Job ${job}`, { deadline: Date.now() + ASKING_MS, say: out.progress }, async () =>
-      accepted(await api().send("PATCH", place, change), `Job ${job}`),
+    const patch = { metadata: { annotations: { [JOB_PROBLEM_ANNOTATION]: problem } } };
+    const ref = { api: "apis/batch/v1", plural: "jobs", name: job };
+    await retryUntilDeadline(`Job ${job}`, { deadline: Date.now() + REPORT_TIMEOUT_MS, say: out.progress }, async () =>
+      bodyOrThrow(await api().send("PATCH", ref, patch), `Job ${job}`),
     );
   } catch (error) {
-    out.line(`the \`up\` will not tell of it: ${explain(error)}`);
+    out.line(`the \`up\` will not tell of it: ${describeError(error)}`);
   }
 }

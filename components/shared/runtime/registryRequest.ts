@@ -1,35 +1,42 @@
-/** Requests to a schema registry. That something is not there counts only where the registry itself says so. */
+/**
+ * Sends requests to a schema registry. A resource only counts as missing if the registry itself says so, not on any
+ * 404.
+ */
 
 import { TransientError } from "../../../kafka/client/retry.ts";
-import { messageOf } from "../../../kafka/values/words.ts";
+import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 const TIMEOUT_MS = 60_000;
-/** Codes of Confluent's API for what a registry does not have: a subject, a version, a schema, a level of a subject's own. */
-const ABSENT = /^404\d\d$/;
+/** Matches the error codes of Confluent's API for a missing subject, version, schema or subject-level setting. */
+const NOT_FOUND_CODE = /^404\d\d$/;
 
-export interface Asked {
+export interface RegistryRequestOptions {
   readonly method?: string;
-  /** Sent as JSON, or as they are. */
+  /** An object is sent as JSON, and a Buffer is sent unchanged. */
   readonly body?: object | Buffer;
   readonly headers?: Readonly<Record<string, string>>;
   readonly timeout?: number;
 }
 
-/** @returns undefined for what the registry says it does not have */
-export type Ask = (path: string, asked?: Asked) => Promise<Buffer | undefined>;
+/**
+ * Sends one request to the registry.
+ * @returns the response body, or undefined if the registry reports that the resource does not exist
+ */
+export type RegistryRequester = (path: string, options?: RegistryRequestOptions) => Promise<Buffer | undefined>;
 
 /**
- * @param url such as `http://schema-registry:8081`
- * @param key what the registry's proxy asks of whoever changes something; default: nothing
+ * Creates a function that sends requests to one registry.
+ * @param url the base URL, such as `http://schema-registry:8081`
+ * @param key the key that the registry's proxy requires for write requests; defaults to none
  */
-export function asker(url: string, key?: string): Ask {
+export function createRegistryRequester(url: string, key?: string): RegistryRequester {
   const root = url.replace(/\/$/, "");
   return async (path, { method = "GET", body, headers = {}, timeout = TIMEOUT_MS } = {}) => {
-    let answer: Response;
+    let response: Response;
     let content: Buffer;
     try {
-      answer = await fetch(root + path, {
+      response = await fetch(root + path, {
         method,
         signal: AbortSignal.timeout(timeout),
         headers: {
@@ -39,20 +46,20 @@ export function asker(url: string, key?: string): Ask {
         },
         ...(body === undefined ? {} : { body: Buffer.isBuffer(body) ? new Uint8Array(body) : JSON.stringify(body) }),
       });
-      content = Buffer.from(await answer.arrayBuffer());
+      content = Buffer.from(await response.arrayBuffer());
     } catch (error) {
       const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
-      throw new TransientError(`${root}: ${messageOf(cause)}`);
+      throw new TransientError(`${root}: ${getErrorMessage(cause)}`);
     }
-    if (answer.ok) return content;
-    const { error_code: code, message } = problemOf(content.toString());
-    if (answer.status === 404 && ABSENT.test(String(code))) return undefined;
-    const text = `${method} ${path}: ${answer.status} ${message}`;
-    throw answer.status >= 500 || answer.status === 429 ? new TransientError(text) : new Error(text);
+    if (response.ok) return content;
+    const { error_code: code, message } = parseErrorBody(content.toString());
+    if (response.status === 404 && NOT_FOUND_CODE.test(String(code))) return undefined;
+    const text = `${method} ${path}: ${response.status} ${message}`;
+    throw response.status >= 500 || response.status === 429 ? new TransientError(text) : new Error(text);
   };
 }
 
-function problemOf(text: string): { readonly error_code?: number; readonly message: string } {
+function parseErrorBody(text: string): { readonly error_code?: number; readonly message: string } {
   try {
     const { error_code, message, detail } = JSON.parse(text) as {
       error_code?: number;

@@ -1,14 +1,14 @@
-/** Keys that name an S3 bucket and the credentials for it. */
+/** Defines the settings that specify an S3 bucket and its credentials. */
 import * as z from "zod";
-import { existingSecret } from "./values.ts";
+import { existingSecretNameSchema } from "./values.ts";
 
-/** Names that S3 takes, and its servers of other makers. */
-const BUCKET = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/;
+/** Matches the bucket names that S3 and compatible servers accept. */
+const BUCKET_NAME = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/;
 
-export const bucketKeys = {
+export const s3BucketSchemaFields = {
   bucket: z
     .string()
-    .regex(BUCKET, { error: 'expected the name of a bucket such as "kafka-backups"' })
+    .regex(BUCKET_NAME, { error: 'expected the name of a bucket such as "kafka-backups"' })
     .nullable()
     .meta({ description: "S3 bucket that exists; null for none" }),
   region: z
@@ -23,7 +23,7 @@ export const bucketKeys = {
     .regex(/^https?:\/\/[^/\s]+\/?$/, { error: 'expected a URL such as "https://s3.example.com"' })
     .nullable()
     .meta({ description: "Endpoint of an S3-compatible server, as pods reach it; null for AWS" }),
-  secret: existingSecret.nullable().meta({
+  secret: existingSecretNameSchema.nullable().meta({
     description:
       "Secret in the platform's namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; null: use an IAM role (IRSA)",
   }),

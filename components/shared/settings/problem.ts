@@ -1,41 +1,43 @@
-/** What a stack file can have wrong with it, said the same way by the schema, by the rules and by the readers of files. */
+/** Defines the common format in which the schema, the rules and the file readers report problems in a stack file. */
 import { stringify } from "yaml";
-import { withoutSecrets } from "../../../kafka/values/plainSecrets.ts";
+import { redactSecrets } from "../../../kafka/values/redaction.ts";
 
-export { show } from "../../../kafka/values/plainSecrets.ts";
+export { formatRedacted } from "../../../kafka/values/redaction.ts";
 
-export type Severity = "error" | "warning";
+export type ProblemSeverity = "error" | "warning";
 
-/** What a check found; the rule adds its name and severity. */
-export interface Finding {
-  /** Where in the settings, e.g. `topics.items["user.events"].partitions`. */
+/** A problem that a rule's check found. The rule's name and severity are added later. */
+export interface RuleFinding {
+  /** The path of the setting, such as `topics.items["user.events"].partitions`. */
   readonly path: string;
-  /** The value as it stands, as a person wrote it. */
+  /** The current value, as the user wrote it. */
   readonly found: string;
   readonly expected: string;
-  /** What to do about it. */
+  /** Tells the user how to fix the problem. */
   readonly remedy: string;
-  /** Where it weighs less than others of the rule. */
+  /** Set this if the finding is less serious than the rule's other findings. */
   readonly severity?: "warning";
 }
 
-export interface Problem extends Omit<Finding, "severity"> {
-  /** Name of the rule, in kebab case. */
+export interface SettingsProblem extends Omit<RuleFinding, "severity"> {
+  /** The name of the rule, in kebab case. */
   readonly rule: string;
-  readonly severity: Severity;
+  readonly severity: ProblemSeverity;
 }
 
-/** One problem on one line: `[rule] path: found …, expected … — remedy`. deploy/ reads these lines back. */
-export function formatProblem({ rule, path, found, expected, remedy }: Problem): string {
+/**
+ * Formats a problem as one line: `[rule] path: found …, expected … — remedy`. The code in deploy/ parses these lines.
+ */
+export function formatProblem({ rule, path, found, expected, remedy }: SettingsProblem): string {
   return `[${rule}] ${path}: found ${found}, expected ${expected} — ${remedy}`.replaceAll(/\s*[\r\n]+\s*/g, " ");
 }
 
-/** Thrown with every problem of a stack file, or of a change of it, at once; warnings are listed after the errors. */
+/** Reports all problems of a stack file, or of a change to it, at once. Warnings are listed after the errors. */
 export class SettingsError extends Error {
-  readonly problems: readonly Problem[];
+  readonly problems: readonly SettingsProblem[];
 
-  /** @param where end of the first line; deploy/ reads it back */
-  constructor(problems: readonly Problem[], where: "in the settings" | "with the change" = "in the settings") {
+  /** @param where the end of the message's first line, which the code in deploy/ parses */
+  constructor(problems: readonly SettingsProblem[], where: "in the settings" | "with the change" = "in the settings") {
     const errors = problems.filter(({ severity }) => severity === "error");
     const warnings = problems.filter(({ severity }) => severity === "warning");
     const count = `${errors.length} ${errors.length === 1 ? "problem" : "problems"} ${where}`;
@@ -47,8 +49,8 @@ export class SettingsError extends Error {
   }
 }
 
-/** Settings as somebody would type them, on one line. */
-export function inYaml(value: unknown): string {
-  const flow = stringify(withoutSecrets(value), { collectionStyle: "flow", lineWidth: 0 }).trim();
+/** Formats settings as one line of YAML, as a user would type them, with secrets redacted. */
+export function formatInlineYaml(value: unknown): string {
+  const flow = stringify(redactSecrets(value), { collectionStyle: "flow", lineWidth: 0 }).trim();
   return flow.replace(/^\{ ([^]*) \}$/, "$1");
 }

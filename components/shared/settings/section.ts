@@ -1,32 +1,40 @@
-/** One top-level key of a stack file, with all that belongs to it. components/schema.ts collects them. */
-import "./notCompiled.ts";
+/**
+ * Defines a settings section, which is one top-level key of a stack file with its schema and defaults.
+ * components/schema.ts collects the sections.
+ */
+import "./disableZodJit.ts";
 import * as z from "zod";
 
-export interface Section<Key extends string = string, Schema extends z.ZodType = z.ZodType, Resolved = unknown> {
+export interface SettingsSection<
+  Key extends string = string,
+  Schema extends z.ZodType = z.ZodType,
+  Resolved = unknown,
+> {
   readonly key: Key;
-  /** A few words for Pulumi.yaml and docs/settings.md. */
+  /** A short description for Pulumi.yaml and docs/settings.md. */
   readonly description: string;
   readonly schema: Schema;
   /**
-   * What a stack gets where neither its preset nor its file says anything. Kafka's own defaults are marked as such; every other number
-   * is ours, and small enough for a test cluster.
+   * The values that apply if neither the preset nor the stack file sets them. Kafka's own defaults are marked as such.
+   * All other numbers are our choice, and small enough for a test cluster.
    */
   readonly defaults: z.input<Schema>;
-  /** Fills in the values that follow from others. Never throws: what makes no sense is left for the rules to name. */
-  resolve?(own: z.output<Schema>, stack: { readonly kafka: { readonly replicas: number } }): Resolved;
+  /** Fills in derived values. It must not throw, because the rules report invalid settings. */
+  resolve?(value: z.output<Schema>, stack: { readonly kafka: { readonly replicas: number } }): Resolved;
 }
 
-/** Keeps key and types exact, and checks the defaults against the schema. */
-export const section = <const Key extends string, Schema extends z.ZodType, Resolved = z.output<Schema>>(
-  one: Section<Key, Schema, Resolved>,
-): Section<Key, Schema, Resolved> => one;
+/** Defines a section. It preserves the exact key and types, and type-checks the defaults against the schema. */
+export const defineSettingsSection = <const Key extends string, Schema extends z.ZodType, Resolved = z.output<Schema>>(
+  definition: SettingsSection<Key, Schema, Resolved>,
+): SettingsSection<Key, Schema, Resolved> => definition;
 
-/** Schema of a component that can be switched off. */
-export const switchable = <Shape extends z.ZodRawShape>(shape: Shape) =>
+/** Returns the schema for an optional component: the given fields plus `enabled`. */
+export const schemaWithEnabledFlag = <Shape extends z.ZodRawShape>(shape: Shape) =>
   z.strictObject({ enabled: z.boolean().meta({ description: "Deploys the component" }), ...shape });
 
-/** A section's settings as the program sees them: parsed, resolved and frozen. */
-export type SettingsOf<One> = One extends Section<string, z.ZodType, infer Resolved> ? DeepReadonly<Resolved> : never;
+/** The type of a section's settings after they are parsed, resolved and frozen. */
+export type SectionSettings<S> =
+  S extends SettingsSection<string, z.ZodType, infer Resolved> ? DeepReadonly<Resolved> : never;
 
 export type DeepReadonly<T> = T extends readonly (infer U)[]
   ? readonly DeepReadonly<U>[]

@@ -1,66 +1,74 @@
-/** What a team reads of its requests: pure. */
+/** Formats the answer that a team reads for each of its requests. It has no side effects. */
 
-import { formatPath } from "../../../kafka/values/settingPath.ts";
+import { formatSettingPath } from "../../../kafka/values/settingPath.ts";
 import type { RequestProblem } from "../request/problem.ts";
-import { NOT_SHARED } from "../request/rights.ts";
-import type { Decision } from "./decide.ts";
-import type { Asked } from "./draft.ts";
+import { TOPIC_NOT_SHARED_RULE_ID } from "../request/topicAccess.ts";
+import type { SubmittedRequest } from "./draft.ts";
+import type { TeamPlan } from "./plan.ts";
 
-/** What Kafka said of what was decided. */
-export interface Outcome {
-  /** What brokers don't take, item by item. */
+/** The result of applying a team's plan to Kafka. */
+export interface TeamApplyOutcome {
+  /** The items that the brokers rejected. */
   readonly problems: readonly RequestProblem[];
-  /** Why nothing could be done at all. */
+  /** The error that prevented the whole plan from being applied. */
   readonly failure?: string | undefined;
 }
 
-export interface Answer {
+export interface TeamRequestAnswer {
   readonly text: string;
-  /** The same whatever the text was, so that a change of it is news. */
+  /** The answer without the request's digest, so that it changes only when the result changes. */
   readonly verdict: string;
   readonly isRefused: boolean;
 }
 
-/** A text with a thousand mistakes is mended by its first ones. */
-const MOST_LINES = 50;
-const LONGEST_LINE = 600;
-/** Of a character that was cut in two. The API server gives back another one, and the answer would be news each time. */
-const HALF = /\p{Cs}/gu;
+/** Answers are truncated, because the first errors are enough to start fixing a request that has a thousand. */
+const MAX_LINES = 50;
+const MAX_LINE_LENGTH = 600;
+/**
+ * Matches half of a character that truncation has split. The API server would store a different character, so the
+ * answer would look changed on every pass.
+ */
+const LONE_SURROGATE = /\p{Cs}/gu;
 
-type Kind = "refused" | "waits" | "warning";
-interface Line {
-  readonly kind: Kind;
-  /** Whose it is, such as `topics.shop.orders`; empty for the whole text. */
+type LineKind = "refused" | "waits" | "warning";
+interface AnswerLine {
+  readonly kind: LineKind;
+  /** The item that the line is about, such as `topics shop.orders`. It is empty for the request as a whole. */
   readonly item: string;
   readonly text: string;
 }
 
-const kindOf = ({ rule, severity }: RequestProblem): Kind =>
-  rule === NOT_SHARED && severity === "warning" ? "waits" : severity === "error" ? "refused" : "warning";
+const lineKind = ({ rule, severity }: RequestProblem): LineKind =>
+  rule === TOPIC_NOT_SHARED_RULE_ID && severity === "warning" ? "waits" : severity === "error" ? "refused" : "warning";
 
-const itemOf = (at: readonly string[]): string => at.slice(0, 2).join(" ");
+const itemLabel = (at: readonly string[]): string => at.slice(0, 2).join(" ");
 
-function lineOf(request: Asked, problem: RequestProblem): Line {
+function problemLine(request: SubmittedRequest, problem: RequestProblem): AnswerLine {
   const { at, rule, found, expected, remedy } = problem;
-  const path = at.length === 0 ? "" : `${formatPath(at)} `;
+  const path = at.length === 0 ? "" : `${formatSettingPath(at)} `;
   const place = `line ${problem.line ?? request.lineOf(at)}`;
   const text = `${path}(${place}) [${rule}]: found ${found}, expected ${expected}; ${remedy}`;
-  return { kind: kindOf(problem), item: itemOf(at), text: text.replaceAll(/\s+/g, " ") };
+  return { kind: lineKind(problem), item: itemLabel(at), text: text.replaceAll(/\s+/g, " ") };
 }
 
-const day = (time: number): string => `${new Date(time).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+const formatUtcTime = (time: number): string => `${new Date(time).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
-export function answerTo(request: Asked, decision: Decision, { problems, failure }: Outcome, now: number): Answer {
-  const isOwn = ({ at: [map, name = ""] }: RequestProblem) =>
+export function buildRequestAnswer(
+  request: SubmittedRequest,
+  decision: TeamPlan,
+  { problems, failure }: TeamApplyOutcome,
+  now: number,
+): TeamRequestAnswer {
+  const belongsToRequest = ({ at: [map, name = ""] }: RequestProblem) =>
     Object.hasOwn(request.request[map as "topics" | "users"], name);
   const lines = [
-    ...(decision.problems.get(request.id) ?? []).map((problem) => lineOf(request, problem)),
-    ...problems.filter(isOwn).map((problem) => lineOf(request, problem)),
-    ...decision.deletions.flatMap(({ topic, by, at }): Line[] => {
+    ...(decision.problems.get(request.id) ?? []).map((problem) => problemLine(request, problem)),
+    ...problems.filter(belongsToRequest).map((problem) => problemLine(request, problem)),
+    ...decision.deletions.flatMap(({ topic, by, at }): AnswerLine[] => {
       if (by !== request.id || at <= now) return [];
-      const path = formatPath(["topics", topic]);
-      const text = `${path}: deleted at ${day(at)}, with every record in it; take state: absent out to keep it`;
-      return [{ kind: "waits", item: itemOf(["topics", topic]), text }];
+      const path = formatSettingPath(["topics", topic]);
+      const text = `${path}: deleted at ${formatUtcTime(at)}, with every record in it; take state: absent out to keep it`;
+      return [{ kind: "waits", item: itemLabel(["topics", topic]), text }];
     }),
   ];
   const { topics, users } = request.request;
@@ -69,8 +77,8 @@ export function answerTo(request: Asked, decision: Decision, { problems, failure
     ...Object.keys(users).map((name) => `users ${name}`),
   ];
   const isWholeRefused = lines.some(({ kind, item }) => kind === "refused" && !items.includes(item));
-  const of = (kind: Kind) => new Set(lines.filter((line) => line.kind === kind).map(({ item }) => item));
-  const [refused, waiting] = [of("refused"), of("waits")];
+  const itemsOfKind = (kind: LineKind) => new Set(lines.filter((line) => line.kind === kind).map(({ item }) => item));
+  const [refused, waiting] = [itemsOfKind("refused"), itemsOfKind("waits")];
   const state = (item: string): string => {
     if (isWholeRefused || refused.has(item)) return "refused";
     return failure !== undefined || waiting.has(item) ? "waits" : "done";
@@ -79,16 +87,18 @@ export function answerTo(request: Asked, decision: Decision, { problems, failure
     const found = items.filter((item) => state(item) === word).length;
     return found > 0 ? [`${found} ${word}`] : [];
   });
-  const said = [
+  const messages = [
     ...(failure === undefined ? [] : [`waits    for Kafka: ${failure}`]),
-    ...lines.map(({ kind, text }) => `${kind.padEnd(8)} ${text}`.slice(0, LONGEST_LINE).replaceAll(HALF, "\u{fffd}")),
+    ...lines.map(({ kind, text }) =>
+      `${kind.padEnd(8)} ${text}`.slice(0, MAX_LINE_LENGTH).replaceAll(LONE_SURROGATE, "\u{fffd}"),
+    ),
   ];
-  const more = said.length - MOST_LINES;
+  const more = messages.length - MAX_LINES;
   const summary = counts.length > 0 ? counts.join(", ") : lines.length > 0 ? "refused" : "asks for nothing";
-  const verdict = [summary, ...said.slice(0, MOST_LINES), ...(more > 0 ? [`and ${more} more`] : [])].join("\n");
+  const verdict = [summary, ...messages.slice(0, MAX_LINES), ...(more > 0 ? [`and ${more} more`] : [])].join("\n");
   const isRefused = lines.some(({ kind }) => kind === "refused");
   return { text: `text ${request.digest}: ${verdict}\n`, verdict: `${verdict}\n`, isRefused };
 }
 
-/** The same of an answer that was read back. */
-export const verdictOf = (text: string): string => text.replace(/^text \w+: /, "");
+/** Returns the verdict of a stored answer by removing its digest prefix. */
+export const extractAnswerVerdict = (text: string): string => text.replace(/^text \w+: /, "");

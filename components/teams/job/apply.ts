@@ -1,83 +1,93 @@
-/** Brings Kafka to what was decided for some teams, in one reconcile: an item that brokers refuse is left as it is, and the rest goes on. */
+/**
+ * Applies the plans of several teams to Kafka in one reconcile. If the brokers reject an item, it is left unchanged and
+ * the rest is still applied.
+ */
 
-import { namesOf } from "../../../kafka/access/logins.ts";
+import { alternatingUsernames } from "../../../kafka/access/logins.ts";
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
-import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
-import { explain } from "../../../kafka/client/retry.ts";
+import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
+import { describeError } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { defaultMinInSync } from "../../../kafka/topicSettings.ts";
-import type { Output } from "../../shared/runtime/output.ts";
-import { formatAction } from "../../topics/job/format.ts";
-import type { Action, TopicAction } from "../../topics/job/plan.ts";
-import { type ReconcileReport, reconcile } from "../../topics/job/reconcile.ts";
+import { defaultMinInSyncReplicas } from "../../../kafka/topicSettings.ts";
+import type { Reporter } from "../../shared/runtime/reporter.ts";
+import { formatReconcileAction } from "../../topics/job/format.ts";
+import type { ReconcileAction, TopicAction } from "../../topics/job/plan.ts";
+import { type ReconcileReport, reconcileCluster } from "../../topics/job/reconcile.ts";
 import type { Team } from "../request/owner.ts";
-import { type RequestProblem, refusal } from "../request/problem.ts";
-import type { OwnAccounts } from "./decide.ts";
-import { type Lent, lend } from "./loans.ts";
+import { type RequestProblem, requestProblem } from "../request/problem.ts";
+import { applyCrossTeamAcls, type CrossTeamAcl } from "./crossTeamAcls.ts";
+import type { TeamServiceAccounts } from "./plan.ts";
 
-export interface Wanted {
+export interface DesiredTeamState {
   readonly team: Team;
   readonly topics: readonly TopicSpec[];
   readonly users: readonly UserSpec[];
-  /** Default none. */
-  readonly accounts?: OwnAccounts;
-  readonly lent: readonly Lent[];
-  /** Topics that the team no longer asks for. */
+  /** The team's ServiceAccount principals. Defaults to none. */
+  readonly accounts?: TeamServiceAccounts;
+  readonly lent: readonly CrossTeamAcl[];
+  /** The topics that the team no longer requests. */
   readonly left: readonly string[];
-  /** By name to log in with. */
+  /** The passwords, keyed by login name. */
   readonly passwords: ReadonlyMap<string, string>;
 }
 
-export interface ApplyOptions {
-  readonly brokerEndpoint: ClusterOptions;
+export interface TeamApplyOptions {
+  readonly brokerEndpoint: KafkaClusterClientOptions;
   readonly clusterId: string | undefined;
-  /** Nobody has asked for anything new: what costs records is left to the next change. */
+  /**
+   * Whether this is a periodic check without any new request. Changes that would lose records then wait for the next
+   * request.
+   */
   readonly unattended: boolean;
-  /** Whom to ask about what a team can't change. */
+  /** The contact for changes that a team cannot make itself. */
   readonly contact: string | null;
   readonly say: (line: string) => void;
 }
 
-export interface Applied {
-  /** What brokers don't take, by the name of the team. */
+export interface TeamApplyResult {
+  /** The items that the brokers rejected, keyed by team name. */
   readonly problems: ReadonlyMap<string, readonly RequestProblem[]>;
-  /** Which of the topics that teams have left still exist. */
+  /** The topics that are no longer requested but still exist. */
   readonly others: ReadonlySet<string>;
-  /** Why the run did not come to its end. It may name an item of any of the teams. */
+  /** The error that stopped the run. It may mention an item of any team in the batch. */
   readonly failure?: string | undefined;
 }
 
-const TIMEOUT = 60_000;
-/** One for each kind of refusal that the next look may show. */
-const MOST_ROUNDS = 5;
+const TIMEOUT_MS = 60_000;
+/** One round is needed for each kind of rejection that the next attempt can reveal. */
+const MAX_ROUNDS = 5;
 
-type Refusal = Extract<TopicAction, { kind: "refuse" }>;
+type RefusedAction = Extract<TopicAction, { kind: "refuse" }>;
 
-export async function applyTo(cluster: Cluster, all: readonly Wanted[], options: ApplyOptions): Promise<Applied> {
-  const problems = new Map(all.map(({ team }) => [team.name, [] as RequestProblem[]]));
-  const items = itemsOf(all);
-  let [topics, users] = [all.flatMap((one) => one.topics), all.flatMap((one) => one.users)];
+export async function applyTeamChanges(
+  cluster: KafkaClusterClient,
+  teams: readonly DesiredTeamState[],
+  options: TeamApplyOptions,
+): Promise<TeamApplyResult> {
+  const problems = new Map(teams.map(({ team }) => [team.name, [] as RequestProblem[]]));
+  const items = indexItemsBySubject(teams);
+  let [topics, users] = [teams.flatMap((state) => state.topics), teams.flatMap((state) => state.users)];
   let others: ReadonlySet<string> = new Set();
   try {
-    for (let round = 0; round < MOST_ROUNDS; round += 1) {
-      const report = await reconciled(cluster, all, { topics, users }, options);
+    for (let round = 0; round < MAX_ROUNDS; round += 1) {
+      const report = await reconcileQuietly(cluster, teams, { topics, users }, options);
       others = new Set(report.plan.unmanaged);
       if (report.outcome === "applied")
         for (const action of report.plan.actions) {
-          const team = items.get(subjectOf(action))?.team;
-          options.say(`${team === undefined ? "" : `${team}: `}${formatAction(action)}`);
+          const team = items.get(actionSubject(action))?.team;
+          options.say(`${team === undefined ? "" : `${team}: `}${formatReconcileAction(action)}`);
         }
       if (["applied", "unchanged", "drift"].includes(report.outcome)) {
-        const retry = { deadline: Date.now() + TIMEOUT, say: () => undefined };
-        const [failed] = await lend(
+        const retry = { deadline: Date.now() + TIMEOUT_MS, say: () => undefined };
+        const [failed] = await applyCrossTeamAcls(
           cluster,
-          all.flatMap(({ lent }) => lent),
+          teams.flatMap(({ lent }) => lent),
           retry,
         );
         return { problems, others, failure: failed && `${failed.topic}: ${failed.message}` };
       }
-      const refusals = report.plan.actions.filter((action): action is Refusal => action.kind === "refuse");
-      const copies = new Map(
+      const refusals = report.plan.actions.filter((action): action is RefusedAction => action.kind === "refuse");
+      const existingFactors = new Map(
         refusals.flatMap(({ topic, field, found }) =>
           field === "replication.factor" ? [[topic, Number(found)] as const] : [],
         ),
@@ -89,84 +99,90 @@ export async function applyTo(cluster: Cluster, all: readonly Wanted[], options:
         problems.get(item.team)?.push(problem(item.at));
         refused.add(item.subject);
       };
-      for (const one of refusals)
-        if (one.field !== "replication.factor") refuse(one.topic, () => ofPlan(one, options.contact));
-      for (const { topic, message } of report.failures) refuse(topic, (at) => ofBroker(at, message));
-      if (refused.size + copies.size === 0) return { problems, others, failure: report.reason };
+      for (const action of refusals)
+        if (action.field !== "replication.factor") refuse(action.topic, () => problemFromPlan(action, options.contact));
+      for (const { topic, message } of report.failures) refuse(topic, (at) => problemFromBroker(at, message));
+      if (refused.size + existingFactors.size === 0) return { problems, others, failure: report.reason };
       topics = topics
         .filter(({ name }) => !refused.has(name))
-        .map((topic) => withCopies(topic, copies.get(topic.name)));
+        .map((topic) => withReplicationFactor(topic, existingFactors.get(topic.name)));
       users = users.filter(({ name }) => !refused.has(`user ${name}`));
     }
     return { problems, others, failure: "the brokers go on refusing changes" };
   } catch (error) {
-    return { problems, others, failure: explain(error) };
+    return { problems, others, failure: describeError(error) };
   }
 }
 
 /** A topic or user of a team. */
-interface Item {
+interface TeamItem {
   readonly team: string;
-  /** Where it stands in a request. */
+  /** The path of the item in a request. */
   readonly at: readonly string[];
-  /** The topic's name, or `user` and the user's. */
+  /** The topic name, or `user <name>` for a user. */
   readonly subject: string;
 }
 
-/** By what a failure of the reconcile calls them: a user has an entry for each of its logins. */
-function itemsOf(all: readonly Wanted[]): Map<string, Item> {
-  const items = new Map<string, Item>();
+/**
+ * Indexes the items by the name that a reconcile failure uses for them. A user has one entry for each of its login
+ * names.
+ */
+function indexItemsBySubject(teams: readonly DesiredTeamState[]): Map<string, TeamItem> {
+  const items = new Map<string, TeamItem>();
   for (const {
     team: { name: team },
     topics,
     users,
-  } of all) {
+  } of teams) {
     for (const { name } of topics) items.set(name, { team, at: ["topics", name], subject: name });
     for (const { name, accounts = [] } of users) {
       const item = { team, at: ["users", name.slice(team.length + 1)], subject: `user ${name}` };
-      for (const login of [...namesOf(name), ...accounts]) items.set(`user ${login}`, item);
+      for (const login of [...alternatingUsernames(name), ...accounts]) items.set(`user ${login}`, item);
     }
   }
   return items;
 }
 
-const subjectOf = (action: Action): string =>
+const actionSubject = (action: ReconcileAction): string =>
   "login" in action ? `user ${action.login}` : "topic" in action ? action.topic : "";
 
-/** Teams don't say how many copies there are: a topic that was made with another number keeps it. */
-function withCopies(topic: TopicSpec, replicationFactor = topic.replicationFactor): TopicSpec {
+/** Keeps the replication factor of an existing topic, because teams cannot specify it. */
+function withReplicationFactor(topic: TopicSpec, replicationFactor = topic.replicationFactor): TopicSpec {
   if (replicationFactor === topic.replicationFactor) return topic;
-  const inSync = String(defaultMinInSync(replicationFactor));
+  const inSync = String(defaultMinInSyncReplicas(replicationFactor));
   return { ...topic, replicationFactor, config: { ...topic.config, "min.insync.replicas": inSync } };
 }
 
-function ofPlan({ topic, field, found, wanted, reason }: Refusal, contact: string | null): RequestProblem {
+function problemFromPlan(
+  { topic, field, found, wanted, reason }: RefusedAction,
+  contact: string | null,
+): RequestProblem {
   if (field === "partitions") {
-    const said = { found: String(wanted), expected: `${found} or more`, remedy: "Kafka can't take partitions away" };
-    return refusal("topic-shrinks", ["topics", topic, "partitions"], said);
+    const details = { found: String(wanted), expected: `${found} or more`, remedy: "Kafka can't take partitions away" };
+    return requestProblem("topic-shrinks", ["topics", topic, "partitions"], details);
   }
   const [why = reason] = reason.split(";");
   const remedy = `${why}; ask ${contact ?? "the platform's owner"}`;
-  return refusal("topic-loses-records", ["topics", topic], {
+  return requestProblem("topic-loses-records", ["topics", topic], {
     found: `${field}=${wanted}`,
     expected: String(found),
     remedy,
   });
 }
 
-const ofBroker = (at: readonly string[], message: string): RequestProblem =>
-  refusal("refused-by-brokers", at, { found: message, expected: "what brokers accept", remedy: "correct it" });
+const problemFromBroker = (at: readonly string[], message: string): RequestProblem =>
+  requestProblem("refused-by-brokers", at, { found: message, expected: "what brokers accept", remedy: "correct it" });
 
-/** A run of the role `reconcile` without its words. It reads no topics but those of these teams. */
-async function reconciled(
-  cluster: Cluster,
-  all: readonly Wanted[],
-  { topics, users }: Pick<Wanted, "topics" | "users">,
-  { brokerEndpoint, clusterId, unattended }: ApplyOptions,
+/** Runs the `reconcile` command without printing its output. It reads only the topics of these teams. */
+async function reconcileQuietly(
+  cluster: KafkaClusterClient,
+  teams: readonly DesiredTeamState[],
+  { topics, users }: Pick<DesiredTeamState, "topics" | "users">,
+  { brokerEndpoint, clusterId, unattended }: TeamApplyOptions,
 ): Promise<ReconcileReport & { readonly reason: string }> {
   let report: ReconcileReport | undefined;
   const errors: string[] = [];
-  const out: Output = {
+  const out: Reporter = {
     line: () => undefined,
     progress: () => undefined,
     error: (line) => errors.push(line),
@@ -175,14 +191,28 @@ async function reconciled(
     },
     terminationMessage: errors,
   };
-  const passwords = new Map(all.flatMap((one) => [...one.passwords]));
-  const ofAccounts = (key: keyof OwnAccounts) => all.flatMap(({ accounts }) => accounts?.[key] ?? []);
-  const access = { users, passwords, kept: new Set(ofAccounts("kept")), owned: ofAccounts("owned"), brokerEndpoint };
+  const passwords = new Map(teams.flatMap((state) => [...state.passwords]));
+  const collectAccounts = (key: keyof TeamServiceAccounts) => teams.flatMap(({ accounts }) => accounts?.[key] ?? []);
+  const access = {
+    users,
+    passwords,
+    kept: new Set(collectAccounts("kept")),
+    owned: collectAccounts("owned"),
+    brokerEndpoint,
+  };
   const desired = { topics, access, brokerConfig: undefined, metadataVersion: undefined };
   const { brokers } = brokerEndpoint;
-  const others = all.flatMap(({ left }) => left);
-  const how = { brokers, clusterId, unattended, others, check: false, wait: true, deadline: Date.now() + TIMEOUT };
-  await reconcile(cluster, desired, how, out);
+  const others = teams.flatMap(({ left }) => left);
+  const options = {
+    brokers,
+    clusterId,
+    unattended,
+    others,
+    check: false,
+    wait: true,
+    deadline: Date.now() + TIMEOUT_MS,
+  };
+  await reconcileCluster(cluster, desired, options, out);
   if (report === undefined) throw new Error("the run ended without a report");
   return { ...report, reason: errors.at(-1) ?? report.outcome };
 }

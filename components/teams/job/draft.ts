@@ -1,78 +1,88 @@
-/** All that a team asks for, from every request of its namespaces and from what it asked before: a pure function of both. */
+/**
+ * Merges all requests in a team's namespaces with the team's earlier requests. It is a pure function of these two
+ * inputs.
+ */
 import type { Team } from "../request/owner.ts";
-import { type RequestProblem, refusal } from "../request/problem.ts";
-import type { ParsedRequest, RequestTopic, RequestUser, TeamRequest } from "../request/request.ts";
-import type { Memory } from "./memory.ts";
+import { type RequestProblem, requestProblem } from "../request/problem.ts";
+import type { ParsedTeamRequest, RequestedTopic, RequestedUser, TeamRequest } from "../request/request.ts";
+import type { AppliedTeamState } from "./state.ts";
 
-/** A ConfigMap that asks. */
-export interface Asked extends ParsedRequest {
-  /** `namespace/name`. */
+/** A request that a team submitted as a ConfigMap. */
+export interface SubmittedRequest extends ParsedTeamRequest {
+  /** The ConfigMap's `namespace/name`. */
   readonly id: string;
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
-  /** Of its text. */
+  /** A digest of the request's text. */
   readonly digest: string;
-  /** When it was made, as Kubernetes writes it. */
+  /** The creation timestamp, in Kubernetes' format. */
   readonly created: string;
 }
 
-/** What was seen of a team. */
-export interface Heard {
-  readonly requests: readonly Asked[];
-  /** False where a namespace could not be read: what is missing then is not gone. */
+/** The requests that were read from a team's namespaces. */
+export interface SubmittedTeamRequests {
+  readonly requests: readonly SubmittedRequest[];
+  /** This is false if a namespace could not be read completely. A missing item then does not count as removed. */
   readonly isWhole: boolean;
 }
 
-/** An item that stands in a request now. */
-export interface Present<T> {
+/** A topic or user that a current request contains. */
+export interface RequestedItem<T> {
   readonly item: T;
-  readonly by: Asked;
-  /** Its text has a mistake, so that it stays as it was. */
+  readonly by: SubmittedRequest;
+  /** Whether the item's entry has an error, in which case the item stays unchanged. */
   readonly isBroken: boolean;
 }
 
-export interface Draft {
+export interface MergedTeamRequest {
   readonly team: Team;
-  readonly heard: Heard;
-  readonly topics: ReadonlyMap<string, Present<RequestTopic>>;
-  readonly users: ReadonlyMap<string, Present<RequestUser>>;
-  /** Whether an item that no request has may only be out of sight. */
+  readonly heard: SubmittedTeamRequests;
+  readonly topics: ReadonlyMap<string, RequestedItem<RequestedTopic>>;
+  readonly users: ReadonlyMap<string, RequestedItem<RequestedUser>>;
+  /** Whether an item that is in no request may merely be invisible, because its request could not be read. */
   readonly isHidden: (by: string) => boolean;
-  /** What is judged: also what was asked for before, which goes on as it was. */
+  /** The request to validate. It includes earlier items, which continue unchanged. */
   readonly request: TeamRequest;
-  /** Reasons by the id of a request. */
+  /** The problems, keyed by request id. */
   readonly problems: ReadonlyMap<string, readonly RequestProblem[]>;
 }
 
 type ItemOf<M extends keyof TeamRequest> = TeamRequest[M][string];
 
 const isError = ({ severity }: RequestProblem): boolean => severity === "error";
-/** With a mistake above all items nobody can tell which of them it has. */
-const isUnreadable = ({ problems }: Asked): boolean => problems.some((one) => isError(one) && one.at.length < 2);
+/** An error above the item level makes it impossible to tell which items a request contains. */
+const isUnreadable = ({ problems }: SubmittedRequest): boolean =>
+  problems.some((problem) => isError(problem) && problem.at.length < 2);
 
-export function draft(team: Team, heard: Heard, memory: Memory): Draft {
-  const problems = new Map(heard.requests.map(({ id, problems: ofText }) => [id, [...ofText]]));
+export function mergeSubmittedRequests(
+  team: Team,
+  heard: SubmittedTeamRequests,
+  memory: AppliedTeamState,
+): MergedTeamRequest {
+  const problems = new Map(heard.requests.map(({ id, problems: parseProblems }) => [id, [...parseProblems]]));
   const readable = heard.requests.filter((request) => !isUnreadable(request)).sort(byAge);
 
-  const present = <M extends keyof TeamRequest>(map: M): Map<string, Present<ItemOf<M>>> => {
-    const found = new Map<string, Present<ItemOf<M>>>();
-    const holders = new Map<string, Asked[]>();
+  const present = <M extends keyof TeamRequest>(map: M): Map<string, RequestedItem<ItemOf<M>>> => {
+    const found = new Map<string, RequestedItem<ItemOf<M>>>();
+    const holders = new Map<string, SubmittedRequest[]>();
     for (const request of readable)
       for (const name of Object.keys(request.request[map])) holders.set(name, [...(holders.get(name) ?? []), request]);
     for (const [name, all] of holders) {
       const known = Object.hasOwn(memory[map], name) ? memory[map][name]?.by : undefined;
       const [first, ...others] = all.toSorted((one, other) => Number(other.id === known) - Number(one.id === known));
       if (first === undefined) continue;
-      const isBroken = first.problems.some((one) => isError(one) && one.at[0] === map && one.at[1] === name);
+      const isBroken = first.problems.some(
+        (problem) => isError(problem) && problem.at[0] === map && problem.at[1] === name,
+      );
       found.set(name, { item: first.request[map][name] as ItemOf<M>, by: first, isBroken });
       for (const { id } of others) {
-        const said = {
+        const details = {
           found: `${name}, also in request ${first.id}`,
           expected: "one request",
           remedy: "keep it in one",
         };
-        problems.get(id)?.push(refusal("team-item-twice", [map, name], said));
+        problems.get(id)?.push(requestProblem("team-item-twice", [map, name], details));
       }
     }
     return found;
@@ -80,16 +90,22 @@ export function draft(team: Team, heard: Heard, memory: Memory): Draft {
   const [topics, users] = [present("topics"), present("users")];
   const unreadable = new Set(heard.requests.filter(isUnreadable).map(({ id }) => id));
 
-  /** What stands in a text with mistakes, or in none, is judged as it was. */
-  const judged = <T>(now: ReadonlyMap<string, Present<T>>, before: Readonly<Record<string, { readonly item: T }>>) => {
-    const sound = [...now].flatMap(([name, { item, isBroken }]) =>
+  /** An item that has an error or is in no request is validated in its previous form. */
+  const judged = <T>(
+    now: ReadonlyMap<string, RequestedItem<T>>,
+    before: Readonly<Record<string, { readonly item: T }>>,
+  ) => {
+    const valid = [...now].flatMap(([name, { item, isBroken }]) =>
       isBroken && Object.hasOwn(before, name) ? [] : [[name, item] as const],
     );
-    return Object.fromEntries([...Object.entries(before).map(([name, { item }]) => [name, item] as const), ...sound]);
+    return Object.fromEntries([...Object.entries(before).map(([name, { item }]) => [name, item] as const), ...valid]);
   };
   const isHidden = (by: string) => !heard.isWhole || unreadable.has(by);
   const accounts = new Set([...users.values()].map(({ item }) => item.account));
-  /** Brokers know an account by one user: by the one that has it now, not by one that is left out. */
+  /**
+   * A ServiceAccount maps to only one user, so a user that is no longer requested gives it up to the user that requests
+   * it now.
+   */
   const usersBefore = Object.fromEntries(
     Object.entries(memory.users).map(([name, { item, by }]) => {
       const keeps = users.has(name) || isHidden(by) || !accounts.has(item.account);
@@ -107,5 +123,5 @@ export function draft(team: Team, heard: Heard, memory: Memory): Draft {
   };
 }
 
-const byAge = (one: Asked, other: Asked): number =>
+const byAge = (one: SubmittedRequest, other: SubmittedRequest): number =>
   one.created === other.created ? (one.id < other.id ? -1 : 1) : one.created < other.created ? -1 : 1;

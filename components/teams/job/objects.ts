@@ -1,9 +1,11 @@
-/** The objects of teams' namespaces that requests come from, and that answers and logins go to. */
+/**
+ * A Kubernetes client for the objects in the teams' namespaces. It reads requests and writes answers and credentials.
+ */
 
-import { type ApiServer, accepted, acceptedOrNone } from "../../shared/runtime/apiServer.ts";
-import { REQUEST_LABEL } from "../request/serving.ts";
+import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../shared/runtime/apiServer.ts";
+import { TEAM_REQUEST_LABEL } from "../request/serving.ts";
 
-export interface Metadata {
+export interface RequestObjectMetadata {
   readonly name: string;
   readonly namespace: string;
   readonly uid: string;
@@ -12,14 +14,14 @@ export interface Metadata {
   readonly deletionTimestamp?: string;
 }
 interface DataObject {
-  readonly metadata: Metadata;
+  readonly metadata: RequestObjectMetadata;
   readonly data?: Readonly<Record<string, string>>;
 }
 type Kind = "configmaps" | "secrets";
-/** Null takes a key away. */
-export type DataPatch = Readonly<Record<string, string | null>>;
+/** A patch for an object's data, in which null removes a key. */
+export type ObjectDataPatch = Readonly<Record<string, string | null>>;
 
-export interface EventOf {
+export interface TeamRequestEvent {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
@@ -28,53 +30,59 @@ export interface EventOf {
   readonly message: string;
 }
 
-export interface TeamObjects {
-  /** ConfigMaps with the label of requests, without their texts. */
-  list(namespace: string): Promise<readonly Metadata[]>;
-  /** Data of a request; undefined where it is gone. */
+export interface TeamObjectsClient {
+  /** Lists the metadata of the ConfigMaps that have the request label. */
+  list(namespace: string): Promise<readonly RequestObjectMetadata[]>;
+  /** Returns the data of a request, or undefined if it has been deleted. */
   request(namespace: string, name: string): Promise<Readonly<Record<string, string>> | undefined>;
-  /** @returns undefined where there is none */
+  /** Returns the data of an object, or undefined if the object does not exist. */
   read(kind: Kind, name: string, namespace?: string): Promise<Readonly<Record<string, string>> | undefined>;
-  patch(kind: Kind, name: string, data: DataPatch, namespace?: string): Promise<void>;
-  event(event: EventOf): Promise<void>;
+  patch(kind: Kind, name: string, data: ObjectDataPatch, namespace?: string): Promise<void>;
+  event(event: TeamRequestEvent): Promise<void>;
 }
 
-const LONGEST_MESSAGE = 1_000;
+const MAX_EVENT_MESSAGE_LENGTH = 1_000;
 
-/** @param platform value of the label */
-export function teamObjects({ send }: ApiServer, platform: string): TeamObjects {
+/**
+ * Creates the client for one platform.
+ * @param platform the value of the request label
+ */
+export function createTeamObjectsClient({ send }: ApiServerClient, platform: string): TeamObjectsClient {
   const api = "api/v1";
-  const of = (kind: Kind, name: string, namespace: string | undefined) => ({
+  const objectRef = (kind: Kind, name: string, namespace: string | undefined) => ({
     api,
     plural: kind,
     name,
     ...(namespace === undefined ? {} : { namespace }),
   });
-  const called = (kind: Kind, name: string, namespace = "the platform") => `${kind} ${name} of ${namespace}`;
+  const describeObject = (kind: Kind, name: string, namespace = "the platform") => `${kind} ${name} of ${namespace}`;
   return {
     list: async (namespace) => {
-      const query = { labelSelector: `${REQUEST_LABEL}=${platform}` };
+      const query = { labelSelector: `${TEAM_REQUEST_LABEL}=${platform}` };
       const place = { api, plural: "configmaps", namespace, query, metadataOnly: true };
-      // Of metadata alone an empty list comes as null.
-      const answer = await send<{ items: readonly { metadata: Metadata }[] | null }>("GET", place);
-      return (accepted(answer, `requests in ${namespace}`).items ?? []).map(({ metadata }) => metadata);
+      // In a metadata-only response, an empty list is returned as null.
+      const response = await send<{ items: readonly { metadata: RequestObjectMetadata }[] | null }>("GET", place);
+      return (bodyOrThrow(response, `requests in ${namespace}`).items ?? []).map(({ metadata }) => metadata);
     },
-    // The right to list them is all that it takes.
+    // A field selector is used instead of a GET by name, so that the `list` permission is enough.
     request: async (namespace, name) => {
       const place = { api, plural: "configmaps", namespace, query: { fieldSelector: `metadata.name=${name}` } };
-      const { items } = accepted(await send<{ items: readonly DataObject[] }>("GET", place), `request ${name}`);
+      const { items } = bodyOrThrow(await send<{ items: readonly DataObject[] }>("GET", place), `request ${name}`);
       const [found] = items;
       return found && (found.data ?? {});
     },
     read: async (kind, name, namespace) => {
-      const found = acceptedOrNone(
-        await send<DataObject>("GET", of(kind, name, namespace)),
-        called(kind, name, namespace),
+      const found = bodyOrUndefined(
+        await send<DataObject>("GET", objectRef(kind, name, namespace)),
+        describeObject(kind, name, namespace),
       );
       return found && (found.data ?? {});
     },
     patch: async (kind, name, data, namespace) => {
-      accepted(await send("PATCH", of(kind, name, namespace), { data }), called(kind, name, namespace));
+      bodyOrThrow(
+        await send("PATCH", objectRef(kind, name, namespace), { data }),
+        describeObject(kind, name, namespace),
+      );
     },
     event: async ({ namespace, name, uid, type, reason, message }) => {
       const at = new Date();
@@ -84,13 +92,13 @@ export function teamObjects({ send }: ApiServer, platform: string): TeamObjects 
         involvedObject: { apiVersion: "v1", kind: "ConfigMap", namespace, name, uid },
         type,
         reason,
-        message: message.slice(0, LONGEST_MESSAGE),
+        message: message.slice(0, MAX_EVENT_MESSAGE_LENGTH),
         firstTimestamp: time,
         lastTimestamp: time,
         count: 1,
         source: { component: "kafka-requests" },
       };
-      accepted(await send("POST", { api, plural: "events", namespace }, body), `an event on ${name}`);
+      bodyOrThrow(await send("POST", { api, plural: "events", namespace }, body), `an event on ${name}`);
     },
   };
 }

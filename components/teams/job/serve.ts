@@ -1,171 +1,195 @@
-/** Answers requests of teams until it is stopped: looks at all, decides, and carries out what has changed, for many teams at a time. */
+/**
+ * Serves the teams' requests until it is stopped. Each round reads all requests, plans the changes and applies them in
+ * batches of teams.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
-import { weighed } from "../../../kafka/client/chunks.ts";
-import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
-import { inParallel } from "../../../kafka/client/parallel.ts";
-import { explain, TransientError } from "../../../kafka/client/retry.ts";
-import type { ServedPlatform } from "../request/serving.ts";
-import type { Outcome } from "./answer.ts";
-import { type Applied, applyTo } from "./apply.ts";
-import { Memories } from "./catalogue.ts";
-import { type Decision, decide } from "./decide.ts";
-import { give } from "./give.ts";
-import { loginKeys, passwordsOf } from "./logins.ts";
-import { Ear } from "./look.ts";
-import { type Memory, NO_MEMORY } from "./memory.ts";
-import type { TeamObjects } from "./objects.ts";
+import { chunkByWeight } from "../../../kafka/client/chunks.ts";
+import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
+import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
+import { describeError, TransientError } from "../../../kafka/client/retry.ts";
+import type { RequestServerConfig } from "../request/serving.ts";
+import type { TeamApplyOutcome } from "./answer.ts";
+import { applyTeamChanges, type TeamApplyResult } from "./apply.ts";
+import { deriveTeamPasswords, teamSecretEntries } from "./credentials.ts";
+import type { TeamObjectsClient } from "./objects.ts";
+import { planTeamChanges, type TeamPlan } from "./plan.ts";
+import { publishTeamResults } from "./publish.ts";
+import { RequestReader } from "./requestReader.ts";
+import { type AppliedTeamState, EMPTY_TEAM_STATE } from "./state.ts";
+import { TeamStateStore } from "./stateStore.ts";
 
-export interface ServeOptions {
-  readonly platform: () => ServedPlatform;
-  /** What passwords follow from. */
+export interface TeamRequestServerOptions {
+  readonly platform: () => RequestServerConfig;
+  /** Returns the key from which passwords are derived. */
   readonly key: () => string;
-  readonly objects: TeamObjects;
+  readonly objects: TeamObjectsClient;
   readonly clusterId: string | undefined;
-  /** Milliseconds between two looks. */
+  /** The time between two polls, in milliseconds. */
   readonly interval: number;
   readonly say: (line: string) => void;
 }
 
-/** What somebody changed by hand is put right after so long. */
-const AGAIN = 300_000;
-/** Topics and users of the teams that are answered together. A new topic counts once a partition: brokers make so many in seconds. */
-const BATCH = 2_000;
-/** Teams whose objects are read and written at a time. */
-const AT_A_TIME = 10;
-/** So long at a time for teams that wait; then requests are looked at again. */
-const TURN = 20_000;
+/** Unchanged teams are reconciled again after this time, which reverts manual changes. */
+const RECHECK_INTERVAL_MS = 300_000;
+/**
+ * The maximum number of topics and users in one batch of teams. A new topic counts once per partition, and brokers
+ * create this many in seconds.
+ */
+const MAX_BATCH_WEIGHT = 2_000;
+/** The number of teams whose objects are read and written concurrently. */
+const TEAM_CONCURRENCY = 10;
+/** The longest time that a round spends on waiting teams before the requests are read again. */
+const MAX_ROUND_MS = 20_000;
 
-export class TeamServer {
-  readonly #options: ServeOptions;
-  readonly #ear: Ear;
-  readonly #memories: Memories;
-  /** When each team was served last. */
-  readonly #served = new Map<string, number>();
-  /** Teams whose last turn failed. Each is served alone, so that it fails no other. */
+export class TeamRequestServer {
+  readonly #options: TeamRequestServerOptions;
+  readonly #reader: RequestReader;
+  readonly #states: TeamStateStore;
+  /** The time at which each team was last served. */
+  readonly #lastServedAt = new Map<string, number>();
+  /** The teams whose last attempt failed. Each is served alone, so that it cannot make other teams fail. */
   readonly #failed = new Set<string>();
-  readonly #apply: typeof applyTo;
+  readonly #apply: typeof applyTeamChanges;
 
-  constructor(options: ServeOptions, apply = applyTo) {
+  constructor(options: TeamRequestServerOptions, apply = applyTeamChanges) {
     this.#options = options;
-    this.#ear = new Ear(options.objects, options.say);
-    this.#memories = new Memories(options.objects);
+    this.#reader = new RequestReader(options.objects, options.say);
+    this.#states = new TeamStateStore(options.objects);
     this.#apply = apply;
   }
 
-  /** One look at all teams. @returns false where some of them still wait for their turn */
-  async round(cluster: Cluster, brokerEndpoint: ClusterOptions): Promise<boolean> {
+  /**
+   * Runs one round over all teams.
+   * @returns false if some teams are still waiting for their turn
+   */
+  async round(cluster: KafkaClusterClient, brokerEndpoint: KafkaClusterClientOptions): Promise<boolean> {
     const platform = this.#options.platform();
     const start = Date.now();
-    await this.#memories.recall(platform);
-    const heard = await this.#ear.listen(platform);
-    const decisions = decide(platform, heard, this.#memories.known, start);
-    const isNew = ({ team, memory, digest }: Decision) => memory.applied !== digest || this.#failed.has(team.name);
-    const due = decisions.filter((decision) => isNew(decision) || start - this.#lastOf(decision) > AGAIN);
+    await this.#states.recall(platform);
+    const requestsByTeam = await this.#reader.listen(platform);
+    const decisions = planTeamChanges(platform, requestsByTeam, this.#states.known, start);
+    const isNew = ({ team, memory, digest }: TeamPlan) => memory.applied !== digest || this.#failed.has(team.name);
+    const due = decisions.filter(
+      (decision) => isNew(decision) || start - this.#lastServedTime(decision) > RECHECK_INTERVAL_MS,
+    );
     const batches = this.#batches(due);
     for (const batch of batches) {
-      if (Date.now() - start > TURN) return false;
+      if (Date.now() - start > MAX_ROUND_MS) return false;
       const failures = await this.#serve(platform, batch, cluster, brokerEndpoint);
       for (const { team } of batch) {
-        this.#served.set(team.name, Date.now());
-        // The next look tries again, after the other teams.
+        this.#lastServedAt.set(team.name, Date.now());
+        // A failed team is retried in the next round, after the other teams.
         if (failures.has(team.name)) this.#failed.add(team.name);
         else this.#failed.delete(team.name);
       }
-      for (const [name, failure] of failures) if (failure !== UNTOLD) this.#options.say(`${name}: ${failure}`);
-      batches.push(...batch.filter(({ team }) => failures.get(team.name) === UNTOLD).map((decision) => [decision]));
+      for (const [name, failure] of failures) if (failure !== BATCH_FAILURE) this.#options.say(`${name}: ${failure}`);
+      batches.push(
+        ...batch.filter(({ team }) => failures.get(team.name) === BATCH_FAILURE).map((decision) => [decision]),
+      );
     }
     if (due.length === 0) return true;
-    // What brokers have taken may let others go on: readers of a topic, or whatever a limit had no room for.
-    const next = decide(platform, heard, this.#memories.known, start);
+    // Plan again, because an applied change can unblock others, such as the readers of a new topic or an item that was
+    // over a limit.
+    const next = planTeamChanges(platform, requestsByTeam, this.#states.known, start);
     return next.every((decision) => !isNew(decision) || this.#failed.has(decision.team.name));
   }
 
-  #lastOf(decision: Decision | undefined): number {
-    return this.#served.get(decision?.team.name ?? "") ?? 0;
+  #lastServedTime(decision: TeamPlan | undefined): number {
+    return this.#lastServedAt.get(decision?.team.name ?? "") ?? 0;
   }
 
-  /** Who has waited longest comes first, so that a team that changes all the time holds up nobody. Mere checks come last. */
-  #batches(due: readonly Decision[]): Decision[][] {
-    const weight = ({ team, topics, users }: Decision) => {
-      const known = this.#memories.known.get(team.name)?.topics ?? {};
+  /**
+   * Splits the plans into batches. The longest-waiting teams come first, so that a team that changes constantly cannot
+   * starve the others. Periodic checks come last.
+   */
+  #batches(due: readonly TeamPlan[]): TeamPlan[][] {
+    const weight = ({ team, topics, users }: TeamPlan) => {
+      const known = this.#states.known.get(team.name)?.topics ?? {};
       return topics.reduce((sum, { name, partitions }) => sum + (name in known ? 1 : partitions), users.length);
     };
-    const inOrder = due.toSorted((one, other) => this.#lastOf(one) - this.#lastOf(other));
-    const failed = inOrder.filter(({ team }) => this.#failed.has(team.name)).map((one) => [one]);
+    const inOrder = due.toSorted((one, other) => this.#lastServedTime(one) - this.#lastServedTime(other));
+    const failed = inOrder.filter(({ team }) => this.#failed.has(team.name)).map((decision) => [decision]);
     const others = inOrder.filter(({ team }) => !this.#failed.has(team.name));
-    const [changed, checked] = [others.filter((one) => !isUnattended(one)), others.filter(isUnattended)];
-    const waiting = [...weighed(changed, weight, BATCH), ...failed];
+    const [changed, checked] = [others.filter((decision) => !isUnattended(decision)), others.filter(isUnattended)];
+    const waiting = [...chunkByWeight(changed, weight, MAX_BATCH_WEIGHT), ...failed];
     return [
-      ...waiting.sort(([one], [other]) => this.#lastOf(one) - this.#lastOf(other)),
-      ...weighed(checked, weight, BATCH),
+      ...waiting.sort(([one], [other]) => this.#lastServedTime(one) - this.#lastServedTime(other)),
+      ...chunkByWeight(checked, weight, MAX_BATCH_WEIGHT),
     ];
   }
 
-  /** @returns why Kafka could not be brought to what a team asks for, by its name */
+  /**
+   * Applies the plans of a batch and publishes the results.
+   * @returns the error of each team whose plan could not be applied, keyed by team name
+   */
   async #serve(
-    platform: ServedPlatform,
-    batch: readonly Decision[],
-    cluster: Cluster,
-    brokerEndpoint: ClusterOptions,
-  ): Promise<Map<string, string | typeof UNTOLD>> {
+    platform: RequestServerConfig,
+    batch: readonly TeamPlan[],
+    cluster: KafkaClusterClient,
+    brokerEndpoint: KafkaClusterClientOptions,
+  ): Promise<Map<string, string | typeof BATCH_FAILURE>> {
     const { say, clusterId, key, objects } = this.#options;
-    const failures = new Map<string, string | typeof UNTOLD>();
-    const forEach = <T extends Decision>(decisions: readonly T[], body: (decision: T) => Promise<unknown>) =>
-      inParallel(decisions, AT_A_TIME, async (decision) => {
-        await body(decision).catch((error: unknown) => failures.set(decision.team.name, explain(error)));
+    const failures = new Map<string, string | typeof BATCH_FAILURE>();
+    const forEach = <T extends TeamPlan>(decisions: readonly T[], body: (decision: T) => Promise<unknown>) =>
+      forEachConcurrently(decisions, TEAM_CONCURRENCY, async (decision) => {
+        await body(decision).catch((error: unknown) => failures.set(decision.team.name, describeError(error)));
       });
-    const giving = { objects, say, platform };
-    const before = new Map(this.#memories.known);
-    // Before anything is made: else nobody would know of it after a restart in between.
+    const publishContext = { objects, say, platform };
+    const before = new Map(this.#states.known);
+    // Store the state first, because items that were created just before a restart would otherwise be forgotten.
     await forEach(batch, async (decision) => {
       try {
-        await this.#memories.keep(platform, decision.team, decision.memory);
+        await this.#states.keep(platform, decision.team, decision.memory);
       } catch (error) {
-        const outcome = { problems: [], failure: explain(error) };
-        if (!(error instanceof TransientError)) await give({ ...giving, decision, outcome, logins: undefined });
+        const outcome = { problems: [], failure: describeError(error) };
+        if (!(error instanceof TransientError))
+          await publishTeamResults({ ...publishContext, decision, outcome, logins: undefined });
         throw error;
       }
     });
     const secret = key();
     const wanted = batch
       .filter(({ team }) => !failures.has(team.name))
-      .map((decision) => ({ ...decision, passwords: passwordsOf(secret, decision.logins) }));
+      .map((decision) => ({ ...decision, passwords: deriveTeamPasswords(secret, decision.logins) }));
     if (wanted.length === 0) return failures;
     const unattended = wanted.every(isUnattended);
     const options = { brokerEndpoint, clusterId, unattended, contact: platform.contact, say };
     const { problems, others, failure } = await this.#apply(cluster, wanted, options);
     if (failure !== undefined && wanted.length > 1) {
       say(`${wanted.length} teams are served one by one, as together they failed: ${failure}`);
-      for (const { team } of wanted) failures.set(team.name, UNTOLD);
+      for (const { team } of wanted) failures.set(team.name, BATCH_FAILURE);
       return failures;
     }
     await forEach(wanted, async (decision) => {
       const { team, digest, passwords } = decision;
       const outcome = { problems: problems.get(team.name) ?? [], others, failure };
-      const logins = failure === undefined ? loginKeys(decision.logins, passwords, brokerEndpoint) : undefined;
-      await give({ ...giving, decision, outcome, logins });
+      const logins = failure === undefined ? teamSecretEntries(decision.logins, passwords, brokerEndpoint) : undefined;
+      await publishTeamResults({ ...publishContext, decision, outcome, logins });
       if (failure !== undefined) throw new Error(failure);
-      const memory = settled(decision, outcome, before.get(team.name));
-      await this.#memories.keep(platform, team, { ...memory, applied: digest });
+      const memory = teamStateAfterApply(decision, outcome, before.get(team.name));
+      await this.#states.keep(platform, team, { ...memory, applied: digest });
     });
     return failures;
   }
 }
 
-/** A failure of several teams together: it may be of one of them, and name what the others must not know. */
-const UNTOLD = Symbol("untold");
+/**
+ * Marks the failure of a whole batch. Its message is withheld from the teams, because it may reveal details of one team
+ * to the others.
+ */
+const BATCH_FAILURE = Symbol("untold");
 
-const isUnattended = ({ memory, digest }: Decision): boolean => memory.applied === digest;
+const isUnattended = ({ memory, digest }: TeamPlan): boolean => memory.applied === digest;
 
 /**
- * Without users that are locked now, and without topics that somebody has deleted. Topics whose change brokers refused count as before,
- * and are shared as before.
+ * Returns the state to store after a plan was applied. It drops locked users and topics that no longer exist. A topic
+ * whose change the brokers rejected keeps its previous usage and sharing.
  */
-export function settled(
-  { memory, changes, expired, left }: Decision,
-  { others, problems }: Pick<Applied, "others"> & Pick<Outcome, "problems">,
-  before = NO_MEMORY,
-): Memory {
+export function teamStateAfterApply(
+  { memory, changes, expired, left }: TeamPlan,
+  { others, problems }: Pick<TeamApplyResult, "others"> & Pick<TeamApplyOutcome, "problems">,
+  before = EMPTY_TEAM_STATE,
+): AppliedTeamState {
   const stays = (name: string) => !left.includes(name) || others.has(name);
   const refused = new Set(problems.flatMap(({ at: [map, name] }) => (map === "topics" ? [name] : [])));
   const topics = Object.entries(memory.topics).map(([name, known]) => {
@@ -179,27 +203,29 @@ export function settled(
 }
 
 /**
- * Looks again and again.
- * @param login text by which it logs in: with another one it connects anew
- * @param connected opens the cluster by the login of now, and closes it again
+ * Runs rounds until the signal aborts.
+ * @param login returns the current credentials. The server reconnects when they change.
+ * @param connected connects with the current credentials, runs the callback and closes the connection
  */
-export async function serveTeams(
-  options: ServeOptions,
+export async function serveTeamRequests(
+  options: TeamRequestServerOptions,
   login: () => string,
   stopped: AbortSignal,
-  connected: (body: (cluster: Cluster, endpoint: ClusterOptions) => Promise<void>) => Promise<void>,
+  connected: (
+    body: (cluster: KafkaClusterClient, endpoint: KafkaClusterClientOptions) => Promise<void>,
+  ) => Promise<void>,
 ): Promise<void> {
-  const server = new TeamServer(options);
+  const server = new TeamRequestServer(options);
   while (!stopped.aborted) {
-    const used = login();
+    const activeLogin = login();
     await connected(async (cluster, endpoint) => {
-      while (!stopped.aborted && login() === used) {
-        const isWhole = await server.round(cluster, endpoint).catch((error: unknown) => {
-          options.say(explain(error));
+      while (!stopped.aborted && login() === activeLogin) {
+        const isDone = await server.round(cluster, endpoint).catch((error: unknown) => {
+          options.say(describeError(error));
           return true;
         });
-        // Teams that still wait have waited long enough.
-        if (isWhole) await sleep(options.interval, undefined, { signal: stopped }).catch(() => undefined);
+        // Skip the pause if some teams are still waiting.
+        if (isDone) await sleep(options.interval, undefined, { signal: stopped }).catch(() => undefined);
       }
     });
   }

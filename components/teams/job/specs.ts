@@ -1,63 +1,73 @@
-/** Topics and users of a request in Kafka's words, with all that they have from platform and team. */
-import { generations, loginOf } from "../../../kafka/access/logins.ts";
+/** Converts the topics and users of a request into Kafka specs, applying the platform's and the team's defaults. */
+import { usernameForGeneration, validPasswordGenerations } from "../../../kafka/access/logins.ts";
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
-import { resolveUser } from "../../../kafka/access/userSettings.ts";
-import { tokenNames } from "../../../kafka/security/tokens.ts";
+import { resolveUserSettings } from "../../../kafka/access/userSettings.ts";
+import { tokenPrincipals } from "../../../kafka/security/tokens.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { resolveTopic } from "../../../kafka/topicSettings.ts";
-import { statedTopic, userItem, userName } from "../request/items.ts";
+import { resolveTopicSettings } from "../../../kafka/topicSettings.ts";
+import { teamUserName, toStackUserEntry, toTopicDeclaration } from "../request/items.ts";
 import type { Team } from "../request/owner.ts";
-import { type RequestProblem, refusal } from "../request/problem.ts";
-import type { RequestTopic, RequestUser } from "../request/request.ts";
-import type { ServedPlatform } from "../request/serving.ts";
+import { type RequestProblem, requestProblem } from "../request/problem.ts";
+import type { RequestedTopic, RequestedUser } from "../request/request.ts";
+import type { RequestServerConfig } from "../request/serving.ts";
 
-/** A name to log in with, whose password follows from it and its generation. */
-export interface Login {
-  /** Name of the user without the team's. */
+/** A login name. Its password is derived from the name and the generation. */
+export interface TeamUserLogin {
+  /** The user's name without the team prefix. */
   readonly user: string;
   readonly login: string;
   readonly generation: number;
-  /** Whether pods log in as the user by their tokens, too. */
+  /** Whether pods can also authenticate as the user with their ServiceAccount tokens. */
   readonly byToken?: true;
 }
 
-export const topicOf = (name: string, topic: RequestTopic, { defaults }: ServedPlatform): TopicSpec =>
-  resolveTopic(name, statedTopic(topic), defaults);
+export const toTeamTopicSpec = (name: string, topic: RequestedTopic, { defaults }: RequestServerConfig): TopicSpec =>
+  resolveTopicSettings(name, toTopicDeclaration(topic), defaults);
 
-/** Why a user's password can't change so: running applications know the one before. Undefined where it can. */
-export function replacedAtOnce(name: string, before: RequestUser, after: RequestUser): RequestProblem | undefined {
+/**
+ * Returns a problem if a credential change would invalidate the password that running applications use, or undefined if
+ * the change is safe.
+ */
+export function passwordRotationProblem(
+  name: string,
+  before: RequestedUser,
+  after: RequestedUser,
+): RequestProblem | undefined {
   if ([before, after].some(({ state }) => state === "absent")) return undefined;
   const { generation: used = 1 } = before.credential ?? {};
   const { generation = 1, keepPrevious = false } = after.credential ?? {};
-  if (generations({ generation, keepPrevious }).includes(used)) return undefined;
-  return refusal("password-replaced-at-once", ["users", name, "credential"], {
+  if (validPasswordGenerations({ generation, keepPrevious }).includes(used)) return undefined;
+  return requestProblem("password-replaced-at-once", ["users", name, "credential"], {
     found: `generation ${generation}, while ${used} is in use`,
     expected: "both to be valid while clients change over",
     remedy: `set { generation: ${used + 1}, keepPrevious: true }, and leave keepPrevious out once all clients use the new password`,
   });
 }
 
-/** Topics are declared, and what a team can't process is its own business. */
-const ALONE = { autoCreateTopics: false, deadLetter: null } as const;
+/**
+ * Team users get no auto-created topics and no dead-letter topic, because teams declare their topics and handle failed
+ * records themselves.
+ */
+const TEAM_USER_OPTIONS = { autoCreateTopics: false, deadLetter: null } as const;
 
-export function userOf(
-  { teams }: ServedPlatform,
+export function toTeamUserSpec(
+  { teams }: RequestServerConfig,
   team: Team,
   user: string,
-  request: RequestUser,
-): { readonly spec: UserSpec; readonly own: readonly Login[] } {
-  const name = userName(team.name, user);
-  const { acls, quotas, credential, state, serviceAccounts } = resolveUser(
+  request: RequestedUser,
+): { readonly spec: UserSpec; readonly own: readonly TeamUserLogin[] } {
+  const name = teamUserName(team.name, user);
+  const { acls, quotas, credential, state, serviceAccounts } = resolveUserSettings(
     name,
-    userItem(teams, team, request),
+    toStackUserEntry(teams, team, request),
     [],
-    ALONE,
+    TEAM_USER_OPTIONS,
   );
   if (state === "absent") return { spec: { name, logins: [], state, acls: [], quotas: {} }, own: [] };
   const byToken = serviceAccounts === undefined ? {} : { byToken: true as const };
-  const own = generations(credential).map((generation) => {
-    return { user, login: loginOf(name, generation), generation, ...byToken };
+  const own = validPasswordGenerations(credential).map((generation) => {
+    return { user, login: usernameForGeneration(name, generation), generation, ...byToken };
   });
-  const accounts = serviceAccounts === undefined ? {} : { accounts: tokenNames({ serviceAccounts }) };
+  const accounts = serviceAccounts === undefined ? {} : { accounts: tokenPrincipals({ serviceAccounts }) };
   return { spec: { name, logins: own.map(({ login }) => login), ...accounts, state, acls, quotas }, own };
 }

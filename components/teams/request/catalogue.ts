@@ -1,32 +1,38 @@
-/** What is known of a team and its topics, for those who look for one: a ConfigMap a team, which the exporter reads. */
+/**
+ * Defines the catalogue, which describes a team and its topics so that people can find them. Each team has one
+ * ConfigMap, which the exporter reads.
+ */
 import type { TopicNotes } from "../../../kafka/topicSettings.ts";
 import type { TopicDescription } from "./items.ts";
 import type { Team } from "./owner.ts";
 
 export interface CatalogueTopic extends TopicDescription {
-  /** Subjects of the schema registry. */
+  /** The topic's subjects in the schema registry. */
   readonly schemas: readonly string[];
 }
 
-export interface Catalogue {
+export interface TeamCatalogue {
   readonly team: Team;
-  /** Whom to ask about topics of no team. */
+  /** The contact for topics that belong to no team. */
   readonly platform: string | null;
   readonly topics: Readonly<Record<string, CatalogueTopic>>;
-  /** Its users, by their names within the team. */
+  /** The names of the team's users, without the team prefix. */
   readonly users: readonly string[];
 }
 
-/** What the stack file says of its own topics, or of some of them. */
+/** The descriptions of the stack file's own topics, or one shard of them. */
 export interface StackCatalogue {
   readonly team: null;
   readonly topics: Readonly<Record<string, TopicNotes>>;
 }
-export type AnyCatalogue = Catalogue | StackCatalogue;
+export type TopicCatalogue = TeamCatalogue | StackCatalogue;
 
-/** Name of its ConfigMap, e.g. `kafka-catalogue-shop`. @param prefix name of the brokers' StatefulSet */
-export const catalogueName = (prefix: string, team: string): string => `${prefix}-catalogue-${team}`;
-/** Its key there, and so the name of its file. */
-export const catalogueFile = (team: string): string => `${team}.json`;
-/** Where the exporter has them. */
-export const CATALOGUES = "/etc/kafka-platform/catalogues";
+/**
+ * Returns the name of a team's catalogue ConfigMap, such as `kafka-catalogue-shop`.
+ * @param prefix the name of the brokers' StatefulSet
+ */
+export const catalogueConfigMapName = (prefix: string, team: string): string => `${prefix}-catalogue-${team}`;
+/** Returns the catalogue's key in the ConfigMap, which is also the name of the mounted file. */
+export const catalogueFileName = (team: string): string => `${team}.json`;
+/** The directory in which the exporter mounts the catalogues. */
+export const CATALOGUES_DIR = "/etc/kafka-platform/catalogues";

@@ -1,14 +1,14 @@
-/** Topics and users of a team in the words of a stack file: entries of `topics.items` and `users.items`. */
+/** Converts a team's topics and users into stack file entries, as in `topics.items` and `users.items`. */
 import type { UserState } from "../../../kafka/access/userFile.ts";
-import type { StatedTopic } from "../../../kafka/topicSettings.ts";
-import { durationMs, quantityBytes } from "../../../kafka/values/units.ts";
-import { groupNames, type Team } from "./owner.ts";
-import type { RequestTopic, RequestUser } from "./request.ts";
+import type { TopicInput } from "../../../kafka/topicSettings.ts";
+import { parseDurationMs, parseQuantityBytes } from "../../../kafka/values/units.ts";
+import { type Team, teamConsumerGroupIds } from "./owner.ts";
+import type { RequestedTopic, RequestedUser } from "./request.ts";
 
-/** What a topic's entry has; the rest of what a team says describes it to others. */
-export type TopicItem = Omit<RequestTopic, keyof TopicDescription>;
+/** The keys of a requested topic that configure it. The remaining keys describe the topic to other teams. */
+export type StackTopicEntry = Omit<RequestedTopic, keyof TopicDescription>;
 
-interface RoleItem {
+interface RoleEntry {
   readonly role: "producer" | "consumer" | "streamProcessor";
   readonly topics: readonly string[];
   readonly outputs?: readonly string[];
@@ -18,8 +18,8 @@ interface RoleItem {
   readonly applicationId?: string;
 }
 
-export interface UserItem {
-  readonly roles: readonly RoleItem[];
+export interface StackUserEntry {
+  readonly roles: readonly RoleEntry[];
   readonly quotas?: { readonly producerRate?: string; readonly consumerRate?: string };
   readonly credential?: { readonly generation: number; readonly keepPrevious?: boolean | undefined };
   readonly namespaces: readonly string[];
@@ -27,50 +27,57 @@ export interface UserItem {
   readonly state?: UserState;
 }
 
-/** By what a team's user logs in: teams have no dot in their names, so no two users share one. */
-export const userName = (team: string, user: string): string => `${team}.${user}`;
+/** Returns the Kafka user name of a team's user. It is unique, because team names cannot contain dots. */
+export const teamUserName = (team: string, user: string): string => `${team}.${user}`;
 
-/** ServiceAccounts whose pods log in as a team's user, as `namespace/name`. */
-export const accountsOf = ({ namespaces }: Team, { account }: RequestUser): string[] =>
+/** Returns the ServiceAccounts whose pods authenticate as a team's user, as `namespace/name`. */
+export const teamUserServiceAccounts = ({ namespaces }: Team, { account }: RequestedUser): string[] =>
   account === undefined ? [] : namespaces.map((namespace) => `${namespace}/${account}`);
 
-const DESCRIBING = ["purpose", "contact", "readers", "writers"] as const;
-export type TopicDescription = Pick<RequestTopic, (typeof DESCRIBING)[number]>;
+const DESCRIPTION_KEYS = ["purpose", "contact", "readers", "writers"] as const;
+export type TopicDescription = Pick<RequestedTopic, (typeof DESCRIPTION_KEYS)[number]>;
 
-const part = (topic: RequestTopic, describes: boolean): RequestTopic =>
+const pickTopicKeys = (topic: RequestedTopic, describes: boolean): RequestedTopic =>
   Object.fromEntries(
-    Object.entries(topic).filter(([key]) => (DESCRIBING as readonly string[]).includes(key) === describes),
+    Object.entries(topic).filter(([key]) => (DESCRIPTION_KEYS as readonly string[]).includes(key) === describes),
   );
 
-export const topicItem = (topic: RequestTopic): TopicItem => part(topic, false);
-/** The same with its retention as a number, for resolveTopic(). */
-export function statedTopic(topic: RequestTopic): StatedTopic {
-  const { retention, ...item } = topicItem(topic);
-  return retention === undefined ? item : { ...item, retention: durationMs(retention) ?? -1 };
+export const toStackTopicEntry = (topic: RequestedTopic): StackTopicEntry => pickTopicKeys(topic, false);
+/** Returns the topic's stack file entry with its retention in milliseconds, ready to be resolved into a spec. */
+export function toTopicDeclaration(topic: RequestedTopic): TopicInput {
+  const { retention, ...item } = toStackTopicEntry(topic);
+  return retention === undefined ? item : { ...item, retention: parseDurationMs(retention) ?? -1 };
 }
-export const topicDescription = (topic: RequestTopic): TopicDescription => part(topic, true);
+export const pickTopicDescription = (topic: RequestedTopic): TopicDescription => pickTopicKeys(topic, true);
 
-/** @param teams all of them: what other teams own is left out of the groups that the user may join */
-export function userItem(teams: readonly Team[], team: Team, user: RequestUser): UserItem {
+/**
+ * Converts a requested user into a `users.items` entry.
+ * @param teams all teams, so that the user cannot join groups that another team owns
+ */
+export function toStackUserEntry(teams: readonly Team[], team: Team, user: RequestedUser): StackUserEntry {
   const quotas = {
-    ...rate("producerRate", user.quotas?.producerRate, team.limits.producerRate),
-    ...rate("consumerRate", user.quotas?.consumerRate, team.limits.consumerRate),
+    ...cappedRate("producerRate", user.quotas?.producerRate, team.limits.producerRate),
+    ...cappedRate("consumerRate", user.quotas?.consumerRate, team.limits.consumerRate),
   };
   const { credential, state } = user;
   return {
-    roles: roles(teams, team, user),
+    roles: roleEntries(teams, team, user),
     ...(Object.keys(quotas).length > 0 ? { quotas } : {}),
     ...(credential ? { credential: { ...credential, generation: credential.generation ?? 1 } } : {}),
     namespaces: team.namespaces,
-    ...(user.account === undefined ? {} : { serviceAccounts: accountsOf(team, user) }),
+    ...(user.account === undefined ? {} : { serviceAccounts: teamUserServiceAccounts(team, user) }),
     ...(state ? { state } : {}),
   };
 }
 
-function roles(teams: readonly Team[], team: Team, { reads = [], writes = [], streams }: RequestUser): RoleItem[] {
+function roleEntries(
+  teams: readonly Team[],
+  team: Team,
+  { reads = [], writes = [], streams }: RequestedUser,
+): RoleEntry[] {
   if (streams !== undefined)
     return [{ role: "streamProcessor", topics: reads, outputs: writes, applicationId: streams }];
-  const groups = { groups: groupNames(teams, team), groupPrefixes: team.prefixes };
+  const groups = { groups: teamConsumerGroupIds(teams, team), groupPrefixes: team.prefixes };
   return [
     ...(reads.length > 0 ? [{ role: "consumer" as const, topics: reads, ...groups }] : []),
     ...(writes.length > 0
@@ -79,9 +86,9 @@ function roles(teams: readonly Team[], team: Team, { reads = [], writes = [], st
   ];
 }
 
-/** The team's limit holds where a user states none, and where he states more. */
-function rate(key: "producerRate" | "consumerRate", stated: string | undefined, most: string | undefined) {
-  const bytes = (text: string | undefined) => quantityBytes(text ?? "") ?? Number.POSITIVE_INFINITY;
-  const lower = bytes(stated) <= bytes(most) ? (stated ?? most) : most;
+/** Returns the user's quota. The team's limit applies if the user specifies no rate or a higher one. */
+function cappedRate(key: "producerRate" | "consumerRate", requested: string | undefined, limit: string | undefined) {
+  const bytes = (text: string | undefined) => parseQuantityBytes(text ?? "") ?? Number.POSITIVE_INFINITY;
+  const lower = bytes(requested) <= bytes(limit) ? (requested ?? limit) : limit;
   return lower === undefined ? {} : { [key]: lower };
 }

@@ -1,55 +1,58 @@
-/** Objects of Kubernetes where the text of a request belongs: what to write in their place. */
-import { ownedTopicKey } from "../../../kafka/ownedKeys.ts";
-import { humanDuration } from "../../../kafka/values/units.ts";
-import { type RequestProblem, refusal } from "./problem.ts";
-import { inFlow } from "./values.ts";
+/** Detects a Kubernetes manifest that was submitted in place of a request, and suggests what to write instead. */
+import { managedTopicKeyReason } from "../../../kafka/managedKeys.ts";
+import { formatDuration } from "../../../kafka/values/units.ts";
+import { formatFlowYaml } from "./fieldParsers.ts";
+import { type RequestProblem, requestProblem } from "./problem.ts";
 
-/** Key of a request's ConfigMap that has the text. */
-export const REQUEST_KEY = "kafka.yaml";
+/** The key of a request ConfigMap that holds the request's text. */
+export const TEAM_REQUEST_DATA_KEY = "kafka.yaml";
 
-type Tree = Readonly<Record<string, unknown>>;
+type YamlMapping = Readonly<Record<string, unknown>>;
 
-const below = (tree: Tree, key: string): Tree => {
+const childMapping = (tree: YamlMapping, key: string): YamlMapping => {
   const value = tree[key];
-  return typeof value === "object" && value !== null ? (value as Tree) : {};
+  return typeof value === "object" && value !== null ? (value as YamlMapping) : {};
 };
 
-/** Undefined where the text is none. */
-export function kubernetesObject(tree: Tree): RequestProblem | undefined {
+/** Returns a problem if the text is a Kubernetes manifest, or undefined if it is not. */
+export function kubernetesManifestProblem(tree: YamlMapping): RequestProblem | undefined {
   const { apiVersion, kind } = tree;
   if (typeof apiVersion !== "string" || typeof kind !== "string") return undefined;
-  return refusal("request-unreadable", [], {
+  return requestProblem("request-unreadable", [], {
     found: `an object of Kubernetes, a ${kind}`,
     expected: "topics and users, each with its entries",
     remedy: remedyFor(kind, tree),
   });
 }
 
-function remedyFor(kind: string, tree: Tree): string {
-  const spec = below(tree, "spec");
-  const name = spec["topicName"] ?? below(tree, "metadata")["name"];
+function remedyFor(kind: string, tree: YamlMapping): string {
+  const spec = childMapping(tree, "spec");
+  const name = spec["topicName"] ?? childMapping(tree, "metadata")["name"];
   if (kind === "KafkaTopic" && typeof name === "string")
-    return `write topics: ${inFlow({ [name]: topicOf(spec) })}, which is the same topic`;
+    return `write topics: ${formatFlowYaml({ [name]: fromStrimziTopic(spec) })}, which is the same topic`;
   if (kind === "KafkaUser" && typeof name === "string")
-    return `write users: ${inFlow({ [name]: { reads: [], writes: [] } })}, with the topics that it reads and writes`;
+    return `write users: ${formatFlowYaml({ [name]: { reads: [], writes: [] } })}, with the topics that it reads and writes`;
   return kind === "ConfigMap"
-    ? `write here what it has in data, below ${REQUEST_KEY}`
+    ? `write here what it has in data, below ${TEAM_REQUEST_DATA_KEY}`
     : "write what is wanted of Kafka alone";
 }
 
-/** A topic of Strimzi's; copies and what else has no setting of a team are the platform's. */
-function topicOf(spec: Tree): Tree {
+/**
+ * Converts the spec of a Strimzi KafkaTopic. Replicas and other settings that teams cannot set are dropped, because the
+ * platform manages them.
+ */
+function fromStrimziTopic(spec: YamlMapping): YamlMapping {
   const {
     "retention.ms": time,
     "retention.bytes": bytes,
     "cleanup.policy": policy,
     "compression.type": compression,
     ...others
-  } = below(spec, "config");
-  const config = Object.fromEntries(Object.entries(others).filter(([key]) => ownedTopicKey(key) === undefined));
+  } = childMapping(spec, "config");
+  const config = Object.fromEntries(Object.entries(others).filter(([key]) => managedTopicKeyReason(key) === undefined));
   const topic = {
     partitions: spec["partitions"],
-    retention: time === undefined ? undefined : humanDuration(Number(time)),
+    retention: time === undefined ? undefined : formatDuration(Number(time)),
     retentionBytes: Number(bytes) < 0 ? "unlimited" : bytes,
     cleanupPolicy: policy,
     compression,

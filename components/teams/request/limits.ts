@@ -1,34 +1,39 @@
 /**
- * Whether a team has more than it may. Only growth is refused: whoever was within an older, higher limit may go on as it is, so that a
- * lower one stops nobody's next change.
+ * Checks a team's topics against its limits. Only growth is refused, so that lowering a limit does not block the next
+ * change of a team that was within the old limit.
  */
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { humanBytes, humanDuration, quantityBytes } from "../../../kafka/values/units.ts";
+import { formatBytes, formatDuration, parseQuantityBytes } from "../../../kafka/values/units.ts";
 import type { Team } from "./owner.ts";
-import { type RequestProblem, refusal } from "./problem.ts";
+import { type RequestProblem, requestProblem } from "./problem.ts";
 
-/** A topic with every default filled in. */
-export type LimitedTopic = Pick<TopicSpec, "name" | "partitions" | "config" | "state">;
+/** The fields of a resolved topic that count towards a team's limits. */
+export type TopicLimitFields = Pick<TopicSpec, "name" | "partitions" | "config" | "state">;
 
-export const LIMIT_RULES = {
+export const TEAM_LIMIT_RULES = {
   "team-over-limit": "A team keeps to its limits; a lower limit refuses growth, not what is there.",
   "team-topic-unbounded":
     "With a limit on storage, a topic that deletes old records has a `retentionBytes`: by it the storage is counted.",
 } as const;
 
-interface Use {
+interface TopicUsage {
   readonly partitions: number;
-  /** Bytes that it may come to hold, each record counted once; undefined where nothing ends its growth. */
+  /**
+   * The most bytes that the topic can hold, not counting replicas. It is undefined if the topic's size is unbounded.
+   */
   readonly storage: number | undefined;
-  /** Milliseconds; infinite where a compacted topic keeps the last record of each key, which is what it is for. */
+  /**
+   * The retention in milliseconds. It is infinite for unlimited retention, and zero for a compact-only topic, which is
+   * meant to keep the last record of each key.
+   */
   readonly retention: number;
 }
-const NOTHING: Use = { partitions: 0, storage: 0, retention: 0 };
+const NO_USAGE: TopicUsage = { partitions: 0, storage: 0, retention: 0 };
 
-function useOf({ partitions, config, state }: LimitedTopic, defaultBytes: string): Use {
-  if (state === "absent") return NOTHING;
+function topicUsage({ partitions, config, state }: TopicLimitFields, defaultBytes: string): TopicUsage {
+  if (state === "absent") return NO_USAGE;
   const deletes = (config["cleanup.policy"] ?? "delete").includes("delete");
-  const bytes = Number(config["retention.bytes"] ?? quantityBytes(defaultBytes) ?? -1);
+  const bytes = Number(config["retention.bytes"] ?? parseQuantityBytes(defaultBytes) ?? -1);
   const time = Number(config["retention.ms"] ?? -1);
   return {
     partitions,
@@ -37,60 +42,69 @@ function useOf({ partitions, config, state }: LimitedTopic, defaultBytes: string
   };
 }
 
-/** What holds for all teams. */
-export interface LimitDefaults {
-  /** `kafka.retentionBytes`, for topics that state none. */
+/** The defaults that apply to all teams. */
+export interface TeamLimitDefaults {
+  /** The value of `kafka.retentionBytes`, which applies to topics that specify no size. */
   readonly retentionBytes: string;
-  /** Whom to ask for more. */
+  /** The contact for raising a limit. */
   readonly contact: string | null;
-  /** Brokers may yet refuse a topic's change: others get nothing of what it gives back. Default false. */
+  /**
+   * Whether the brokers may still reject a change. If so, capacity that a topic gives up is not yet available to other
+   * topics. Defaults to false.
+   */
   readonly mayBeRefused?: boolean;
 }
 
-/** Bytes that a topic may come to hold; infinite where nothing ends its growth. */
-export const storageOf = (topic: LimitedTopic, defaultBytes: string): number =>
-  useOf(topic, defaultBytes).storage ?? Number.POSITIVE_INFINITY;
+/** Returns the most bytes that a topic can hold, or Infinity if its size is unbounded. */
+export const maxTopicStorageBytes = (topic: TopicLimitFields, defaultBytes: string): number =>
+  topicUsage(topic, defaultBytes).storage ?? Number.POSITIVE_INFINITY;
 
-/** Up to 1Gi; undefined where not even 1Mi fits. */
-function fittingSize(bytes: number): string | undefined {
+/** Suggests a size of at most 1Gi that fits into `bytes`. Returns undefined if not even 1Mi fits. */
+function suggestRetentionBytes(bytes: number): string | undefined {
   const mebibytes = bytes / 2 ** 20;
   if (mebibytes >= 1024) return "1Gi";
   return mebibytes < 1 ? undefined : `${2 ** Math.floor(Math.log2(mebibytes))}Mi`;
 }
 
 /**
- * What takes the team over a limit, by topic.
- * @param topics all of the team: each keeps what it has, and the first ones get the rest
- * @param applied those of before; none for a team that is new
+ * Returns a problem for each topic that takes the team over a limit.
+ * @param topics all topics of the team. Each keeps its current share, and the remaining capacity goes to the earlier
+ * topics.
+ * @param applied the topics as they were last applied, or an empty list for a new team
  */
-export function limitProblems(
+export function teamLimitProblems(
   team: Team,
-  topics: readonly LimitedTopic[],
-  applied: readonly LimitedTopic[],
-  defaults: LimitDefaults,
+  topics: readonly TopicLimitFields[],
+  applied: readonly TopicLimitFields[],
+  defaults: TeamLimitDefaults,
 ): RequestProblem[] {
   const { limits } = team;
-  const before = new Map(applied.map((topic) => [topic.name, useOf(topic, defaults.retentionBytes)]));
-  const most = { partitions: limits.partitions, storage: quantityBytes(limits.storage ?? ""), time: limits.retention };
+  const before = new Map(applied.map((topic) => [topic.name, topicUsage(topic, defaults.retentionBytes)]));
+  const max = {
+    partitions: limits.partitions,
+    storage: parseQuantityBytes(limits.storage ?? ""),
+    time: limits.retention,
+  };
   const ask = `ask ${defaults.contact ?? "the platform's owner"}`;
-  const keeps = (asked: number, there: number) => (defaults.mayBeRefused ? there : Math.min(asked, there));
+  const reservedAmount = (requested: number, existing: number) =>
+    defaults.mayBeRefused ? existing : Math.min(requested, existing);
   const cases = topics.map((topic) => {
-    const [use, former] = [useOf(topic, defaults.retentionBytes), before.get(topic.name) ?? NOTHING];
+    const [use, former] = [topicUsage(topic, defaults.retentionBytes), before.get(topic.name) ?? NO_USAGE];
     const kept = {
-      partitions: keeps(use.partitions, former.partitions),
-      storage: keeps(use.storage ?? Number.POSITIVE_INFINITY, former.storage ?? use.storage ?? 0),
+      partitions: reservedAmount(use.partitions, former.partitions),
+      storage: reservedAmount(use.storage ?? Number.POSITIVE_INFINITY, former.storage ?? use.storage ?? 0),
     };
     return { topic, use, former, kept };
   });
   const sum = (key: "partitions" | "storage") => cases.reduce((all, { kept }) => all + kept[key], 0);
-  /** By all topics: what they keep, and by how much the first ones grow. */
+  /** The total over all topics: their current shares plus the growth that was granted so far. */
   const taken = { partitions: sum("partitions"), storage: sum("storage") };
-  /** By the first ones alone. */
+  /** The total over only the topics that were checked so far. */
   const used = { partitions: 0, storage: 0 };
   return cases.flatMap(({ topic, use, former, kept }) => {
     const others = { partitions: taken.partitions - kept.partitions, storage: taken.storage - kept.storage };
     const problems: RequestProblem[] = [];
-    /** What grows is refused; of what was there already the first topic beyond the limit is named. */
+    /** Growth beyond a limit is an error. Among unchanged topics, only the first beyond the limit gets a warning. */
     const check = (
       key: string,
       grows: boolean,
@@ -99,44 +113,44 @@ export function limitProblems(
       limit: string,
       remedy: string,
     ): void => {
-      const said = { found, expected: `at most ${limit}`, remedy };
-      const problem = refusal("team-over-limit", ["topics", topic.name, key], said);
+      const details = { found, expected: `at most ${limit}`, remedy };
+      const problem = requestProblem("team-over-limit", ["topics", topic.name, key], details);
       if (grows || isFirst) problems.push({ ...problem, severity: grows ? "error" : "warning" });
     };
 
     const hasMore = use.partitions > former.partitions;
     const partitions = use.partitions + (hasMore ? others : used).partitions;
-    if (most.partitions !== undefined && partitions > most.partitions) {
+    if (max.partitions !== undefined && partitions > max.partitions) {
       const found = `${partitions} partitions of team ${team.name} with this topic`;
-      const remedy = `take ${partitions - most.partitions} fewer, or ${ask}`;
-      const isFirst = used.partitions <= most.partitions;
-      check("partitions", hasMore, isFirst, found, String(most.partitions), remedy);
+      const remedy = `take ${partitions - max.partitions} fewer, or ${ask}`;
+      const isFirst = used.partitions <= max.partitions;
+      check("partitions", hasMore, isFirst, found, String(max.partitions), remedy);
     }
-    if (most.time !== undefined && most.time >= 0 && use.retention > most.time) {
-      const found = Number.isFinite(use.retention) ? humanDuration(use.retention) : "unlimited";
-      const limit = humanDuration(most.time);
+    if (max.time !== undefined && max.time >= 0 && use.retention > max.time) {
+      const found = Number.isFinite(use.retention) ? formatDuration(use.retention) : "unlimited";
+      const limit = formatDuration(max.time);
       check("retention", use.retention > former.retention, true, found, limit, `set ${limit}, or ${ask}`);
     }
-    if (most.storage !== undefined && use.storage === undefined && former.storage !== undefined) {
+    if (max.storage !== undefined && use.storage === undefined && former.storage !== undefined) {
       const found = `no size, with a limit of ${limits.storage ?? ""} for team ${team.name}`;
-      const left = Math.max(0, most.storage - others.storage);
-      const size = fittingSize(left / topic.partitions);
-      const room = `${topic.partitions} partitions, ${humanBytes(left)} left`;
+      const left = Math.max(0, max.storage - others.storage);
+      const size = suggestRetentionBytes(left / topic.partitions);
+      const room = `${topic.partitions} partitions, ${formatBytes(left)} left`;
       const remedy =
         size === undefined ? `take fewer partitions, or ${ask}: ${room}` : `set it, such as ${size}: ${room}`;
-      const said = { found, expected: "a retentionBytes", remedy };
-      problems.push(refusal("team-topic-unbounded", ["topics", topic.name, "retentionBytes"], said));
+      const details = { found, expected: "a retentionBytes", remedy };
+      problems.push(requestProblem("team-topic-unbounded", ["topics", topic.name, "retentionBytes"], details));
     }
     const grows = (use.storage ?? 0) > (former.storage ?? Number.POSITIVE_INFINITY);
     const storage = (use.storage ?? 0) + (grows ? others : used).storage;
-    if (most.storage !== undefined && storage > most.storage) {
-      const found = `${humanBytes(storage)} of team ${team.name} with this topic`;
-      check("retentionBytes", grows, used.storage <= most.storage, found, limits.storage ?? "", `set less, or ${ask}`);
+    if (max.storage !== undefined && storage > max.storage) {
+      const found = `${formatBytes(storage)} of team ${team.name} with this topic`;
+      check("retentionBytes", grows, used.storage <= max.storage, found, limits.storage ?? "", `set less, or ${ask}`);
     }
-    // What is refused stays as it was, and leaves the others their share.
-    const stands = problems.some(({ severity }) => severity === "error") ? former : use;
+    // A refused topic keeps its previous usage, so it takes nothing from the other topics.
+    const effective = problems.some(({ severity }) => severity === "error") ? former : use;
     for (const key of ["partitions", "storage"] as const) {
-      const counts = Math.max(stands[key] ?? 0, kept[key]);
+      const counts = Math.max(effective[key] ?? 0, kept[key]);
       used[key] += counts;
       taken[key] = others[key] + counts;
     }

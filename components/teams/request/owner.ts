@@ -1,17 +1,18 @@
 /**
- * Whose a name is. A team has the beginnings in `prefixes` to itself, and single older names beside them. A single name wins over a
- * beginning, so that a topic, which Kafka can't rename, may go from one team to another.
+ * Determines which team owns a name. A team owns all names that start with its `prefixes`, plus the individual older
+ * names in `names`. An individual name wins over a prefix, so that a topic can move between teams although Kafka cannot
+ * rename it.
  */
 
-/** Most that a team may have; what is left out has no limit. */
+/** The most that a team may use. A field that is omitted has no limit. */
 export interface TeamLimits {
-  /** Of all its topics. */
+  /** The total number of partitions across the team's topics. */
   readonly partitions?: number | undefined;
-  /** Sum of partitions times `retentionBytes`, each record counted once, such as `100Gi`. */
+  /** The sum of partitions times `retentionBytes` across the team's topics, not counting replicas, such as `100Gi`. */
   readonly storage?: string | undefined;
-  /** Of a topic, in milliseconds; -1 for no limit. */
+  /** The longest retention of a topic in milliseconds, or -1 for no limit. */
   readonly retention?: number | undefined;
-  /** Bytes a second for each login and broker, such as `10Mi`. */
+  /** The rate in bytes per second for each login and broker, such as `10Mi`. */
   readonly producerRate?: string | undefined;
   readonly consumerRate?: string | undefined;
 }
@@ -19,21 +20,21 @@ export interface TeamLimits {
 /** A team as the platform's owner declares it, with every default filled in. */
 export interface Team {
   readonly name: string;
-  /** Whom others ask, such as a chat channel. */
+  /** The contact for other teams, such as a chat channel. */
   readonly contact: string | null;
-  /** Its client namespaces. */
+  /** The team's client namespaces. */
   readonly namespaces: readonly string[];
-  /** Each ends in one of `. - _`. */
+  /** The name prefixes that the team owns. Each ends in `.`, `-` or `_`. */
   readonly prefixes: readonly string[];
-  /** Single names that are the team's as well. */
+  /** The individual names that the team owns in addition to its prefixes. */
   readonly names: readonly string[];
   readonly limits: TeamLimits;
-  /** Topic configs that it may set beside those that every team may. */
+  /** The topic configs that the team may set in addition to those that every team may set. */
   readonly configs: readonly string[];
 }
 
-/** A team without what else stands beside it. */
-export const declared = ({ name, contact, namespaces, prefixes, names, limits, configs }: Team): Team => ({
+/** Returns only the fields of `Team`, dropping any extra properties. */
+export const pickTeamFields = ({ name, contact, namespaces, prefixes, names, limits, configs }: Team): Team => ({
   name,
   contact,
   namespaces,
@@ -43,42 +44,48 @@ export const declared = ({ name, contact, namespaces, prefixes, names, limits, c
   configs,
 });
 
-/** What two names have in common that Kafka refuses to have side by side: its metrics write `.` as `_`. */
-const inMetrics = (name: string): string => name.replaceAll(".", "_");
-const begins = (name: string, prefix: string): boolean => inMetrics(name).startsWith(inMetrics(prefix));
+/**
+ * Normalizes a name as Kafka's metrics do, by replacing `.` with `_`. Kafka rejects two topics whose normalized names
+ * are equal.
+ */
+const toMetricName = (name: string): string => name.replaceAll(".", "_");
+const hasPrefix = (name: string, prefix: string): boolean => toMetricName(name).startsWith(toMetricName(prefix));
 
-/** Finds the team that a name belongs to; undefined where it is nobody's but the platform's. */
-export type Owners = (name: string) => Team | undefined;
+/** Returns the team that owns a name, or undefined if the name belongs to the platform. */
+export type TeamOwnerLookup = (name: string) => Team | undefined;
 
-export function ownersOf(teams: readonly Team[]): Owners {
+export function createTeamOwnerLookup(teams: readonly Team[]): TeamOwnerLookup {
   const index = (key: "names" | "prefixes") =>
-    new Map(teams.toReversed().flatMap((team) => team[key].map((value) => [inMetrics(value), team] as const)));
+    new Map(teams.toReversed().flatMap((team) => team[key].map((value) => [toMetricName(value), team] as const)));
   const [names, prefixes] = [index("names"), index("prefixes")];
   return (name) => {
-    const same = inMetrics(name);
-    // Every prefix ends in a separator, so that there are few to look up.
-    const starts = [...same.matchAll(/[_-]/g)].map((found) => same.slice(0, found.index + 1));
-    return names.get(same) ?? starts.map((start) => prefixes.get(start)).find((team) => team !== undefined);
+    const normalized = toMetricName(name);
+    // Every prefix ends in a separator, so only a few candidates have to be looked up.
+    const starts = [...normalized.matchAll(/[_-]/g)].map((found) => normalized.slice(0, found.index + 1));
+    return names.get(normalized) ?? starts.map((start) => prefixes.get(start)).find((team) => team !== undefined);
   };
 }
 
-/** Whether everything that begins so is the team's, whatever names come. */
-export const ownsPrefix = (teams: readonly Team[], team: Team, prefix: string): boolean =>
+/** Whether no other team can own a name that starts with this prefix. */
+export const teamOwnsPrefix = (teams: readonly Team[], team: Team, prefix: string): boolean =>
   teams.every(
     (other) =>
       other.name === team.name ||
-      (!other.names.some((name) => begins(name, prefix)) &&
-        !other.prefixes.some((one) => begins(one, prefix) || begins(prefix, one))),
+      (!other.names.some((name) => hasPrefix(name, prefix)) &&
+        !other.prefixes.some((otherPrefix) => hasPrefix(otherPrefix, prefix) || hasPrefix(prefix, otherPrefix))),
   );
 
-/** Single names by which the team's applications may join groups: none that another team's beginnings cover. */
-export const groupNames = (teams: readonly Team[], team: Team): string[] =>
+/**
+ * Returns the team's individual names that its applications may use as group ids. Names under another team's prefix are
+ * excluded.
+ */
+export const teamConsumerGroupIds = (teams: readonly Team[], team: Team): string[] =>
   team.names.filter((name) =>
     teams.every((other) => other.name === team.name || !other.prefixes.some((prefix) => name.startsWith(prefix))),
   );
 
-/** Two teams with something that only one can have. */
-export interface Clash {
+/** A prefix, name or namespace that two teams claim, although only one of them can own it. */
+export interface TeamOwnershipConflict {
   readonly kind: "prefixes" | "names" | "namespaces";
   readonly team: string;
   readonly value: string;
@@ -86,14 +93,14 @@ export interface Clash {
   readonly otherValue: string;
 }
 
-const SAME: Readonly<Record<Clash["kind"], (one: string, other: string) => boolean>> = {
-  prefixes: (one, other) => begins(one, other) || begins(other, one),
-  names: (one, other) => inMetrics(one) === inMetrics(other),
+const CONFLICT_TESTS: Readonly<Record<TeamOwnershipConflict["kind"], (one: string, other: string) => boolean>> = {
+  prefixes: (one, other) => hasPrefix(one, other) || hasPrefix(other, one),
+  names: (one, other) => toMetricName(one) === toMetricName(other),
   namespaces: (one, other) => one === other,
 };
 
-/** Every clash once, at the team that comes later. */
-export function clashes(teams: readonly Team[]): Clash[] {
+/** Returns each conflict once, attributed to the team that is declared later. */
+export function findTeamConflicts(teams: readonly Team[]): TeamOwnershipConflict[] {
   return (["prefixes", "names", "namespaces"] as const).flatMap((kind) =>
     teams.flatMap((team, index) =>
       team[kind].flatMap((value) =>
@@ -101,7 +108,7 @@ export function clashes(teams: readonly Team[]): Clash[] {
           .slice(0, index)
           .flatMap((other) =>
             other[kind]
-              .filter((otherValue) => SAME[kind](value, otherValue))
+              .filter((otherValue) => CONFLICT_TESTS[kind](value, otherValue))
               .map((otherValue) => ({ kind, team: team.name, value, other: other.name, otherValue })),
           ),
       ),

@@ -1,22 +1,22 @@
-/** What is wrong with a request, where, and what to do about it. */
+/** Defines a problem in a team's request, with its location and its remedy. */
 
 export interface RequestProblem {
   readonly rule: string;
   readonly severity: "error" | "warning";
-  /** Keys down to the value; none for the text as a whole. */
+  /** The path of keys to the value. It is empty for the request as a whole. */
   readonly at: readonly string[];
   readonly found: string;
   readonly expected: string;
   readonly remedy: string;
-  /** Where the reader of the text knows it; else that of `at`. */
+  /** The line number, if the parser knows it. Otherwise the line of `at` is used. */
   readonly line?: number;
 }
 
-type Said = Pick<RequestProblem, "found" | "expected" | "remedy">;
+type ProblemDetails = Pick<RequestProblem, "found" | "expected" | "remedy">;
 
-export const refusal = (rule: string, at: readonly string[], said: Said): RequestProblem => ({
+export const requestProblem = (rule: string, at: readonly string[], details: ProblemDetails): RequestProblem => ({
   rule,
   severity: "error",
   at,
-  ...said,
+  ...details,
 });

@@ -1,95 +1,94 @@
 /**
- * What a team asks for: one YAML text, a file of the platform's repository or a ConfigMap of the team's namespace. It never says
- * whose it is; the place where it stands does.
- *
- *     topics:
- *       shop.orders: { purpose: "Paid orders, one record each", partitions: 12, readers: [billing] }
- *     users:
- *       checkout: { writes: [shop.orders] }
+ * Parses a team's request, which is one YAML document in a file of the platform's repository or in a ConfigMap of the
+ * team's namespace. A request never names its team, because its location determines the owner. For example:
+ * `topics: { shop.orders: { purpose: "Paid orders", partitions: 12, readers: [billing] } }`
+ * `users: { checkout: { writes: [shop.orders] } }`
  */
 import { USER_STATES } from "../../../kafka/access/userFile.ts";
-import { TOPIC_COMPRESSIONS } from "../../../kafka/compressions.ts";
-import { isTopicName } from "../../../kafka/topicFile.ts";
-import { nearest } from "../../../kafka/values/nearest.ts";
-import { show } from "../../../kafka/values/plainSecrets.ts";
-import { formatPath } from "../../../kafka/values/settingPath.ts";
-import { kubernetesObject } from "./kubernetesObject.ts";
-import { readYaml } from "./plainYaml.ts";
-import { type RequestProblem, refusal } from "./problem.ts";
+import { TOPIC_COMPRESSION_TYPES } from "../../../kafka/compressions.ts";
+import { isValidTopicName } from "../../../kafka/topicFile.ts";
+import { formatRedacted } from "../../../kafka/values/redaction.ts";
+import { formatSettingPath } from "../../../kafka/values/settingPath.ts";
+import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 import {
-  type Form,
-  inFlow,
-  listOf,
-  matching,
-  meant,
-  oneOf,
-  properties,
-  sentence,
-  size,
-  time,
-  truth,
-  wholeNumber,
-} from "./values.ts";
+  booleanField,
+  byteSizeField,
+  enumField,
+  formatFlowYaml,
+  guessIntendedFieldValue,
+  listField,
+  patternField,
+  positiveIntegerField,
+  type RequestFieldParser,
+  retentionField,
+  singleLineTextField,
+  topicConfigField,
+} from "./fieldParsers.ts";
+import { kubernetesManifestProblem } from "./kubernetesObject.ts";
+import { parseUntrustedYaml } from "./plainYaml.ts";
+import { type RequestProblem, requestProblem } from "./problem.ts";
 
-const topicName: Form<string> = {
+const topicName: RequestFieldParser<string> = {
   expected: "the name of a topic",
-  read: (value) => (typeof value === "string" && isTopicName(value) ? value : undefined),
+  read: (value) => (typeof value === "string" && isValidTopicName(value) ? value : undefined),
 };
-const team = matching(/^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/, "the name of a team, or all");
+const team = patternField(/^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/, "the name of a team, or all");
 
-const TOPIC = {
-  purpose: sentence,
-  contact: sentence,
-  partitions: wholeNumber(1_000_000),
-  retention: time,
-  retentionBytes: size("10Gi"),
-  cleanupPolicy: oneOf(["delete", "compact", "compact,delete"]),
-  compression: oneOf(TOPIC_COMPRESSIONS),
-  config: properties,
-  readers: listOf(team),
-  writers: listOf(team),
-  state: oneOf(["present", "absent"]),
+const TOPIC_FIELDS = {
+  purpose: singleLineTextField,
+  contact: singleLineTextField,
+  partitions: positiveIntegerField(1_000_000),
+  retention: retentionField,
+  retentionBytes: byteSizeField("10Gi"),
+  cleanupPolicy: enumField(["delete", "compact", "compact,delete"]),
+  compression: enumField(TOPIC_COMPRESSION_TYPES),
+  config: topicConfigField,
+  readers: listField(team),
+  writers: listField(team),
+  state: enumField(["present", "absent"]),
 } as const;
 
-const USER = {
-  reads: listOf(topicName),
-  writes: listOf(topicName),
-  streams: matching(/^[a-zA-Z0-9._-]{1,200}$/, "an application.id of a-z A-Z 0-9 . _ -"),
-  quotas: { producerRate: size("10Mi"), consumerRate: size("10Mi") },
-  // Every pod of the namespace has `default` that states no other.
-  account: matching(
+const USER_FIELDS = {
+  reads: listField(topicName),
+  writes: listField(topicName),
+  streams: patternField(/^[a-zA-Z0-9._-]{1,200}$/, "an application.id of a-z A-Z 0-9 . _ -"),
+  quotas: { producerRate: byteSizeField("10Mi"), consumerRate: byteSizeField("10Mi") },
+  // `default` is rejected, because every pod in the namespace runs as that account unless it specifies another.
+  account: patternField(
     /^(?!default$)[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?$/,
     "the name of the application's own ServiceAccount, which is not default",
   ),
-  credential: { generation: wholeNumber(1_000_000), keepPrevious: truth },
-  state: oneOf(USER_STATES),
+  credential: { generation: positiveIntegerField(1_000_000), keepPrevious: booleanField },
+  state: enumField(USER_STATES),
 } as const;
 
-type Forms = { readonly [key: string]: Form<unknown> | Forms };
-type Read<F> = {
-  readonly [K in keyof F]?: (F[K] extends Form<infer T> ? T : F[K] extends Forms ? Read<F[K]> : never) | undefined;
+type FieldParsers = { readonly [key: string]: RequestFieldParser<unknown> | FieldParsers };
+type ParsedFields<F> = {
+  readonly [K in keyof F]?:
+    | (F[K] extends RequestFieldParser<infer T> ? T : F[K] extends FieldParsers ? ParsedFields<F[K]> : never)
+    | undefined;
 };
 
-export type RequestTopic = Read<typeof TOPIC>;
-export type RequestUser = Read<typeof USER>;
+export type RequestedTopic = ParsedFields<typeof TOPIC_FIELDS>;
+export type RequestedUser = ParsedFields<typeof USER_FIELDS>;
 export interface TeamRequest {
-  readonly topics: Readonly<Record<string, RequestTopic>>;
-  /** By their names without the team's. */
-  readonly users: Readonly<Record<string, RequestUser>>;
+  readonly topics: Readonly<Record<string, RequestedTopic>>;
+  /** The users, keyed by name without the team prefix. */
+  readonly users: Readonly<Record<string, RequestedUser>>;
 }
-export const NO_REQUEST: TeamRequest = { topics: {}, users: {} };
+export const EMPTY_TEAM_REQUEST: TeamRequest = { topics: {}, users: {} };
 
-export interface ParsedRequest {
-  /** Whatever could be read; an entry with a wrong value is there without it. */
+export interface ParsedTeamRequest {
+  /** The parts that could be parsed. An entry with an invalid value is included without that value. */
   readonly request: TeamRequest;
-  /** All at once. */
+  /** All problems that were found, not just the first. */
   readonly problems: readonly RequestProblem[];
-  /** Line of a value, or of the nearest thing around it. */
+  /** Returns the line of a value, or of its nearest parent. */
   readonly lineOf: (at: readonly string[]) => number;
 }
 
-/** Keys that a stack file knows and a request does not. */
-const PLATFORMS: Readonly<Record<string, string>> = {
+/** The remedies for keys that are valid in a stack file but not in a request. */
+const STACK_ONLY_KEY_REMEDIES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     ["replicationFactor", "minInSyncReplicas", "critical", "recreate"].map((key) => [
       key,
@@ -103,91 +102,114 @@ const PLATFORMS: Readonly<Record<string, string>> = {
   ),
 };
 
-/** Reads a request; never throws for what it says. */
-export function parseRequest(text: string): ParsedRequest {
-  const { tree, problems, lineOf } = readYaml(text);
-  const object = kubernetesObject(tree);
-  if (object !== undefined) return { request: NO_REQUEST, problems: [...problems, object], lineOf };
-  const entries = <F extends Forms>(map: "topics" | "users", forms: F): Record<string, Read<F>> =>
+/** Parses a request. Invalid content is reported in `problems` and never throws. */
+export function parseTeamRequest(text: string): ParsedTeamRequest {
+  const { tree, problems, lineOf } = parseUntrustedYaml(text);
+  const manifestProblem = kubernetesManifestProblem(tree);
+  if (manifestProblem !== undefined)
+    return { request: EMPTY_TEAM_REQUEST, problems: [...problems, manifestProblem], lineOf };
+  const entries = <F extends FieldParsers>(map: "topics" | "users", parsers: F): Record<string, ParsedFields<F>> =>
     Object.fromEntries(
-      Object.entries(mapping(tree[map], [map], problems)).map(([name, value]) => [
+      Object.entries(expectMapping(tree[map], [map], problems)).map(([name, value]) => [
         name,
-        fields(forms, value, [map, name], problems),
+        parseFields(parsers, value, [map, name], problems),
       ]),
     );
-  unknownKeys(["topics", "users"], tree, [], problems);
-  const request = { topics: entries("topics", TOPIC), users: entries("users", USER) };
+  reportUnknownKeys(["topics", "users"], tree, [], problems);
+  const request = { topics: entries("topics", TOPIC_FIELDS), users: entries("users", USER_FIELDS) };
   return { request, problems, lineOf };
 }
 
-/** Forms of one mapping, read key by key. */
-function fields<F extends Forms>(forms: F, value: unknown, at: readonly string[], problems: RequestProblem[]): Read<F> {
-  const said = mapping(value, at, problems);
-  unknownKeys(Object.keys(forms), said, at, problems);
-  const read = Object.entries(forms).flatMap(([key, one]): [string, unknown][] => {
-    if (!Object.hasOwn(said, key)) return [];
+/** Parses one mapping key by key, adding any errors to `problems`. */
+function parseFields<F extends FieldParsers>(
+  parsers: F,
+  value: unknown,
+  at: readonly string[],
+  problems: RequestProblem[],
+): ParsedFields<F> {
+  const values = expectMapping(value, at, problems);
+  reportUnknownKeys(Object.keys(parsers), values, at, problems);
+  const read = Object.entries(parsers).flatMap(([key, parser]): [string, unknown][] => {
+    if (!Object.hasOwn(values, key)) return [];
     const path = [...at, key];
-    if (!isForm(one)) return [[key, fields(one, said[key], path, problems)]];
-    const found = one.read(said[key]);
+    if (!isFieldParser(parser)) return [[key, parseFields(parser, values[key], path, problems)]];
+    const found = parser.read(values[key]);
     if (found !== undefined) return [[key, found]];
-    const instead = meant(one, said[key]);
-    // Left out, a topic would have one partition, or lose old records.
+    const suggestion = guessIntendedFieldValue(parser, values[key]);
+    // Never suggest removing the key, because the topic would then have one partition or lose old records.
     const remedy =
-      instead === undefined
-        ? `give ${formatPath(path)} a value of that form`
-        : `write ${inFlow({ [key]: instead }).replace(/^\{ | \}$/g, "")}`;
-    problems.push(refusal("invalid-value", path, { found: show(said[key], key), expected: one.expected, remedy }));
+      suggestion === undefined
+        ? `give ${formatSettingPath(path)} a value of that form`
+        : `write ${formatFlowYaml({ [key]: suggestion }).replace(/^\{ | \}$/g, "")}`;
+    problems.push(
+      requestProblem("invalid-value", path, {
+        found: formatRedacted(values[key], key),
+        expected: parser.expected,
+        remedy,
+      }),
+    );
     return [];
   });
-  return Object.fromEntries(read) as Read<F>;
+  return Object.fromEntries(read) as ParsedFields<F>;
 }
 
-const isForm = (one: Form<unknown> | Forms): one is Form<unknown> => typeof one["read"] === "function";
+const isFieldParser = (parser: RequestFieldParser<unknown> | FieldParsers): parser is RequestFieldParser<unknown> =>
+  typeof parser["read"] === "function";
 
-function mapping(value: unknown, at: readonly string[], problems: RequestProblem[]): Record<string, unknown> {
+function expectMapping(value: unknown, at: readonly string[], problems: RequestProblem[]): Record<string, unknown> {
   if (value === undefined) return {};
   if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Record<string, unknown>;
   const remedy = `write ${at.at(-1) ?? ""}: {}, with its keys between the braces`;
-  problems.push(refusal("invalid-value", at, { found: show(value, at.at(-1)), expected: "a mapping of keys", remedy }));
+  problems.push(
+    requestProblem("invalid-value", at, {
+      found: formatRedacted(value, at.at(-1)),
+      expected: "a mapping of keys",
+      remedy,
+    }),
+  );
   return {};
 }
 
-function unknownKeys(
+function reportUnknownKeys(
   known: readonly string[],
-  said: Readonly<Record<string, unknown>>,
+  values: Readonly<Record<string, unknown>>,
   at: readonly string[],
   problems: RequestProblem[],
 ): void {
-  for (const key of Object.keys(said).filter((one) => !known.includes(one))) {
-    const [guess] = nearest(key, known);
+  for (const key of Object.keys(values).filter((name) => !known.includes(name))) {
+    const [guess] = suggestSimilarWords(key, known);
     const remedy =
-      (Object.hasOwn(PLATFORMS, key) ? PLATFORMS[key] : undefined) ??
+      (Object.hasOwn(STACK_ONLY_KEY_REMEDIES, key) ? STACK_ONLY_KEY_REMEDIES[key] : undefined) ??
       (guess ? `did you mean ${guess}?` : "take it out");
     problems.push(
-      refusal("unknown-key", [...at, key], { found: show(key), expected: `one of ${known.join(", ")}`, remedy }),
+      requestProblem("unknown-key", [...at, key], {
+        found: formatRedacted(key),
+        expected: `one of ${known.join(", ")}`,
+        remedy,
+      }),
     );
   }
 }
 
-/** Two requests as one: the second wins, key by key. */
-export function mergeRequests(below: TeamRequest, above: TeamRequest): TeamRequest {
+/** Merges two requests key by key. The second request wins. */
+export function mergeTeamRequests(base: TeamRequest, override: TeamRequest): TeamRequest {
   const merged = <T extends object>(one: Readonly<Record<string, T>>, other: Readonly<Record<string, T>>) =>
     Object.fromEntries(
       [...new Set([...Object.keys(one), ...Object.keys(other)])].map((name) => [
         name,
-        mergedEntry(own(one, name), own(other, name)),
+        mergeEntry(ownEntry(one, name), ownEntry(other, name)),
       ]),
     ) as Record<string, T>;
-  return { topics: merged(below.topics, above.topics), users: merged(below.users, above.users) };
+  return { topics: merged(base.topics, override.topics), users: merged(base.users, override.users) };
 }
 
-const own = (map: object, key: string): object =>
+const ownEntry = (map: object, key: string): object =>
   Object.hasOwn(map, key) ? ((map as Record<string, object | undefined>)[key] ?? {}) : {};
 
-function mergedEntry(below: object, above: object): object {
-  const both = Object.entries(above).map(([key, value]: [string, unknown]): [string, unknown] => [
+function mergeEntry(base: object, override: object): object {
+  const both = Object.entries(override).map(([key, value]: [string, unknown]): [string, unknown] => [
     key,
-    typeof value === "object" && value !== null && !Array.isArray(value) ? { ...own(below, key), ...value } : value,
+    typeof value === "object" && value !== null && !Array.isArray(value) ? { ...ownEntry(base, key), ...value } : value,
   ]);
-  return { ...below, ...(Object.fromEntries(both) as object) };
+  return { ...base, ...(Object.fromEntries(both) as object) };
 }

@@ -1,65 +1,70 @@
-/** What a rule on requests is: data with one pure check of one topic or user. */
-import type { Owners, Team } from "./owner.ts";
+/** Defines the shape of a request rule, which is data with one pure check of a single topic or user. */
+import type { Team, TeamOwnerLookup } from "./owner.ts";
 import type { RequestProblem } from "./problem.ts";
 import type { TeamRequest } from "./request.ts";
 
-/** A topic that some team has, as far as others may know of it. */
+/** A team's topic, with the information that other teams may see. */
 export interface SharedTopic {
   readonly team: string;
   readonly readers: readonly string[];
   readonly writers: readonly string[];
-  /** Users of other teams that name it, such as `billing.invoices`. */
+  /** The users of other teams that reference the topic, such as `billing.invoices`. */
   readonly usedBy: readonly string[];
 }
 
-/** What a request is judged by beside itself. */
-export interface Surroundings {
+/** Everything outside a request that is needed to validate it. */
+export interface RequestValidationContext {
   readonly teams: readonly Team[];
-  /** Topics of all teams that are there or asked for, by name. */
+  /** The existing and requested topics of all teams, keyed by name. */
   readonly topics: ReadonlyMap<string, SharedTopic>;
-  /** Teams whose topics are not known here, as they ask for them in their namespaces. Default none. */
+  /** The teams whose topics are unknown here, because they request them in their namespaces. Defaults to none. */
   readonly elsewhere?: ReadonlySet<string>;
-  /** What the platform's owner declares: nobody else does. */
+  /** The topics and users that the platform's owner declares, which no team may declare again. */
   readonly platform: {
     readonly contact: string | null;
     readonly topics: ReadonlySet<string>;
     readonly users: ReadonlySet<string>;
-    /** Whether brokers accept tokens of ServiceAccounts. Default false. */
+    /** Whether the brokers accept ServiceAccount tokens. Defaults to false. */
     readonly acceptsTokens?: boolean;
   };
 }
 
-/** For every team. */
-export const ALL = "all";
-export const allows = (list: readonly string[], team: string): boolean => list.includes(ALL) || list.includes(team);
+/** The entry in `readers` or `writers` that stands for every team. */
+export const ALL_TEAMS = "all";
+export const includesTeam = (list: readonly string[], team: string): boolean =>
+  list.includes(ALL_TEAMS) || list.includes(team);
 
-export interface Case<T> {
+export interface RequestRuleInput<T> {
   readonly name: string;
   readonly item: T;
   readonly team: Team;
-  /** All that the team asks for. */
+  /** The team's whole request. */
   readonly request: TeamRequest;
-  readonly around: Surroundings;
-  readonly owners: Owners;
+  readonly around: RequestValidationContext;
+  readonly owners: TeamOwnerLookup;
 }
-export type Said = Pick<RequestProblem, "found" | "expected" | "remedy">;
-/** A finding, and below which key of the item. */
-export type Finding = Said & { readonly key?: readonly string[]; readonly isWarning?: true };
-export interface Row<T> {
+export type RequestProblemDetails = Pick<RequestProblem, "found" | "expected" | "remedy">;
+/** A rule's finding. `key` is the path within the item that the finding refers to. */
+export type RequestRuleFinding = RequestProblemDetails & {
+  readonly key?: readonly string[];
+  readonly isWarning?: true;
+};
+export interface RequestItemRule<T> {
   readonly id: string;
   readonly summary: string;
-  readonly check: (one: Case<T>) => readonly Finding[];
+  readonly check: (input: RequestRuleInput<T>) => readonly RequestRuleFinding[];
 }
 
-const ask = (contact: string | null, who: string): string => `ask ${contact ?? who}`;
-export const askOwner = ({ platform }: Surroundings): string => ask(platform.contact, "the platform's owner");
-export const askTeam = ({ teams }: Surroundings, name: string): string =>
-  ask(teams.find((team) => team.name === name)?.contact ?? null, `team ${name}`);
-export const beginnings = ({ prefixes }: Team): string =>
+const contactAdvice = (contact: string | null, who: string): string => `ask ${contact ?? who}`;
+export const contactPlatformOwnerHint = ({ platform }: RequestValidationContext): string =>
+  contactAdvice(platform.contact, "the platform's owner");
+export const contactTeamHint = ({ teams }: RequestValidationContext, name: string): string =>
+  contactAdvice(teams.find((team) => team.name === name)?.contact ?? null, `team ${name}`);
+export const describeAllowedTeamNames = ({ prefixes }: Team): string =>
   prefixes.length === 0 ? "one of the team's names" : `a name that begins with ${prefixes.join(" or ")}`;
 
-/** Says so of topics and of application ids alike. */
-export const NAME_OUTSIDE = {
+/** The id and summary that the topic rule and the application id rule share. */
+export const NAME_OUTSIDE_TEAM_RULE = {
   id: "team-name-outside",
   summary:
     "A team's topics and application ids have names of its own: what begins with its prefixes, or is one of its names.",

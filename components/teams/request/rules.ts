@@ -1,63 +1,70 @@
 /**
- * What a team may not ask for: the same for a preview, for a program in the cluster and for a team's own CI. Whatever a rule refuses is
- * left out, and the rest of the request stands.
+ * Validates a team's request in the same way for a preview, for the request server and for the team's own CI. An item
+ * that a rule refuses is left out, and the rest of the request remains valid.
  */
-import { ownersOf, type Team } from "./owner.ts";
-import { type RequestProblem, refusal } from "./problem.ts";
+import { createTeamOwnerLookup, type Team } from "./owner.ts";
+import { type RequestProblem, requestProblem } from "./problem.ts";
 import type { TeamRequest } from "./request.ts";
-import { RIGHT_RULES, rightProblem } from "./rights.ts";
-import type { Row, SharedTopic, Surroundings } from "./rule.ts";
-import { TOPIC_ROWS } from "./topicRules.ts";
-import { USER_ROWS } from "./userRules.ts";
+import type { RequestItemRule, RequestValidationContext, SharedTopic } from "./rule.ts";
+import { TEAM_TOPIC_ACCESS_RULES, topicAccessProblem } from "./topicAccess.ts";
+import { TEAM_TOPIC_RULES } from "./topicRules.ts";
+import { TEAM_USER_RULES } from "./userRules.ts";
 
-export interface Judgement {
-  /** What may be applied. */
+export interface RequestValidationResult {
+  /** The part of the request that may be applied. */
   readonly request: TeamRequest;
   readonly problems: readonly RequestProblem[];
 }
 
-/** Every rule of requests, with what it demands. */
-export const REQUEST_RULES: Readonly<Record<string, string>> = {
+/** The summary of every request rule, keyed by rule id. */
+export const TEAM_REQUEST_RULES: Readonly<Record<string, string>> = {
   "request-unreadable": "A team's text is plain YAML of at most 256 KiB, without anchors and tags.",
-  ...Object.fromEntries([...TOPIC_ROWS, ...USER_ROWS].map(({ id, summary }) => [id, summary])),
-  ...RIGHT_RULES,
+  ...Object.fromEntries([...TEAM_TOPIC_RULES, ...TEAM_USER_RULES].map(({ id, summary }) => [id, summary])),
+  ...TEAM_TOPIC_ACCESS_RULES,
 };
 
 /**
- * Judges what a team asks for. Limits come later ({@link ./limits.ts}), when topics have all their defaults.
- * @param request all that the team asks for
- * @param there topics that the team has: one whose change is refused stays as it was, and so do the rights on it. Default none
+ * Validates a team's request. Limits are checked later ({@link ./limits.ts}), once the topics have all their defaults.
+ * @param request the team's whole request
+ * @param existingTopics the team's current topics. If a change is refused, the topic and the ACLs on it stay as they
+ * were. Defaults to none.
  */
-export function judge(
+export function validateTeamRequest(
   team: Team,
   request: TeamRequest,
-  around: Surroundings,
-  there: TeamRequest["topics"] = {},
-): Judgement {
+  around: RequestValidationContext,
+  existingTopics: TeamRequest["topics"] = {},
+): RequestValidationResult {
   const problems: RequestProblem[] = [];
-  const owners = ownersOf(around.teams);
-  const kept = <T>(map: "topics" | "users", items: Readonly<Record<string, T>>, rows: readonly Row<T>[]) =>
+  const owners = createTeamOwnerLookup(around.teams);
+  const validItems = <T>(
+    map: "topics" | "users",
+    items: Readonly<Record<string, T>>,
+    rules: readonly RequestItemRule<T>[],
+  ) =>
     Object.entries(items).filter(([name, item]) => {
-      // What one row refuses is not worth a second reason.
-      for (const { id, check } of rows) {
-        const found = check({ name, item, team, request, around, owners }).map(({ key = [], isWarning, ...said }) => ({
-          ...refusal(id, [map, name, ...key], said),
-          severity: isWarning ? ("warning" as const) : ("error" as const),
-        }));
+      // Stop at the first rule that refuses an item, because one reason is enough.
+      for (const { id, check } of rules) {
+        const found = check({ name, item, team, request, around, owners }).map(
+          ({ key = [], isWarning, ...details }) => ({
+            ...requestProblem(id, [map, name, ...key], details),
+            severity: isWarning ? ("warning" as const) : ("error" as const),
+          }),
+        );
         problems.push(...found);
         if (found.some(({ severity }) => severity === "error")) return false;
       }
       return true;
     });
 
-  const topics = Object.fromEntries(kept("topics", request.topics, TOPIC_ROWS));
-  const standing = { ...there, ...topics };
-  const users = kept("users", request.users, USER_ROWS).map(([name, user]) => {
+  const topics = Object.fromEntries(validItems("topics", request.topics, TEAM_TOPIC_RULES));
+  const effectiveTopics = { ...existingTopics, ...topics };
+  const users = validItems("users", request.users, TEAM_USER_RULES).map(([name, user]) => {
     const allowed = (key: "reads" | "writes") =>
       (user[key] ?? []).filter((topic) => {
-        // A topic that was refused has said why already.
-        if (Object.hasOwn(request.topics, topic) && !Object.hasOwn(standing, topic)) return false;
-        const problem = rightProblem(topic, ["users", name, key], team, standing, around);
+        // A refused topic has already been reported.
+        if (Object.hasOwn(request.topics, topic) && !Object.hasOwn(effectiveTopics, topic)) return false;
+        const problem = topicAccessProblem(topic, ["users", name, key], team, effectiveTopics, around);
         if (problem) problems.push(problem);
         return problem === undefined;
       });
@@ -66,12 +73,12 @@ export function judge(
   return { request: { topics, users: Object.fromEntries(users) }, problems };
 }
 
-/** What teams know of each other's topics, from all that they ask for. */
-export function sharedTopics(
+/** Collects what teams may know about each other's topics from all their requests. */
+export function collectSharedTopics(
   requests: ReadonlyMap<string, TeamRequest>,
   teams: readonly Team[],
 ): Map<string, SharedTopic> {
-  const owners = ownersOf(teams);
+  const owners = createTeamOwnerLookup(teams);
   const usedBy = new Map<string, string[]>();
   for (const [team, { users }] of requests) {
     for (const [user, { reads = [], writes = [], state }] of Object.entries(users)) {

@@ -1,26 +1,26 @@
 /**
- * What a team's own CI judges a request by, as one text without secrets: what `judge` needs, as far as it concerns that team. JSON, which
- * is YAML too.
+ * Defines the rules file that a team's own CI validates a request against. It holds the part of the validation context
+ * that concerns that team, and no secrets. It is written as JSON, which is also valid YAML.
  */
 
-import { resolveTopic } from "../../../kafka/topicSettings.ts";
-import { statedTopic } from "./items.ts";
-import { type LimitDefaults, type LimitedTopic, limitProblems } from "./limits.ts";
-import { ownersOf, type Team } from "./owner.ts";
+import { resolveTopicSettings } from "../../../kafka/topicSettings.ts";
+import { toTopicDeclaration } from "./items.ts";
+import { type TeamLimitDefaults, type TopicLimitFields, teamLimitProblems } from "./limits.ts";
+import { createTeamOwnerLookup, type Team } from "./owner.ts";
 import type { RequestProblem } from "./problem.ts";
-import type { RequestTopic, TeamRequest } from "./request.ts";
-import { UNKNOWN } from "./rights.ts";
-import { allows, type SharedTopic, type Surroundings } from "./rule.ts";
-import { judge } from "./rules.ts";
+import type { RequestedTopic, TeamRequest } from "./request.ts";
+import { includesTeam, type RequestValidationContext, type SharedTopic } from "./rule.ts";
+import { validateTeamRequest } from "./rules.ts";
+import { UNKNOWN_TOPIC_RULE_ID } from "./topicAccess.ts";
 
-/** What a topic has that states nothing. */
-export interface TopicDefaults extends LimitDefaults {
+/** The values that a topic gets if its request specifies none. */
+export interface TeamTopicDefaults extends TeamLimitDefaults {
   readonly partitions: number;
-  /** Milliseconds; -1 for no limit. */
+  /** The retention in milliseconds, or -1 for no limit. */
   readonly retention: number;
 }
 
-export interface TeamRules {
+export interface TeamRulesFile {
   readonly team: string;
   readonly teams: readonly Team[];
   readonly topics: Readonly<Record<string, SharedTopic>>;
@@ -30,25 +30,30 @@ export interface TeamRules {
     readonly users: readonly string[];
     readonly acceptsTokens?: boolean;
   };
-  readonly defaults: TopicDefaults;
-  /** The team's topics that are there, which a lower limit leaves as they are. */
-  readonly applied: readonly LimitedTopic[];
+  readonly defaults: TeamTopicDefaults;
+  /** The team's existing topics, which a lowered limit does not affect. */
+  readonly applied: readonly TopicLimitFields[];
 }
 
-/** Of other teams' topics it has those alone that are shared with this one: names of others are their business. */
-export function rulesFor(
+/**
+ * Builds a team's rules file. It includes another team's topic only if that topic is shared with this team, because the
+ * other names are private.
+ */
+export function buildTeamRulesFile(
   team: string,
-  { teams, topics, platform }: Surroundings,
-  defaults: TopicDefaults,
-  applied: readonly LimitedTopic[],
-): TeamRules {
+  { teams, topics, platform }: RequestValidationContext,
+  defaults: TeamTopicDefaults,
+  applied: readonly TopicLimitFields[],
+): TeamRulesFile {
   const shared = [...topics].filter(
-    ([, topic]) => topic.team === team || allows([...topic.readers, ...topic.writers], team),
+    ([, topic]) => topic.team === team || includesTeam([...topic.readers, ...topic.writers], team),
   );
   const names = (all: ReadonlySet<string>) => [...all].sort();
   return {
     team,
-    teams: teams.map((one) => (one.name === team ? one : { ...one, limits: {}, configs: [], namespaces: [] })),
+    teams: teams.map((candidate) =>
+      candidate.name === team ? candidate : { ...candidate, limits: {}, configs: [], namespaces: [] },
+    ),
     topics: Object.fromEntries(shared),
     platform: {
       contact: platform.contact,
@@ -61,9 +66,13 @@ export function rulesFor(
   };
 }
 
-/** A topic as limits see it, without what only a running platform knows. */
-export const limitedTopic = (name: string, topic: RequestTopic, defaults: TopicDefaults): LimitedTopic =>
-  resolveTopic(name, statedTopic(topic), {
+/** Resolves a requested topic for the limit checks, with placeholders for values that only a running platform knows. */
+export const resolveTopicForLimits = (
+  name: string,
+  topic: RequestedTopic,
+  defaults: TeamTopicDefaults,
+): TopicLimitFields =>
+  resolveTopicSettings(name, toTopicDeclaration(topic), {
     defaultPartitions: defaults.partitions,
     retention: defaults.retention,
     replicationFactor: 1,
@@ -72,24 +81,27 @@ export const limitedTopic = (name: string, topic: RequestTopic, defaults: TopicD
     config: {},
   });
 
-/** Everything that is wrong with a request but for what its text has wrong. */
-export function judgeByRules(request: TeamRequest, rules: TeamRules): readonly RequestProblem[] {
+/** Returns all problems with a request, except for the errors that parsing reports. */
+export function validateAgainstRulesFile(request: TeamRequest, rules: TeamRulesFile): readonly RequestProblem[] {
   const { platform, defaults, applied } = rules;
   const team = rules.teams.find(({ name }) => name === rules.team);
   if (team === undefined) throw new Error(`found no team ${rules.team} among its rules, expected the rules of a team`);
-  const judged = judge(team, request, {
+  const result = validateTeamRequest(team, request, {
     teams: rules.teams,
     topics: new Map(Object.entries(rules.topics)),
     platform: { ...platform, topics: new Set(platform.topics), users: new Set(platform.users) },
   });
-  const topics = Object.entries(judged.request.topics).map(([name, topic]) => limitedTopic(name, topic, defaults));
-  const owners = ownersOf(rules.teams);
-  // The rules don't tell which topics others keep to themselves: one of theirs may be there, and waits for its owner.
-  const problems = judged.problems.map((problem): RequestProblem => {
-    const owner = problem.rule === UNKNOWN ? owners(JSON.parse(problem.found) as string) : undefined;
+  const topics = Object.entries(result.request.topics).map(([name, topic]) =>
+    resolveTopicForLimits(name, topic, defaults),
+  );
+  const owners = createTeamOwnerLookup(rules.teams);
+  // The rules file omits other teams' private topics, so an unknown topic may exist and only need to be shared by its
+  // owner.
+  const problems = result.problems.map((problem): RequestProblem => {
+    const owner = problem.rule === UNKNOWN_TOPIC_RULE_ID ? owners(JSON.parse(problem.found) as string) : undefined;
     return owner === undefined || owner.name === team.name
       ? problem
       : { ...problem, severity: "warning", expected: `a topic that ${owner.name} shares with ${team.name}` };
   });
-  return [...problems, ...limitProblems(team, topics, applied, defaults)];
+  return [...problems, ...teamLimitProblems(team, topics, applied, defaults)];
 }

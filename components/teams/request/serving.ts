@@ -1,55 +1,63 @@
 /**
- * Requests of teams from their own namespaces: names of the objects, and what an `up` tells the program that answers them, as one JSON
- * file.
+ * Defines the object names for self-service requests, and the JSON configuration that a deployment passes to the
+ * request server.
  */
 import type { Acl } from "../../../kafka/access/acl.ts";
-import type { InheritedByTopics } from "../../../kafka/topicSettings.ts";
+import type { TopicDefaults } from "../../../kafka/topicSettings.ts";
 import type { Team } from "./owner.ts";
 import type { SharedTopic } from "./rule.ts";
 
-/** Label of a request; its value is the platform's namespace, as a Kubernetes cluster may have several platforms. */
-export const REQUEST_LABEL = "kafka-platform/request";
-/** Value of the label `app` of the program's pod. */
-export const REQUESTS_APP = "kafka-requests";
+/**
+ * The label that marks a request. Its value is the platform's namespace, because a Kubernetes cluster can host several
+ * platforms.
+ */
+export const TEAM_REQUEST_LABEL = "kafka-platform/request";
+/** The value of the `app` label on the request server's pod. */
+export const REQUEST_SERVER_APP = "kafka-requests";
 
-/** Objects by the name of the brokers' StatefulSet. */
-export const requestsName = (prefix: string): string => `${prefix}-requests`;
-/** ConfigMap in each namespace of a team that says what came of its requests. */
-export const answerName = (prefix: string): string => `${prefix}-answer`;
+/** Returns the name of the request server's objects, given the name of the brokers' StatefulSet. */
+export const requestServerName = (prefix: string): string => `${prefix}-requests`;
+/** Returns the name of the ConfigMap in each team namespace that reports the results of the team's requests. */
+export const answerConfigMapName = (prefix: string): string => `${prefix}-answer`;
 
-export const RULES_FILE = "platform.json";
-/** Folders where the program finds both. */
-export const SERVING_PATHS = { rules: "/etc/kafka-platform/rules", key: "/etc/kafka-platform/team-key" } as const;
+export const REQUEST_SERVER_CONFIG_FILE = "platform.json";
+/** The directories in which the request server mounts its configuration and the password key. */
+export const REQUEST_SERVER_PATHS = {
+  rules: "/etc/kafka-platform/rules",
+  key: "/etc/kafka-platform/team-key",
+} as const;
 
-/** A user whose team has a file, and its rights on topics whose team asks in its namespaces. */
-export interface Loan {
+/** A user of a file-based team, and the ACLs that it needs on the topics of self-service teams. */
+export interface CrossTeamAclRequest {
   readonly user: string;
   readonly team: string;
   readonly logins: readonly string[];
   readonly acls: readonly Acl[];
 }
 
-export interface ServedPlatform {
-  /** Namespace of the platform. */
+export interface RequestServerConfig {
+  /** The platform's namespace. */
   readonly namespace: string;
-  /** Name of the brokers' StatefulSet, with which names of objects begin. */
+  /** The name of the brokers' StatefulSet, which is the prefix of object names. */
   readonly prefix: string;
   readonly teams: readonly Team[];
-  /** Teams that ask from their namespaces; the others have files. */
+  /** The names of the self-service teams. All other teams use files. */
   readonly asking: readonly string[];
-  /** Whom teams ask about the platform. */
+  /** The contact for teams that have questions about the platform. */
   readonly contact: string | null;
-  /** Milliseconds between the moment when nobody asks for a user, or somebody for the end of a topic, and that end. */
+  /**
+   * The delay in milliseconds before a user that is no longer requested is locked, or a topic marked absent is deleted.
+   */
   readonly grace: number;
-  /** Topics and users that the platform's owner declares. */
+  /** The topics and users that the platform's owner declares. */
   readonly topics: readonly string[];
   readonly users: readonly string[];
-  /** Whether brokers accept tokens of ServiceAccounts. Default false. */
+  /** Whether the brokers accept ServiceAccount tokens. Defaults to false. */
   readonly acceptsTokens?: true;
-  /** Topics of the teams that have files. */
+  /** The topics of the file-based teams. */
   readonly shared: Readonly<Record<string, SharedTopic>>;
-  /** What users of teams with files want of the topics of teams that ask. */
-  readonly loans: readonly Loan[];
-  /** What topics have that state nothing. */
-  readonly defaults: InheritedByTopics & { readonly retentionBytes: string };
+  /** The ACLs that users of file-based teams need on the topics of self-service teams. */
+  readonly loans: readonly CrossTeamAclRequest[];
+  /** The values that a topic gets if its request specifies none. */
+  readonly defaults: TopicDefaults & { readonly retentionBytes: string };
 }

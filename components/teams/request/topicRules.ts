@@ -1,13 +1,24 @@
-/** What a team's topics may not be. */
+/** Rules that validate the topics in a team's request. */
 
-import { ownedTopicKey } from "../../../kafka/ownedKeys.ts";
-import { isTopicName } from "../../../kafka/topicFile.ts";
-import { nearest } from "../../../kafka/values/nearest.ts";
-import type { RequestTopic } from "./request.ts";
-import { ALL, askOwner, askTeam, beginnings, type Finding, NAME_OUTSIDE, type Row } from "./rule.ts";
+import { managedTopicKeyReason } from "../../../kafka/managedKeys.ts";
+import { isValidTopicName } from "../../../kafka/topicFile.ts";
+import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import type { RequestedTopic } from "./request.ts";
+import {
+  ALL_TEAMS,
+  contactPlatformOwnerHint,
+  contactTeamHint,
+  describeAllowedTeamNames,
+  NAME_OUTSIDE_TEAM_RULE,
+  type RequestItemRule,
+  type RequestRuleFinding,
+} from "./rule.ts";
 
-/** Topic configs that every team may set; others cost the whole cluster something, or have a key of their own. */
-export const TEAM_CONFIGS: readonly string[] = [
+/**
+ * The topic configs that every team may set. Other configs either put load on the whole cluster or have a dedicated
+ * request key.
+ */
+export const ALLOWED_TEAM_TOPIC_CONFIGS: readonly string[] = [
   "delete.retention.ms",
   "max.compaction.lag.ms",
   "max.message.bytes",
@@ -17,34 +28,42 @@ export const TEAM_CONFIGS: readonly string[] = [
 ];
 
 /**
- * Brokers begin a new segment as often (LogConfig.maxSegmentMs of Kafka 4.3): by the millisecond they would run out of files. Ten
- * minutes are also what {@link ../segments.ts} has as the least.
+ * Brokers roll a new segment at this interval (`LogConfig.maxSegmentMs` in Kafka 4.3), so a tiny value would exhaust
+ * their file handles. Ten minutes is also the minimum that the platform uses for segments.
  */
-const LEAST_LAG = 600_000;
-const LAG = "max.compaction.lag.ms";
+const MIN_COMPACTION_LAG_MS = 600_000;
+const COMPACTION_LAG_KEY = "max.compaction.lag.ms";
 
-/** Rows on topics; the first that finds something refuses the topic. */
-export const TOPIC_ROWS: readonly Row<RequestTopic>[] = [
+/** The rules for a topic. The first rule that reports an error refuses the topic. */
+export const TEAM_TOPIC_RULES: readonly RequestItemRule<RequestedTopic>[] = [
   {
-    ...NAME_OUTSIDE,
+    ...NAME_OUTSIDE_TEAM_RULE,
     check: ({ name, team, owners, around }) => {
       const owner = owners(name);
       if (owner?.name === team.name) return [];
       if (owner) {
-        const remedy = askTeam(around, owner.name);
-        return [{ found: `${JSON.stringify(name)}, which is ${owner.name}'s`, expected: beginnings(team), remedy }];
+        const remedy = contactTeamHint(around, owner.name);
+        return [
+          {
+            found: `${JSON.stringify(name)}, which is ${owner.name}'s`,
+            expected: describeAllowedTeamNames(team),
+            remedy,
+          },
+        ];
       }
       const [prefix] = team.prefixes;
       const remedy =
-        prefix === undefined ? askOwner(around) : `rename it to ${prefix}${name}, or ${askOwner(around)} for the name`;
-      return [{ found: JSON.stringify(name), expected: beginnings(team), remedy }];
+        prefix === undefined
+          ? contactPlatformOwnerHint(around)
+          : `rename it to ${prefix}${name}, or ${contactPlatformOwnerHint(around)} for the name`;
+      return [{ found: JSON.stringify(name), expected: describeAllowedTeamNames(team), remedy }];
     },
   },
   {
     id: "topic-name-invalid",
     summary: "A topic's name is one that Kafka accepts and that is not Kafka's own.",
     check: ({ name }) =>
-      isTopicName(name)
+      isValidTopicName(name)
         ? []
         : [{ found: JSON.stringify(name), expected: "1 to 249 of a-z A-Z 0-9 . _ -", remedy: "rename it" }],
   },
@@ -57,7 +76,7 @@ export const TOPIC_ROWS: readonly Row<RequestTopic>[] = [
             {
               found: `${name}, declared in the stack file`,
               expected: "one place",
-              remedy: `${askOwner(around)} to take it out there in the same change: its records stay`,
+              remedy: `${contactPlatformOwnerHint(around)} to take it out there in the same change: its records stay`,
             },
           ]
         : [],
@@ -67,16 +86,18 @@ export const TOPIC_ROWS: readonly Row<RequestTopic>[] = [
     summary:
       "A team sets those topic configs that cost nobody else anything, and those that the platform's owner allows it.",
     check: ({ item, team }) => {
-      const allowed = [...TEAM_CONFIGS, ...team.configs].filter((key) => ownedTopicKey(key) === undefined);
-      const { [LAG]: lag } = item.config ?? {};
-      if (lag !== undefined && !team.configs.includes(LAG) && !(Number(lag) >= LEAST_LAG)) {
-        const remedy = `set ${LEAST_LAG} or more`;
-        return [{ key: ["config", LAG], found: lag, expected: "ten minutes or more", remedy }];
+      const allowed = [...ALLOWED_TEAM_TOPIC_CONFIGS, ...team.configs].filter(
+        (key) => managedTopicKeyReason(key) === undefined,
+      );
+      const { [COMPACTION_LAG_KEY]: lag } = item.config ?? {};
+      if (lag !== undefined && !team.configs.includes(COMPACTION_LAG_KEY) && !(Number(lag) >= MIN_COMPACTION_LAG_MS)) {
+        const remedy = `set ${MIN_COMPACTION_LAG_MS} or more`;
+        return [{ key: ["config", COMPACTION_LAG_KEY], found: lag, expected: "ten minutes or more", remedy }];
       }
       return Object.keys(item.config ?? {})
         .filter((key) => !allowed.includes(key))
         .map((key) => {
-          const [, instead] = ownedTopicKey(key)?.split("; ") ?? [];
+          const [, instead] = managedTopicKeyReason(key)?.split("; ") ?? [];
           const remedy =
             instead === undefined || key === "min.insync.replicas" ? "leave it out: the platform sets it" : instead;
           return { key: ["config", key], found: key, expected: `one of ${allowed.sort().join(", ")}`, remedy };
@@ -103,7 +124,7 @@ export const TOPIC_ROWS: readonly Row<RequestTopic>[] = [
     check: ({ name, item, around }) => {
       const users = around.topics.get(name)?.usedBy ?? [];
       if (item.state !== "absent" || users.length === 0) return [];
-      const remedy = `have them take it out first: ${[...new Set(users.map((user) => askTeam(around, user.split(".")[0] ?? "")))].join(", ")}`;
+      const remedy = `have them take it out first: ${[...new Set(users.map((user) => contactTeamHint(around, user.split(".")[0] ?? "")))].join(", ")}`;
       return [{ key: ["state"], found: "absent", expected: `nobody who lists it: ${users.join(", ")} does`, remedy }];
     },
   },
@@ -114,11 +135,11 @@ export const TOPIC_ROWS: readonly Row<RequestTopic>[] = [
       const known = around.teams.map(({ name }) => name);
       return (["readers", "writers"] as const).flatMap((key) =>
         (item[key] ?? [])
-          .filter((name) => name !== ALL && !known.includes(name))
-          .map((name): Finding => {
-            const [guess] = nearest(name, known);
+          .filter((name) => name !== ALL_TEAMS && !known.includes(name))
+          .map((name): RequestRuleFinding => {
+            const [guess] = suggestSimilarWords(name, known);
             const remedy = guess === undefined ? "take it out" : `did you mean ${guess}?`;
-            // A team that the platform's owner takes out must not stop those that shared with it.
+            // This is only a warning, because removing a team must not block the teams that shared topics with it.
             return { key: [key], found: JSON.stringify(name), expected: "a team, or all", remedy, isWarning: true };
           }),
       );

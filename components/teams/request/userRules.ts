@@ -1,30 +1,42 @@
-/** What a team's users may not be; their rights on topics are in {@link ./rights.ts}. */
-import { namesOf, userOf } from "../../../kafka/access/logins.ts";
-import { USER_NAME } from "../../../kafka/access/userFile.ts";
-import { TRUST_STORE_PASSWORD } from "../../../kafka/security/tls.ts";
-import { userName } from "./items.ts";
-import { ownsPrefix } from "./owner.ts";
-import type { RequestUser } from "./request.ts";
-import { askOwner, beginnings, NAME_OUTSIDE, type Row } from "./rule.ts";
+/**
+ * Rules that validate the users in a team's request. Their access to topics is checked in
+ * components/teams/request/topicAccess.ts.
+ */
+import { alternatingUsernames, baseUsername } from "../../../kafka/access/logins.ts";
+import { USER_NAME_PATTERN } from "../../../kafka/access/userFile.ts";
+import { TRUST_STORE_PASSWORD_KEY } from "../../../kafka/security/tls.ts";
+import { teamUserName } from "./items.ts";
+import { teamOwnsPrefix } from "./owner.ts";
+import type { RequestedUser } from "./request.ts";
+import {
+  contactPlatformOwnerHint,
+  describeAllowedTeamNames,
+  NAME_OUTSIDE_TEAM_RULE,
+  type RequestItemRule,
+} from "./rule.ts";
 
-const NAME = "a name of a-z A-Z 0-9 _ - with a letter or digit at both ends";
+const NAME_FORMAT = "a name of a-z A-Z 0-9 _ - with a letter or digit at both ends";
 
-/** A key of the team's Secret begins so that is nobody's password. */
-const [TAKEN = ""] = TRUST_STORE_PASSWORD.split(".");
+/** This name is reserved, because the trust store's password key in the team's Secret starts with it. */
+const [RESERVED_NAME = ""] = TRUST_STORE_PASSWORD_KEY.split(".");
 
-/** Rows on users as a whole; rights on topics follow below. */
-export const USER_ROWS: readonly Row<RequestUser>[] = [
+/** The rules for a user as a whole. Its access to topics is checked afterwards. */
+export const TEAM_USER_RULES: readonly RequestItemRule<RequestedUser>[] = [
   {
     id: "user-name-invalid",
     summary:
       "A user's name is one that can name a Secret and a file too, and that is not the platform's own; so are client ids with limits.",
     check: ({ name, team }) => {
-      const whole = userName(team.name, name);
-      const isRight =
-        /^[a-zA-Z0-9](?:[a-zA-Z0-9_-]*[a-zA-Z0-9])?$/.test(name) && userOf(whole) === whole && name !== TAKEN;
-      const isShort = USER_NAME.test(namesOf(whole)[1]);
-      if (isRight && isShort) return [];
-      const expected = isRight ? `at most ${60 - team.name.length} characters` : `${NAME}, other than 2 and ${TAKEN}`;
+      const fullName = teamUserName(team.name, name);
+      const isValid =
+        /^[a-zA-Z0-9](?:[a-zA-Z0-9_-]*[a-zA-Z0-9])?$/.test(name) &&
+        baseUsername(fullName) === fullName &&
+        name !== RESERVED_NAME;
+      const isShort = USER_NAME_PATTERN.test(alternatingUsernames(fullName)[1]);
+      if (isValid && isShort) return [];
+      const expected = isValid
+        ? `at most ${60 - team.name.length} characters`
+        : `${NAME_FORMAT}, other than 2 and ${RESERVED_NAME}`;
       return [{ found: JSON.stringify(name), expected, remedy: "rename it" }];
     },
   },
@@ -32,10 +44,10 @@ export const USER_ROWS: readonly Row<RequestUser>[] = [
     id: "team-user-of-stack",
     summary: "A user is declared in one place: by its team, or in the stack file.",
     check: ({ name, team, around }) => {
-      const whole = userName(team.name, name);
-      if (!around.platform.users.has(whole)) return [];
-      const remedy = `${askOwner(around)} to take it out there in the same change, or rename it`;
-      return [{ found: `${whole}, declared in the stack file`, expected: "one place", remedy }];
+      const fullName = teamUserName(team.name, name);
+      if (!around.platform.users.has(fullName)) return [];
+      const remedy = `${contactPlatformOwnerHint(around)} to take it out there in the same change, or rename it`;
+      return [{ found: `${fullName}, declared in the stack file`, expected: "one place", remedy }];
     },
   },
   {
@@ -49,7 +61,7 @@ export const USER_ROWS: readonly Row<RequestUser>[] = [
               key: ["account"],
               found: `${account}, on a platform without such tokens`,
               expected: "a login by password",
-              remedy: `leave it out, or ${askOwner(around)} for security.tokens.client`,
+              remedy: `leave it out, or ${contactPlatformOwnerHint(around)} for security.tokens.client`,
             },
           ],
   },
@@ -57,7 +69,7 @@ export const USER_ROWS: readonly Row<RequestUser>[] = [
     id: "service-account-twice",
     summary: "A ServiceAccount belongs to one user: brokers see its name and not the user's.",
     check: ({ name, item: { account, state }, request: { users } }) => {
-      const all = Object.entries(users).filter(([, one]) => one.account === account && one.state !== "absent");
+      const all = Object.entries(users).filter(([, user]) => user.account === account && user.state !== "absent");
       const [first = name] = all.map(([other]) => other);
       if (account === undefined || state === "absent" || first === name) return [];
       const remedy = "give one user the topics of both, or each application an account of its own";
@@ -80,15 +92,17 @@ export const USER_ROWS: readonly Row<RequestUser>[] = [
         : [],
   },
   {
-    ...NAME_OUTSIDE,
+    ...NAME_OUTSIDE_TEAM_RULE,
     check: ({ item: { streams }, team, around, owners }) => {
       if (streams === undefined) return [];
-      const begins = `${streams}-`;
-      const isOwn = owners(streams)?.name === team.name && ownsPrefix(around.teams, team, begins);
-      const taken = [...around.platform.topics].find((topic) => topic.startsWith(begins));
+      const internalPrefix = `${streams}-`;
+      const isOwn = owners(streams)?.name === team.name && teamOwnsPrefix(around.teams, team, internalPrefix);
+      const taken = [...around.platform.topics].find((topic) => topic.startsWith(internalPrefix));
       if (isOwn && taken === undefined) return [];
       const found = `${JSON.stringify(streams)}${taken === undefined ? "" : `, by which it could delete ${taken}`}`;
-      return [{ key: ["streams"], found, expected: beginnings(team), remedy: "give it another application.id" }];
+      return [
+        { key: ["streams"], found, expected: describeAllowedTeamNames(team), remedy: "give it another application.id" },
+      ];
     },
   },
 ];

@@ -1,40 +1,53 @@
-/** Values of a request that Kafka refuses, or takes for something else than is meant: as stack files are told of theirs. */
-import { propertyRemedy } from "../../../kafka/catalogue/propertyRemedy.ts";
-import { wrongTopicValue } from "../../../kafka/catalogue/wrongValue.ts";
-import { keptTooShort, retentionMs, tooFewBytes, withoutUnit } from "../../../kafka/values/magnitudes.ts";
-import { show } from "../../../kafka/values/plainSecrets.ts";
-import { formatPath } from "../../../kafka/values/settingPath.ts";
-import { type RequestProblem, refusal } from "./problem.ts";
-import type { RequestTopic, RequestUser, TeamRequest } from "./request.ts";
+/** Finds values in a request that Kafka would reject or misinterpret. Stack files get the same checks. */
+import { suggestPropertyValueFix } from "../../../kafka/catalogue/propertyRemedy.ts";
+import { validateTopicConfigValue } from "../../../kafka/catalogue/validateValue.ts";
+import {
+  findMissingUnitProblem,
+  findShortRetentionProblem,
+  findTinyRecordLimitProblem,
+  parseRetentionMs,
+} from "../../../kafka/values/implausibleValues.ts";
+import { formatRedacted } from "../../../kafka/values/redaction.ts";
+import { formatSettingPath } from "../../../kafka/values/settingPath.ts";
+import { type RequestProblem, requestProblem } from "./problem.ts";
+import type { RequestedTopic, RequestedUser, TeamRequest } from "./request.ts";
 
-type Said = Parameters<typeof refusal>[2];
+type ProblemDetails = Parameters<typeof requestProblem>[2];
 
-const warning = (rule: string, at: readonly string[], said: Said | undefined): RequestProblem[] =>
-  said === undefined ? [] : [{ ...refusal(rule, at, said), severity: "warning" }];
+const optionalWarning = (rule: string, at: readonly string[], details: ProblemDetails | undefined): RequestProblem[] =>
+  details === undefined ? [] : [{ ...requestProblem(rule, at, details), severity: "warning" }];
 
-function ofTopic(at: readonly string[], { retention, retentionBytes, config = {} }: RequestTopic): RequestProblem[] {
-  const time = [...at, "retention"];
+function topicValueProblems(
+  at: readonly string[],
+  { retention, retentionBytes, config = {} }: RequestedTopic,
+): RequestProblem[] {
+  const retentionPath = [...at, "retention"];
   return [
     ...(retention === undefined
       ? []
-      : warning("retention-under-check", time, keptTooShort(retentionMs(retention), formatPath(time)))),
-    ...warning("bytes-without-unit", [...at, "retentionBytes"], withoutUnit(retentionBytes)),
+      : optionalWarning(
+          "retention-under-check",
+          retentionPath,
+          findShortRetentionProblem(parseRetentionMs(retention), formatSettingPath(retentionPath)),
+        )),
+    ...optionalWarning("bytes-without-unit", [...at, "retentionBytes"], findMissingUnitProblem(retentionBytes)),
     ...Object.entries(config).flatMap(([key, value]) => {
       const path = [...at, "config", key];
-      const expected = wrongTopicValue(key, value);
-      if (expected === undefined) return warning("bytes-without-unit", path, tooFewBytes(key, value));
-      const remedy = propertyRemedy(key, value);
-      return [refusal("property-value-invalid", path, { found: show(value, key), expected, remedy })];
+      const expected = validateTopicConfigValue(key, value);
+      if (expected === undefined)
+        return optionalWarning("bytes-without-unit", path, findTinyRecordLimitProblem(key, value));
+      const remedy = suggestPropertyValueFix(key, value);
+      return [requestProblem("property-value-invalid", path, { found: formatRedacted(value, key), expected, remedy })];
     }),
   ];
 }
 
-const ofUser = (at: readonly string[], { quotas = {} }: RequestUser): RequestProblem[] =>
+const userValueProblems = (at: readonly string[], { quotas = {} }: RequestedUser): RequestProblem[] =>
   Object.entries(quotas).flatMap(([key, rate]) =>
-    warning("bytes-without-unit", [...at, "quotas", key], withoutUnit(rate)),
+    optionalWarning("bytes-without-unit", [...at, "quotas", key], findMissingUnitProblem(rate)),
   );
 
-export const valueProblems = ({ topics, users }: TeamRequest): RequestProblem[] => [
-  ...Object.entries(topics).flatMap(([name, topic]) => ofTopic(["topics", name], topic)),
-  ...Object.entries(users).flatMap(([name, user]) => ofUser(["users", name], user)),
+export const requestValueProblems = ({ topics, users }: TeamRequest): RequestProblem[] => [
+  ...Object.entries(topics).flatMap(([name, topic]) => topicValueProblems(["topics", name], topic)),
+  ...Object.entries(users).flatMap(([name, user]) => userValueProblems(["users", name], user)),
 ];

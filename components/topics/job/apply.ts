@@ -1,7 +1,7 @@
 /**
- * Carries out a plan: hundreds of topics a request, the broker's own message for every topic that it will not change. What
- * passes by itself (a moved controller, a busy broker) is tried again until the deadline; what somebody else did meanwhile
- * is reported as a race, for which the caller looks again.
+ * Applies a topic plan in batches of hundreds of topics, and reports the broker's error message for each topic that
+ * fails. Transient errors, such as a controller change or a busy broker, are retried until the deadline. A concurrent
+ * change by somebody else is reported as a race, and the caller then plans again.
  */
 import { randomUUID } from "node:crypto";
 import {
@@ -10,87 +10,123 @@ import {
   protocolErrors,
   protocolErrorsCodesById,
 } from "@platformatic/kafka";
-import { weighed } from "../../../kafka/client/chunks.ts";
-import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
-import type { Failure, Outcome } from "../../../kafka/client/outcome.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
-import { count } from "../../../kafka/values/words.ts";
+import { chunkByWeight } from "../../../kafka/client/chunks.ts";
+import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import type { AdminRequestFailure, AdminRequestOutcome } from "../../../kafka/client/outcome.ts";
+import {
+  describeErrorCode,
+  type RetryOptions,
+  retryUntilDeadline,
+  TransientError,
+} from "../../../kafka/client/retry.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
 import type { ConfigChange } from "./configChange.ts";
-import { awaitTopic } from "./leaders.ts";
-import type { Plan, TopicAction } from "./plan.ts";
+import { waitForTopicMetadata } from "./leaders.ts";
+import type { ReconcilePlan, TopicAction } from "./plan.ts";
 
-/** Half of what a KRaft controller takes in one request, so that records which it adds itself find room too. */
+/**
+ * This is half of what a KRaft controller accepts per request, which leaves room for the records that the controller
+ * adds.
+ */
 const RECORDS_PER_REQUEST = 5_000;
-/** Topics of one request where each is a record or two: short enough for a progress line now and then. */
+/** The maximum batch size if each topic needs only a record or two. It is small enough to report progress regularly. */
 const TOPICS_PER_REQUEST = 500;
 
-type Of<K extends TopicAction["kind"]> = Extract<TopicAction, { kind: K }>;
-type Creates = Of<"create"> | Of<"recreate">;
-interface Answer {
+type ActionOfKind<K extends TopicAction["kind"]> = Extract<TopicAction, { kind: K }>;
+type CreateAction = ActionOfKind<"create"> | ActionOfKind<"recreate">;
+interface TopicResult {
   readonly name: string;
   readonly errorCode: number;
   readonly errorMessage?: string | null | undefined;
 }
-interface Step<A extends { readonly topic: string }> {
+interface ApplyStep<A extends { readonly topic: string }> {
+  /** The verb for progress messages, such as `created`. */
   readonly done: string;
   readonly actions: readonly A[];
-  /** Metadata records that a change makes, about. */
+  /** Estimates the number of metadata records that an action writes. */
   readonly records: (action: A) => number;
-  readonly send: (batch: readonly A[]) => Promise<readonly Answer[]>;
-  /** Errors which say that somebody else was quicker. */
+  readonly send: (batch: readonly A[]) => Promise<readonly TopicResult[]>;
+  /** The error names which mean that somebody else changed the topic first. */
   readonly races: readonly string[];
-  /** Waits until brokers have caught up with a change of this topic. Default: they keep up. */
+  /** Waits until the brokers have caught up with a change to this topic. By default there is no wait. */
   readonly caughtUp?: (topic: string, retry: RetryOptions) => Promise<void>;
 }
 
 /**
- * Asks the brokers whether they would accept the plan, without changing anything, so that one topic's bad config does not
- * leave half a plan applied.
+ * Asks the brokers whether they would accept the plan, without changing anything. This keeps one topic's bad config
+ * from leaving the plan half applied.
  */
-export async function rehearse(cluster: Cluster, plan: Plan, retry: RetryOptions): Promise<Outcome> {
-  // A topic that is to be recreated still has its name; under a free one the rest of it can be tried all the same.
-  const standIns = new Map(actionsOf(plan, "recreate").map((action) => [`rehearsal-${randomUUID()}`, action]));
-  const recreates = [...standIns].map(([topic, action]) => ({ ...action, topic }));
-  const { failures, raced } = total([
-    await run(creating(cluster, [...actionsOf(plan, "create"), ...recreates], true), retry),
-    await run(growing(cluster, plan, true), retry),
-    await run(altering(cluster, plan, true), retry),
+export async function dryRunTopicPlan(
+  cluster: KafkaClusterClient,
+  plan: ReconcilePlan,
+  retry: RetryOptions,
+): Promise<AdminRequestOutcome> {
+  // A topic that will be recreated still occupies its name, so its new definition is validated under a temporary name.
+  const actionsByTempName = new Map(
+    actionsOfKind(plan, "recreate").map((action) => [`rehearsal-${randomUUID()}`, action]),
+  );
+  const recreates = [...actionsByTempName].map(([topic, action]) => ({ ...action, topic }));
+  const { failures, raced } = mergeApplyOutcomes([
+    await runStep(createStep(cluster, [...actionsOfKind(plan, "create"), ...recreates], true), retry),
+    await runStep(addPartitionsStep(cluster, plan, true), retry),
+    await runStep(alterConfigsStep(cluster, plan, true), retry),
   ]);
-  return { raced, failures: failures.map((one) => ({ ...one, topic: standIns.get(one.topic)?.topic ?? one.topic })) };
+  return {
+    raced,
+    failures: failures.map((failure) => ({
+      ...failure,
+      topic: actionsByTempName.get(failure.topic)?.topic ?? failure.topic,
+    })),
+  };
 }
 
 /**
- * Applies the plan; deletes come first, so that what is recreated finds its name free.
- * @param progress told after each request of a step that takes several
+ * Applies the plan. Deletions come first, so that the names of recreated topics are free.
+ * @param progress called after each request of a step that needs several requests
  */
-export async function apply(cluster: Cluster, plan: Plan, retry: RetryOptions, progress = retry.say): Promise<Outcome> {
+export async function applyTopicPlan(
+  cluster: KafkaClusterClient,
+  plan: ReconcilePlan,
+  retry: RetryOptions,
+  progress = retry.say,
+): Promise<AdminRequestOutcome> {
   const creates = plan.actions.filter((action) => action.kind === "create" || action.kind === "recreate");
-  return total([
-    await run(deleting(cluster, plan), retry, progress),
-    await run(creating(cluster, creates, false), retry, progress),
-    await run(growing(cluster, plan, false), retry, progress),
-    await run(altering(cluster, plan, false), retry, progress),
+  return mergeApplyOutcomes([
+    await runStep(deleteStep(cluster, plan), retry, progress),
+    await runStep(createStep(cluster, creates, false), retry, progress),
+    await runStep(addPartitionsStep(cluster, plan, false), retry, progress),
+    await runStep(alterConfigsStep(cluster, plan, false), retry, progress),
   ]);
 }
 
-function deleting(cluster: Cluster, plan: Plan): Step<Of<"delete"> | Of<"recreate">> {
+function deleteStep(
+  cluster: KafkaClusterClient,
+  plan: ReconcilePlan,
+): ApplyStep<ActionOfKind<"delete"> | ActionOfKind<"recreate">> {
   return {
     done: "deleted",
     actions: plan.actions.filter((action) => action.kind === "delete" || action.kind === "recreate"),
     records: () => RECORDS_PER_REQUEST / TOPICS_PER_REQUEST,
     send: async (batch) => {
-      // By id: under the same name there may be a new topic by now, with new records.
+      // Delete by id, because a new topic with new records may have the same name by now.
       const topics = batch.map(({ topic, topicId }) => (topicId ? { name: null, topicId } : { name: topic }));
-      const answer = await cluster.call("controller", "DeleteTopics", topics, CHANGE_TIMEOUT);
-      // An id that is gone is answered without a name.
+      const answer = await cluster.call("controller", "DeleteTopics", topics, ADMIN_OPERATION_TIMEOUT_MS);
+      // The response has no name for an id that no longer exists.
       const names = new Map(batch.map(({ topic, topicId }) => [topicId, topic]));
-      return answer.responses.map((one) => ({ ...one, name: one.name ?? names.get(one.topicId) ?? "" }));
+      return answer.responses.map((response) => ({
+        ...response,
+        name: response.name ?? names.get(response.topicId) ?? "",
+      }));
     },
     races: ["UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID"],
   };
 }
 
-function creating(cluster: Cluster, actions: readonly Creates[], validateOnly: boolean): Step<Creates> {
+function createStep(
+  cluster: KafkaClusterClient,
+  actions: readonly CreateAction[],
+  validateOnly: boolean,
+): ApplyStep<CreateAction> {
   return {
     done: "created",
     actions,
@@ -104,104 +140,121 @@ function creating(cluster: Cluster, actions: readonly Creates[], validateOnly: b
         assignments: [],
         configs: Object.entries(spec.config).map(([name, value]) => ({ name, value })),
       }));
-      return (await cluster.call("controller", "CreateTopics", topics, CHANGE_TIMEOUT, validateOnly)).topics;
+      return (await cluster.call("controller", "CreateTopics", topics, ADMIN_OPERATION_TIMEOUT_MS, validateOnly))
+        .topics;
     },
     races: ["TOPIC_ALREADY_EXISTS"],
-    caughtUp: (topic, retry) => awaitTopic(cluster, topic, retry),
+    caughtUp: (topic, retry) => waitForTopicMetadata(cluster, topic, retry),
   };
 }
 
-function growing(cluster: Cluster, plan: Plan, validateOnly: boolean): Step<Of<"grow">> {
+function addPartitionsStep(
+  cluster: KafkaClusterClient,
+  plan: ReconcilePlan,
+  validateOnly: boolean,
+): ApplyStep<ActionOfKind<"grow">> {
   return {
     done: "grown",
-    actions: actionsOf(plan, "grow"),
+    actions: actionsOfKind(plan, "grow"),
     records: ({ from, to }) => Math.max(to - from, RECORDS_PER_REQUEST / TOPICS_PER_REQUEST),
     send: async (batch) => {
       const topics = batch.map(({ topic, to }) => ({ name: topic, count: to, assignments: null }));
-      return (await cluster.call("controller", "CreatePartitions", topics, CHANGE_TIMEOUT, validateOnly)).results;
+      return (await cluster.call("controller", "CreatePartitions", topics, ADMIN_OPERATION_TIMEOUT_MS, validateOnly))
+        .results;
     },
     races: ["UNKNOWN_TOPIC_OR_PARTITION", "INVALID_PARTITIONS"],
   };
 }
 
-function altering(cluster: Cluster, plan: Plan, validateOnly: boolean): Step<Of<"alter">> {
+function alterConfigsStep(
+  cluster: KafkaClusterClient,
+  plan: ReconcilePlan,
+  validateOnly: boolean,
+): ApplyStep<ActionOfKind<"alter">> {
   return {
     done: "altered",
-    actions: actionsOf(plan, "alter"),
+    actions: actionsOfKind(plan, "alter"),
     records: ({ changes }) => Math.max(changes.length, RECORDS_PER_REQUEST / TOPICS_PER_REQUEST),
     send: async (batch) => {
       const resources = batch.map(({ topic, changes }) => ({
         resourceType: ConfigResourceTypes.TOPIC,
         resourceName: topic,
-        configs: changes.map(operation),
+        configs: changes.map(toConfigOperation),
       }));
       const answer = await cluster.call("controller", "IncrementalAlterConfigs", resources, validateOnly);
-      return answer.responses.map((one) => ({ ...one, name: one.resourceName }));
+      return answer.responses.map((response) => ({ ...response, name: response.resourceName }));
     },
     races: ["UNKNOWN_TOPIC_OR_PARTITION"],
   };
 }
 
-function operation({ key, to }: ConfigChange) {
+function toConfigOperation({ key, to }: ConfigChange) {
   return to === null
     ? { name: key, configOperation: IncrementalAlterConfigOperationTypes.DELETE }
     : { name: key, configOperation: IncrementalAlterConfigOperationTypes.SET, value: to };
 }
 
-/** Sends one step's requests, each again for the topics whose error passes, until every topic is done, raced or failed. */
-async function run<A extends { readonly topic: string }>(
-  step: Step<A>,
+/**
+ * Sends the requests of one step. Topics with a transient error are retried until every topic has succeeded, raced or
+ * failed.
+ */
+async function runStep<A extends { readonly topic: string }>(
+  step: ApplyStep<A>,
   retry: RetryOptions,
   progress?: (line: string) => void,
-): Promise<Outcome> {
-  const failures: Failure[] = [];
+): Promise<AdminRequestOutcome> {
+  const failures: AdminRequestFailure[] = [];
   let raced = false;
   let done = 0;
-  const batches = weighed(step.actions, step.records, RECORDS_PER_REQUEST);
+  const batches = chunkByWeight(step.actions, step.records, RECORDS_PER_REQUEST);
   for (const batch of batches) {
-    let open: readonly A[] = batch;
-    let passing: Failure[] = [];
-    let last: string | undefined;
+    let pending: readonly A[] = batch;
+    let transientFailures: AdminRequestFailure[] = [];
+    let lastApplied: string | undefined;
     const attempt = async (): Promise<void> => {
-      passing = [];
-      const answers = new Map((await step.send(open)).map((answer) => [answer.name, answer]));
-      const again: A[] = [];
-      for (const action of open) {
+      transientFailures = [];
+      const answers = new Map((await step.send(pending)).map((answer) => [answer.name, answer]));
+      const toRetry: A[] = [];
+      for (const action of pending) {
         const answer = answers.get(action.topic);
         const id = answer && protocolErrorsCodesById[answer.errorCode];
-        const failure = { topic: action.topic, message: explainCode(answer?.errorCode ?? -1, answer?.errorMessage) };
-        if (answer?.errorCode === 0) last = action.topic;
+        const failure = {
+          topic: action.topic,
+          message: describeErrorCode(answer?.errorCode ?? -1, answer?.errorMessage),
+        };
+        if (answer?.errorCode === 0) lastApplied = action.topic;
         else if (id !== undefined && step.races.includes(id)) raced = true;
         else if (id !== undefined && protocolErrors[id]?.canRetry === true) {
-          again.push(action);
-          passing.push(failure);
+          toRetry.push(action);
+          transientFailures.push(failure);
         } else failures.push(failure);
       }
-      open = again;
-      if (passing[0]) throw new TransientError(`${passing[0].topic}: ${passing[0].message}`);
+      pending = toRetry;
+      if (transientFailures[0])
+        throw new TransientError(`${transientFailures[0].topic}: ${transientFailures[0].message}`);
     };
     try {
-      await retryUntil(`${count(batch.length, "topic")} to be ${step.done}`, retry, attempt);
+      await retryUntilDeadline(`${pluralize(batch.length, "topic")} to be ${step.done}`, retry, attempt);
     } catch (error) {
-      // Without an answer there is nothing to tell topic by topic.
-      if (passing.length === 0) throw error;
-      failures.push(...passing);
+      // Without a response, there are no per-topic errors to report.
+      if (transientFailures.length === 0) throw error;
+      failures.push(...transientFailures);
     }
     done += batch.length;
     if (!progress || batches.length === 1) continue;
-    if (last !== undefined) await step.caughtUp?.(last, retry);
+    if (lastApplied !== undefined) await step.caughtUp?.(lastApplied, retry);
     progress(`${step.done} ${done}/${step.actions.length} topics`);
   }
   return { failures, raced };
 }
 
-export function total(outcomes: readonly Outcome[]): Outcome {
+export function mergeApplyOutcomes(outcomes: readonly AdminRequestOutcome[]): AdminRequestOutcome {
   return {
     failures: outcomes.flatMap((outcome) => outcome.failures),
     raced: outcomes.some((outcome) => outcome.raced),
   };
 }
 
-function actionsOf<K extends TopicAction["kind"]>(plan: Plan, kind: K): Of<K>[] {
-  return plan.actions.filter((action): action is Of<K> => action.kind === kind);
+function actionsOfKind<K extends TopicAction["kind"]>(plan: ReconcilePlan, kind: K): ActionOfKind<K>[] {
+  return plan.actions.filter((action): action is ActionOfKind<K> => action.kind === kind);
 }

@@ -1,110 +1,129 @@
-/** The requests behind the cluster-wide configuration: read it, try a change, make it, and see every broker run with it. */
+/** Reads, validates and changes the cluster-wide broker configuration, and waits until every broker uses it. */
 import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
-import type { Cluster, Target } from "../../../kafka/client/connection.ts";
-import type { Outcome } from "../../../kafka/client/outcome.ts";
+import type { BrokerTarget, KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import type { AdminRequestOutcome } from "../../../kafka/client/outcome.ts";
 import {
-  explainCode,
-  isRetriable,
+  describeErrorCode,
+  isRetriableErrorCode,
   type RetryOptions,
-  retryUntil,
+  retryUntilDeadline,
   TransientError,
 } from "../../../kafka/client/retry.ts";
-import { shownText } from "../../../kafka/values/plainSecrets.ts";
-import { type BrokerValue, isThreadCount, nextStep, planBrokerConfig, settleResets } from "./brokerConfig.ts";
+import { redactPropertyValue } from "../../../kafka/values/redaction.ts";
+import {
+  type BrokerConfigValue,
+  isThreadCountKey,
+  nextThreadCountStep,
+  planBrokerConfig,
+  resolveConfigResets,
+} from "./brokerConfig.ts";
 import type { ConfigChange } from "./configChange.ts";
-import type { Observation } from "./observe.ts";
-import { sameValue } from "./plan.ts";
+import type { ObservedTopics } from "./observe.ts";
+import { isSameConfigValue } from "./plan.ts";
 
-type Broker = Observation["brokers"][number];
+type Broker = ObservedTopics["brokers"][number];
 
-/** Name under which the cluster-wide configuration is asked for. */
+/** Kafka uses the empty resource name for the cluster-wide configuration. */
 const CLUSTER_WIDE = "";
-/** Doubling reaches any number of threads in fewer. */
-const MOST_STEPS = 32;
-/** A broker follows the metadata log, so it has a change after milliseconds; one that does not has refused it. */
-const TAKES_MS = 30_000;
-const PACE = { first: 50, longest: 1_000 };
+/** Doubling reaches any thread count in fewer steps than this. */
+const MAX_STEPS = 32;
+/**
+ * A broker follows the metadata log, so it normally applies a change within milliseconds. If it has not after this
+ * time, it has rejected the change.
+ */
+const PROPAGATION_TIMEOUT_MS = 30_000;
+const BACKOFF_MS = { first: 50, longest: 1_000 };
 
-/** Configs of one broker, or of the cluster. */
-async function describe(cluster: Cluster, target: Target, name: string, keys: string[] | null) {
+/** Returns the configs of one broker, or the cluster-wide configs. */
+async function describeConfigs(cluster: KafkaClusterClient, target: BrokerTarget, name: string, keys: string[] | null) {
   const resource = { resourceType: ConfigResourceTypes.BROKER, resourceName: name, configurationKeys: keys };
   const { results } = await cluster.call(target, "DescribeConfigs", [resource], true, false);
   const [result] = results;
   if (!result || result.errorCode !== 0) {
-    throw new Error(`configs of broker "${name}": ${explainCode(result?.errorCode ?? -1, result?.errorMessage)}`);
+    throw new Error(`configs of broker "${name}": ${describeErrorCode(result?.errorCode ?? -1, result?.errorMessage)}`);
   }
   return result.configs;
 }
 
 async function describeBroker(
-  cluster: Cluster,
+  cluster: KafkaClusterClient,
   broker: Broker,
   keys: readonly string[],
-): Promise<Map<string, BrokerValue>> {
-  const configs = await describe(cluster, broker, String(broker.id), [...keys]);
+): Promise<Map<string, BrokerConfigValue>> {
+  const configs = await describeConfigs(cluster, broker, String(broker.id), [...keys]);
   return new Map(
     configs.map(({ name, value, configSource, synonyms }) => {
-      const from = (source: number) => synonyms.find((one) => one.source === source && one.name === name);
+      const synonymFrom = (source: number) =>
+        synonyms.find((synonym) => synonym.source === source && synonym.name === name);
       const own = configSource === ConfigSources.DYNAMIC_BROKER_CONFIG;
-      const inFile = from(ConfigSources.STATIC_BROKER_CONFIG) !== undefined;
-      return [name, { value: value ?? null, own, inFile, fallback: from(ConfigSources.DEFAULT_CONFIG)?.value ?? null }];
+      const inFile = synonymFrom(ConfigSources.STATIC_BROKER_CONFIG) !== undefined;
+      return [
+        name,
+        { value: value ?? null, own, inFile, fallback: synonymFrom(ConfigSources.DEFAULT_CONFIG)?.value ?? null },
+      ];
     }),
   );
 }
 
-/** What must change so that the cluster holds the declared configuration. @param anew see {@link planBrokerConfig} */
-export async function changesOfBrokerConfig(
-  cluster: Cluster,
+/**
+ * Returns the changes that bring the cluster to the declared configuration.
+ * @param rewriteHidden see {@link planBrokerConfig}
+ */
+export async function findBrokerConfigChanges(
+  cluster: KafkaClusterClient,
   wanted: Readonly<Record<string, string>>,
   brokers: readonly Broker[],
-  anew = true,
+  rewriteHidden = true,
 ): Promise<ConfigChange[]> {
-  const configs = await describe(cluster, "any", CLUSTER_WIDE, null);
+  const configs = await describeConfigs(cluster, "any", CLUSTER_WIDE, null);
   const found = Object.fromEntries(configs.map(({ name, value }) => [name, value ?? null]));
-  const changes = planBrokerConfig(wanted, found, anew);
+  const changes = planBrokerConfig(wanted, found, rewriteHidden);
   const resets = changes.filter(({ to }) => to === null).map(({ key }) => key);
   if (resets.length === 0) return changes;
-  return settleResets(changes, await Promise.all(brokers.map((broker) => describeBroker(cluster, broker, resets))));
+  return resolveConfigResets(
+    changes,
+    await Promise.all(brokers.map((broker) => describeBroker(cluster, broker, resets))),
+  );
 }
 
 /**
- * Makes the changes, thread counts in steps, and waits until every broker runs with them.
- * @param validateOnly ask the brokers whether they would take the first step, and change nothing
+ * Applies the changes, and waits until every broker uses them. Thread counts are changed in steps.
+ * @param validateOnly only ask the brokers whether they would accept the first step
  */
-export async function alterBrokerConfig(
-  cluster: Cluster,
+export async function applyBrokerConfigChanges(
+  cluster: KafkaClusterClient,
   changes: readonly ConfigChange[],
   brokers: readonly Broker[],
   retry: RetryOptions,
   validateOnly = false,
-): Promise<Outcome> {
-  const threads = changes.flatMap(({ key }) => (isThreadCount(key) ? [key] : []));
-  let open = changes;
-  for (let step = 0; step < MOST_STEPS && open.length > 0; step += 1) {
-    const current = await retryUntil("configs of every broker", retry, () =>
+): Promise<AdminRequestOutcome> {
+  const threads = changes.flatMap(({ key }) => (isThreadCountKey(key) ? [key] : []));
+  let pending = changes;
+  for (let step = 0; step < MAX_STEPS && pending.length > 0; step += 1) {
+    const current = await retryUntilDeadline("configs of every broker", retry, () =>
       Promise.all(threads.length === 0 ? [] : brokers.map((broker) => describeBroker(cluster, broker, threads))),
     );
-    const next = open.map((change) => {
-      const seen = current.flatMap((broker) => broker.get(change.key) ?? []);
-      return { ...change, to: nextStep(seen, change.to) };
+    const next = pending.map((change) => {
+      const brokerValues = current.flatMap((broker) => broker.get(change.key) ?? []);
+      return { ...change, to: nextThreadCountStep(brokerValues, change.to) };
     });
-    const refused = await send(cluster, next, retry, validateOnly);
-    if (refused !== undefined) return { failures: [{ topic: "brokers", message: refused }], raced: false };
+    const rejection = await sendChanges(cluster, next, retry, validateOnly);
+    if (rejection !== undefined) return { failures: [{ topic: "brokers", message: rejection }], raced: false };
     if (validateOnly) break;
-    const wanted = open;
-    open = wanted.filter((change, index) => next[index]?.to !== change.to);
-    if (open.length > 0) retry.say(`brokers: ${open.map((change) => stepText(change, next)).join(", ")}`);
-    await everyBrokerRunsWith(cluster, next, brokers, retry);
+    const wanted = pending;
+    pending = wanted.filter((change, index) => next[index]?.to !== change.to);
+    if (pending.length > 0) retry.say(`brokers: ${pending.map((change) => describeStep(change, next)).join(", ")}`);
+    await waitForBrokersToApply(cluster, next, brokers, retry);
   }
   return { failures: [], raced: false };
 }
 
-const stepText = ({ key, to }: ConfigChange, next: readonly ConfigChange[]) =>
+const describeStep = ({ key, to }: ConfigChange, next: readonly ConfigChange[]) =>
   `${key} at ${next.find((change) => change.key === key)?.to ?? ""} on its way to ${to ?? "its default"}`;
 
-/** @returns the broker's words where it does not take a change */
-async function send(
-  cluster: Cluster,
+/** @returns the broker's error message if it rejects a change */
+async function sendChanges(
+  cluster: KafkaClusterClient,
   changes: readonly ConfigChange[],
   retry: RetryOptions,
   validateOnly: boolean,
@@ -115,28 +134,28 @@ async function send(
       : { name: key, configOperation: IncrementalAlterConfigOperationTypes.SET, value: to },
   );
   const resource = { resourceType: ConfigResourceTypes.BROKER, resourceName: CLUSTER_WIDE, configs };
-  return retryUntil("brokers to take their configuration", retry, async () => {
+  return retryUntilDeadline("brokers to take their configuration", retry, async () => {
     const { responses } = await cluster.call("controller", "IncrementalAlterConfigs", [resource], validateOnly);
     const { errorCode, errorMessage } = responses[0] ?? { errorCode: -1, errorMessage: null };
     if (errorCode === 0) return undefined;
-    const message = explainCode(errorCode, errorMessage);
-    if (isRetriable(errorCode)) throw new TransientError(`brokers: ${message}`);
+    const message = describeErrorCode(errorCode, errorMessage);
+    if (isRetriableErrorCode(errorCode)) throw new TransientError(`brokers: ${message}`);
     return message;
   });
 }
 
-/** @throws TransientError that names broker and key where one does not follow */
-async function everyBrokerRunsWith(
-  cluster: Cluster,
+/** @throws TransientError that names the broker and the key if a broker does not apply a change */
+async function waitForBrokersToApply(
+  cluster: KafkaClusterClient,
   changes: readonly ConfigChange[],
   brokers: readonly Broker[],
   retry: RetryOptions,
 ): Promise<void> {
   const wanted = changes.filter(({ to }) => to !== null);
-  const deadline = Math.min(retry.deadline, Date.now() + TAKES_MS);
+  const deadline = Math.min(retry.deadline, Date.now() + PROPAGATION_TIMEOUT_MS);
   await Promise.all(
     brokers.map((broker) =>
-      retryUntil(
+      retryUntilDeadline(
         `broker ${broker.id} to run with its configuration`,
         { ...retry, deadline },
         async () => {
@@ -147,13 +166,13 @@ async function everyBrokerRunsWith(
           );
           for (const { key, to } of wanted) {
             const found = values.get(key);
-            if (!found || found.own || found.value === null || sameValue(found.value, to ?? "")) continue;
+            if (!found || found.own || found.value === null || isSameConfigValue(found.value, to ?? "")) continue;
             throw new TransientError(
-              `broker ${broker.id} runs with ${key}=${shownText(key, found.value)} although the cluster has ${shownText(key, to ?? "")}; its log says why`,
+              `broker ${broker.id} runs with ${key}=${redactPropertyValue(key, found.value)} although the cluster has ${redactPropertyValue(key, to ?? "")}; its log says why`,
             );
           }
         },
-        PACE,
+        BACKOFF_MS,
       ),
     ),
   );

@@ -1,76 +1,78 @@
 /**
- * The cluster-wide configuration of the brokers (KIP-226): what must change so that the cluster holds the declared one.
- * Pure. Keys that nobody declares are reset, as with topics.
+ * Pure functions that plan the changes to the cluster-wide broker configuration (KIP-226). Keys that are not declared
+ * are reset, as they are for topics.
  */
 
-import { NOT_SHOWN } from "../../../kafka/values/plainSecrets.ts";
+import { REDACTED_PLACEHOLDER } from "../../../kafka/values/redaction.ts";
 import type { ConfigChange } from "./configChange.ts";
-import { sameValue } from "./plan.ts";
+import { isSameConfigValue } from "./plan.ts";
 
-/** One key as a broker has it now. */
-export interface BrokerValue {
-  /** What it runs with; null where the key has none or it is secret. */
+/** The current state of one config key on one broker. */
+export interface BrokerConfigValue {
+  /** The effective value, or null if the key has no value or is secret. */
   readonly value: string | null;
-  /** Whether an own value of this broker hides the cluster-wide one. */
+  /** Whether a per-broker value overrides the cluster-wide value. */
   readonly own: boolean;
-  /** Its server.properties name the key. */
+  /** Whether the broker's server.properties sets the key. */
   readonly inFile: boolean;
-  /** Kafka's default; null where there is none under the same name. */
+  /** Kafka's default, or null if there is no default under the same key. */
   readonly fallback: string | null;
 }
 
-/** Set and taken away by reassignment tools while they run; a reconcile that resets them would undo a throttle. */
-const OPERATIONAL = /\.replication\.throttled\.rate$|^replica\.alter\.log\.dirs\.io\.max\.bytes\.per\.second$/;
+/** Reassignment tools set and remove these keys while they run. Resetting them would undo a throttle. */
+const THROTTLE_KEY_PATTERN = /\.replication\.throttled\.rate$|^replica\.alter\.log\.dirs\.io\.max\.bytes\.per\.second$/;
 
 /**
- * What differs between the declared configuration and the cluster's; `to: null` resets a key.
- * @param found null for a value that the cluster does not show
- * @param anew whether such a value is written once more, as nobody can tell whether it is the declared one
+ * Returns the differences between the declared and the actual configuration. A change with `to: null` resets the key.
+ * @param actual the cluster's configuration, with null for a value that the cluster hides
+ * @param rewriteHidden whether to write hidden values again, since they cannot be compared with the declared values
  */
 export function planBrokerConfig(
-  wanted: Readonly<Record<string, string>>,
-  found: Readonly<Record<string, string | null>>,
-  anew = true,
+  declared: Readonly<Record<string, string>>,
+  actual: Readonly<Record<string, string | null>>,
+  rewriteHidden = true,
 ): ConfigChange[] {
-  const keys = [...new Set([...Object.keys(wanted), ...Object.keys(found)])].sort();
+  const keys = [...new Set([...Object.keys(declared), ...Object.keys(actual)])].sort();
   return keys.flatMap((key): ConfigChange[] => {
-    const from = found[key] ?? null;
-    const to = wanted[key] ?? null;
-    if (to === null && OPERATIONAL.test(key)) return [];
-    // Brokers show no value of a key that a plugin of theirs brought: it could be a password.
-    if (to !== null && found[key] === null) return anew ? [{ key, from: NOT_SHOWN, to }] : [];
-    return from !== null && to !== null && sameValue(from, to) ? [] : [{ key, from, to }];
+    const from = actual[key] ?? null;
+    const to = declared[key] ?? null;
+    if (to === null && THROTTLE_KEY_PATTERN.test(key)) return [];
+    // Brokers hide the value of any key that a plugin defines, because it could be a password.
+    if (to !== null && actual[key] === null) return rewriteHidden ? [{ key, from: REDACTED_PLACEHOLDER, to }] : [];
+    return from !== null && to !== null && isSameConfigValue(from, to) ? [] : [{ key, from, to }];
   });
 }
 
 /**
- * A reset key falls back to the value in the server.properties that a broker was started with, which is the former one
- * until its next start. Where that would bring the old value back, the change becomes one to Kafka's default; once no
- * broker has the key in its file any more, it is reset for good.
+ * Adjusts the changes that reset a key. A reset key falls back to the server.properties that the broker started with,
+ * which holds the previous value until the next restart. If that would bring the old value back, the key is set to
+ * Kafka's default instead. It is really reset only once no broker has the key in its file.
  */
-export function settleResets(
+export function resolveConfigResets(
   changes: readonly ConfigChange[],
-  brokers: readonly ReadonlyMap<string, BrokerValue>[],
+  brokers: readonly ReadonlyMap<string, BrokerConfigValue>[],
 ): ConfigChange[] {
   return changes.flatMap((change) => {
-    const seen = brokers.flatMap((broker) => broker.get(change.key) ?? []);
-    const fallback = seen.find((one) => one.fallback !== null)?.fallback ?? null;
-    if (change.to !== null || fallback === null || !seen.some((one) => one.inFile)) return [change];
-    return change.from !== null && sameValue(change.from, fallback) ? [] : [{ ...change, to: fallback }];
+    const brokerValues = brokers.flatMap((broker) => broker.get(change.key) ?? []);
+    const fallback = brokerValues.find((value) => value.fallback !== null)?.fallback ?? null;
+    if (change.to !== null || fallback === null || !brokerValues.some((value) => value.inFile)) return [change];
+    return change.from !== null && isSameConfigValue(change.from, fallback) ? [] : [{ ...change, to: fallback }];
   });
 }
 
-/** Sizes of pools of threads: a broker at most doubles or halves one at a time. */
-export const isThreadCount = (key: string): boolean =>
+/**
+ * Returns whether a key is the size of a thread pool. A broker can at most double or halve such a value in one change.
+ */
+export const isThreadCountKey = (key: string): boolean =>
   /(?:^|\.)threads(?:\.|$)|\.thread\.pool\.size$|^num\.replica\.fetchers$/.test(key);
 
 /**
- * The next value on the way to `to`: one that every broker takes. The last step gives `to` itself, also where that is a
- * reset: brokers measure the default that it leads to by the same rule.
- * @param current the key on each broker; empty for a key that needs no steps
+ * Returns the next value towards `to` that every broker accepts. The last step returns `to` itself, even if that is a
+ * reset, because brokers apply the same limit to the resulting default.
+ * @param current the key's state on each broker, or an empty list if the key needs no steps
  */
-export function nextStep(
-  current: readonly Pick<BrokerValue, "value" | "fallback">[],
+export function nextThreadCountStep(
+  current: readonly Pick<BrokerConfigValue, "value" | "fallback">[],
   to: string | null,
 ): string | null {
   const numbers = current.map(({ value }) => Number(value)).filter((value) => Number.isInteger(value) && value > 0);

@@ -1,6 +1,6 @@
-/** A change of one config, as plans have it and as records see it. */
+/** The type of a single config change, which is shared by the planner and the checks for data loss. */
 
-/** One config of an existing topic; `null` means the default of the broker. */
+/** A change to one config. `null` stands for the broker's default. */
 export interface ConfigChange {
   readonly key: string;
   readonly from: string | null;

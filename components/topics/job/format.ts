@@ -1,46 +1,47 @@
-/** A plan as people read it: like a diff, one line an action. */
+/** Formats a reconcile plan like a diff, with one line per action. */
 
-import { aclText } from "../../../kafka/access/acl.ts";
-import { ANY_CLIENT } from "../../../kafka/access/userFile.ts";
-import { featureLevelText } from "../../../kafka/features.ts";
-import { shownText } from "../../../kafka/values/plainSecrets.ts";
-import { count, some } from "../../../kafka/values/words.ts";
+import { formatAcl } from "../../../kafka/access/acl.ts";
+import { ANY_CLIENT_ID } from "../../../kafka/access/userFile.ts";
+import { formatFeatureLevel } from "../../../kafka/features.ts";
+import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
+import { redactPropertyValue } from "../../../kafka/values/redaction.ts";
 import type { AccessAction } from "../../users/job/plan.ts";
 import type { ConfigChange } from "./configChange.ts";
-import type { Action, FeatureChange, Plan } from "./plan.ts";
+import type { FeatureLevelChange, ReconcileAction, ReconcilePlan } from "./plan.ts";
 
-/** Names of unmanaged topics that the text shows; `--json` lists all. */
-const SHOWN = 20;
+/** The maximum number of unmanaged names in the text output. `--json` lists all of them. */
+const MAX_NAMES_SHOWN = 20;
 
-/** What follows the actions: who is left alone, and the numbers. */
-export function formatSummary(plan: Plan): string[] {
+/** Returns the lines that follow the actions. They list the topics and users that are left alone, and the totals. */
+export function formatReconcileSummary(plan: ReconcilePlan): string[] {
   const lines: string[] = [];
-  if (plan.unmanaged.length > 0) lines.push(`  unmanaged, left alone: ${some(plan.unmanaged, SHOWN)}`);
+  if (plan.unmanaged.length > 0)
+    lines.push(`  unmanaged, left alone: ${summarizeList(plan.unmanaged, MAX_NAMES_SHOWN)}`);
   const users = plan.unmanagedUsers ?? [];
-  if (users.length > 0) lines.push(`  undeclared users, left alone: ${some(users, SHOWN)}`);
+  if (users.length > 0) lines.push(`  undeclared users, left alone: ${summarizeList(users, MAX_NAMES_SHOWN)}`);
   const denied = plan.deniedUsers ?? [];
-  if (denied.length > 0) lines.push(`  DENY ACLs added by hand, left alone: ${some(denied, SHOWN)}`);
-  return [...lines, summary(plan)];
+  if (denied.length > 0) lines.push(`  DENY ACLs added by hand, left alone: ${summarizeList(denied, MAX_NAMES_SHOWN)}`);
+  return [...lines, formatTotals(plan)];
 }
 
-export function formatAction(action: Action): string {
+export function formatReconcileAction(action: ReconcileAction): string {
   switch (action.kind) {
     case "finalise":
       return `^ finalise ${action.features.map(formatFeature).join(", ")}; cannot be taken back`;
     case "configure":
-      return `~ configure brokers  ${action.changes.map(formatChange).join(", ")}`;
+      return `~ configure brokers  ${action.changes.map(formatConfigChange).join(", ")}`;
     case "create":
-      return `+ create ${action.topic}  ${shape(action.spec)}`;
+      return `+ create ${action.topic}  ${formatTopicSpec(action.spec)}`;
     case "grow":
       return `~ grow ${action.topic}  ${action.from} → ${action.to} partitions`;
     case "alter":
-      return `~ alter ${action.topic}  ${action.changes.map(formatChange).join(", ")}`;
+      return `~ alter ${action.topic}  ${action.changes.map(formatConfigChange).join(", ")}`;
     case "replicationFactor":
       return `~ replication factor of ${action.topic}  ${action.from === action.to ? `${action.to}, under way` : `${action.from} → ${action.to}`}`;
     case "delete":
-      return `- delete ${action.topic}  ${count(action.partitions, "partition")} and the data in them`;
+      return `- delete ${action.topic}  ${pluralize(action.partitions, "partition")} and the data in them`;
     case "recreate":
-      return `± recreate ${action.topic}  ${action.from} partitions and the data in them → ${shape(action.spec)}`;
+      return `± recreate ${action.topic}  ${action.from} partitions and the data in them → ${formatTopicSpec(action.spec)}`;
     case "rights":
     case "quotas":
     case "credential":
@@ -50,40 +51,40 @@ export function formatAction(action: Action): string {
   }
 }
 
-const CREDENTIAL = { create: "+ password of", replace: "~ password of", lock: "- password of" } as const;
+const CREDENTIAL_PREFIXES = { create: "+ password of", replace: "~ password of", lock: "- password of" } as const;
 
 function formatAccess(action: AccessAction): string {
   const user = `user ${action.login}`;
   switch (action.kind) {
     case "credential":
-      return `${CREDENTIAL[action.change]} ${user}`;
+      return `${CREDENTIAL_PREFIXES[action.change]} ${user}`;
     case "quotas":
-      return `~ quotas of ${user}${action.client === ANY_CLIENT ? "" : ` by client id ${action.client}`}  ${action.changes.map(({ key, from, to }) => `${key} ${from ?? "none"} → ${to ?? "none"}`).join(", ")}`;
+      return `~ quotas of ${user}${action.client === ANY_CLIENT_ID ? "" : ` by client id ${action.client}`}  ${action.changes.map(({ key, from, to }) => `${key} ${from ?? "none"} → ${to ?? "none"}`).join(", ")}`;
     case "rights":
       return `~ ACLs of ${user}  ${[
-        ...action.add.map((acl) => `+ ${aclText(acl)}`),
-        ...action.remove.map((acl) => `- ${aclText(acl)}`),
+        ...action.add.map((acl) => `+ ${formatAcl(acl)}`),
+        ...action.remove.map((acl) => `- ${formatAcl(acl)}`),
       ].join(", ")}`;
   }
 }
 
-function shape(spec: Extract<Action, { kind: "create" }>["spec"]): string {
+function formatTopicSpec(spec: Extract<ReconcileAction, { kind: "create" }>["spec"]): string {
   const config = Object.entries(spec.config)
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, value]) => ` ${key}=${shownText(key, value)}`);
-  return [`${count(spec.partitions, "partition")} × ${spec.replicationFactor}`, ...config].join(" ");
+    .map(([key, value]) => ` ${key}=${redactPropertyValue(key, value)}`);
+  return [`${pluralize(spec.partitions, "partition")} × ${spec.replicationFactor}`, ...config].join(" ");
 }
 
-function formatFeature({ feature, from, to }: FeatureChange): string {
-  return `${feature} ${featureLevelText(feature, from)} → ${featureLevelText(feature, to)}`;
+function formatFeature({ feature, from, to }: FeatureLevelChange): string {
+  return `${feature} ${formatFeatureLevel(feature, from)} → ${formatFeatureLevel(feature, to)}`;
 }
 
-function formatChange({ key, from, to }: ConfigChange): string {
-  const text = (value: string | null) => (value === null ? "default" : shownText(key, value));
+function formatConfigChange({ key, from, to }: ConfigChange): string {
+  const text = (value: string | null) => (value === null ? "default" : redactPropertyValue(key, value));
   return `${key} ${text(from)} → ${text(to)}`;
 }
 
-function summary(plan: Plan): string {
+function formatTotals(plan: ReconcilePlan): string {
   const configs = plan.actions.reduce(
     (sum, action) => sum + (action.kind === "configure" ? action.changes.length : 0),
     0,
@@ -105,7 +106,7 @@ function summary(plan: Plan): string {
     return found > 0 ? [`${found} ${verb}`] : [];
   });
   const features = plan.actions.flatMap((action) => (action.kind === "finalise" ? action.features : []));
-  const raised = features.length > 0 ? [`${count(features.length, "feature")} to finalise`] : [];
-  const brokers = configs > 0 ? [`${count(configs, "broker config")} to change`] : [];
+  const raised = features.length > 0 ? [`${pluralize(features.length, "feature")} to finalise`] : [];
+  const brokers = configs > 0 ? [`${pluralize(configs, "broker config")} to change`] : [];
   return `plan: ${[...raised, ...brokers, ...parts, `${plan.unchanged} unchanged`, `${plan.unmanaged.length} unmanaged`].join(", ")}`;
 }

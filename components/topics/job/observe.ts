@@ -1,30 +1,34 @@
-/** What the cluster holds: all topics in one request, and the configs set on those that are declared. */
+/** Reads all topics of the cluster in one request, and then the configs of the declared topics. */
 import { ConfigSources } from "@platformatic/kafka";
-import type { Cluster } from "../../../kafka/client/connection.ts";
-import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
-import { type ClusterState, observeCluster } from "../../rollout/reassign/state.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
+import { type ClusterState, readClusterState } from "../../rollout/job/reassign/state.ts";
 import type { ActualTopic } from "./plan.ts";
 
-export interface Observation {
+export interface ObservedTopics {
   readonly brokers: ClusterState["brokers"];
-  /** By name, Kafka's own topics included; `config` is read for declared topics only. */
+  /** The topics by name, including Kafka's internal topics. `config` is filled in only for declared topics. */
   readonly topics: ReadonlyMap<string, ActualTopic>;
 }
 
-/** Configs by which a topic keeps records or loses them, also where it has them from the brokers. */
-const KEEPING = ["cleanup.policy", "retention.bytes"];
-const NO_ID = "00000000-0000-0000-0000-000000000000";
+/**
+ * These configs decide whether a topic keeps its records, so they are read even if the topic inherits them from the
+ * brokers.
+ */
+const RETENTION_DEFAULT_KEYS = ["cleanup.policy", "retention.bytes"];
+const ZERO_TOPIC_ID = "00000000-0000-0000-0000-000000000000";
 
 /**
- * @param others the only topics to look for beside those that are declared; default all
- * @throws Error with the broker's message where it will not describe a topic
+ * Reads the live brokers and the topics.
+ * @param others the topics to read in addition to the declared topics. By default all topics are read.
+ * @throws Error with the broker's message if a topic cannot be described
  */
-export async function observe(
-  cluster: Cluster,
+export async function readActualTopics(
+  cluster: KafkaClusterClient,
   declared: ReadonlySet<string>,
   others?: readonly string[],
-): Promise<Observation> {
-  const state = await observeCluster(cluster, others && [...new Set([...declared, ...others])]);
+): Promise<ObservedTopics> {
+  const state = await readClusterState(cluster, others && [...new Set([...declared, ...others])]);
   const topics = new Map<string, ActualTopic>();
   for (const { topic: name, topicId, target, moving, isr } of state.partitions) {
     const {
@@ -35,7 +39,7 @@ export async function observe(
     } = topics.get(name) ?? {};
     topics.set(name, {
       name,
-      topicId: topicId === NO_ID ? undefined : topicId,
+      topicId: topicId === ZERO_TOPIC_ID ? undefined : topicId,
       partitions: partitions + 1,
       replicationFactor: Math.min(replicationFactor, target.length),
       mostReplicas: Math.max(mostReplicas, target.length),
@@ -44,13 +48,13 @@ export async function observe(
     });
   }
   const known = [...declared].filter((name) => topics.has(name));
-  for (const { resourceName, configs } of await describeTopics(cluster, known, null)) {
+  for (const { resourceName, configs } of await describeTopicConfigs(cluster, known, null)) {
     const topic = topics.get(resourceName);
     const set = configs.filter((config) => config.configSource === ConfigSources.DYNAMIC_TOPIC_CONFIG);
     const config = Object.fromEntries(set.map(({ name, value }) => [name, value ?? ""]));
     const defaults = Object.fromEntries(
       configs
-        .filter(({ name }) => KEEPING.includes(name) && !(name in config))
+        .filter(({ name }) => RETENTION_DEFAULT_KEYS.includes(name) && !(name in config))
         .map(({ name, value }) => [name, value ?? ""]),
     );
     if (topic) topics.set(resourceName, { ...topic, config, defaults });

@@ -1,32 +1,37 @@
 /**
- * What must change so that the cluster holds the desired topics: a pure function of both. It never shrinks, deletes or
- * recreates without the opt-in of that topic, and it leaves topics that nobody declared alone.
+ * Pure functions that plan the changes from the actual topics to the desired topics. A plan never shrinks, deletes or
+ * recreates a topic unless that topic opts in, and it leaves undeclared topics alone.
  */
 
-import { losesLastRecords } from "../../../kafka/cleanupPolicy.ts";
-import { OWN_TOPICS } from "../../../kafka/ownTopics.ts";
+import { startsDeletingCompactedRecords } from "../../../kafka/cleanupPolicy.ts";
+import { KAFKA_INTERNAL_TOPICS } from "../../../kafka/internalTopics.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { AccessAction } from "../../users/job/plan.ts";
 import type { ConfigChange } from "./configChange.ts";
-import { isTakenOver, takesRecords } from "./recordsTaken.ts";
+import { indicatesTopicAdoption, mayDeleteRecords } from "./dataLoss.ts";
 
-const POLICY = "cleanup.policy";
-const RETENTION = ["retention.ms", "retention.bytes"] as const;
+const CLEANUP_POLICY_KEY = "cleanup.policy";
+const RETENTION_KEYS = ["retention.ms", "retention.bytes"] as const;
 
 export interface ActualTopic {
   readonly name: string;
-  /** Another one for a topic that is made anew; absent where brokers give none, with an inter.broker.protocol.version before 2.8. */
+  /** The id changes when a topic is recreated. It is absent if inter.broker.protocol.version is older than 2.8. */
   readonly topicId?: string | undefined;
   readonly partitions: number;
-  /** Replicas that each partition has or is about to have; of those that differ the fewest. */
+  /**
+   * The number of replicas that each partition has or is moving to. If the partitions differ, it is the lowest number.
+   */
   readonly replicationFactor: number;
-  /** The most replicas; default as many as the others have. */
+  /** The highest number of replicas of any partition. Defaults to `replicationFactor`. */
   readonly mostReplicas?: number;
-  /** Fewest replicas in sync of a partition that is being reassigned; absent where none is. */
+  /**
+   * The smallest ISR size among the partitions that are being reassigned. It is absent if no partition is being
+   * reassigned.
+   */
   readonly inSync?: number;
-  /** Configs that are set on the topic itself; defaults are not in here. */
+  /** The configs that are set on the topic itself, without defaults. */
   readonly config: Readonly<Record<string, string>>;
-  /** Configs that it has from the brokers, of those that say which records are kept; absent where they were not asked for. */
+  /** The retention and cleanup configs that the topic inherits from the brokers. It is absent if they were not read. */
   readonly defaults?: Config;
 }
 
@@ -36,7 +41,7 @@ export type TopicAction =
   | { readonly kind: "create"; readonly topic: string; readonly spec: TopicSpec }
   | { readonly kind: "grow"; readonly topic: string; readonly from: number; readonly to: number }
   | { readonly kind: "alter"; readonly topic: string; readonly changes: readonly ConfigChange[] }
-  /** Another replication factor; the same one where an earlier run has begun it. */
+  /** Changes the replication factor. `from` equals `to` if an earlier run has already started the change. */
   | { readonly kind: "replicationFactor"; readonly topic: string; readonly from: number; readonly to: number }
   | {
       readonly kind: "delete";
@@ -54,83 +59,94 @@ export type TopicAction =
   | {
       readonly kind: "refuse";
       readonly topic: string;
-      readonly field: "partitions" | "replication.factor" | typeof POLICY | (typeof RETENTION)[number];
+      readonly field: "partitions" | "replication.factor" | typeof CLEANUP_POLICY_KEY | (typeof RETENTION_KEYS)[number];
       readonly found: number | string;
       readonly wanted: number | string;
       readonly reason: string;
     };
 
-/** A change of the cluster-wide configuration of the brokers. */
-export interface Configure {
+/** A change to the cluster-wide broker configuration. */
+export interface ConfigureBrokersAction {
   readonly kind: "configure";
   readonly changes: readonly ConfigChange[];
 }
 
-/** One feature of the cluster; a level that is finalised cannot be taken back. */
-export interface FeatureChange {
+/** An increase of one feature level. A finalised level cannot be lowered again. */
+export interface FeatureLevelChange {
   readonly feature: string;
   readonly from: number;
   readonly to: number;
 }
 
-/** Features that are raised. */
-export interface Finalise {
+/** An action that raises feature levels. */
+export interface FinaliseFeaturesAction {
   readonly kind: "finalise";
-  readonly features: readonly FeatureChange[];
+  readonly features: readonly FeatureLevelChange[];
 }
 
-export type Action = TopicAction | Configure | Finalise | AccessAction;
+export type ReconcileAction = TopicAction | ConfigureBrokersAction | FinaliseFeaturesAction | AccessAction;
 
-export interface Plan<A extends Action = Action> {
-  /** The cluster's first, then topics by name, of which one may both grow and be altered, and users last. */
+export interface ReconcilePlan<A extends ReconcileAction = ReconcileAction> {
+  /**
+   * Cluster-wide actions come first, then topic actions sorted by name, then user actions. A topic can have several
+   * actions.
+   */
   readonly actions: readonly A[];
-  /** Declared topics and users that need nothing. */
+  /** The number of declared topics and users that need no change. */
   readonly unchanged: number;
-  /** Topics of the cluster that nobody declared, by name; never touched. Kafka's own are left out. */
+  /** The names of the undeclared topics in the cluster, except Kafka's internal topics. They are never changed. */
   readonly unmanaged: readonly string[];
-  /** Users and principals of the cluster that nobody declared; never touched. Absent where users are not declared here. */
+  /**
+   * The undeclared users and principals in the cluster, which are never changed. It is absent if this run does not
+   * manage users.
+   */
   readonly unmanagedUsers?: readonly string[];
-  /** Declared users, by name to log in with, whom somebody denied something by hand: that stays. Absent as above. */
+  /**
+   * The login names of declared users that have manually added DENY ACLs, which are kept. It is absent if this run does
+   * not manage users.
+   */
   readonly deniedUsers?: readonly string[];
 }
 
-/** What is refused else. */
-export interface Allowed {
-  /** Replicas may be added and taken away. */
+/** The risky changes that a plan may contain. Any that are not enabled here are refused. */
+export interface AllowedTopicChanges {
+  /** Whether replicas may be added or removed. */
   readonly movesReplicas?: boolean;
-  /** Compacted topics may become ones that brokers delete from by age alone, the last record of a key as well. */
+  /** Whether a compacted topic may switch to deletion by age, which also deletes the last record of each key. */
   readonly endOfCompaction?: boolean;
-  /** Topics that somebody else made may keep less than they do. */
+  /** Whether the retention may be lowered on a topic that somebody else created. */
   readonly lessRetention?: boolean;
-  /** Bytes a partition that topics keep which say nothing of it; default no limit. */
+  /** The retention size per partition, in bytes, for topics that do not set their own. By default there is no limit. */
   readonly sizeLimit?: string | undefined;
 }
 
-/** Set and taken away by reassignment tools while they run; a reconcile that resets them would undo a throttle. */
-const OPERATIONAL = new Set(["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"]);
+/** Reassignment tools set and remove these keys while they run. Resetting them would undo a throttle. */
+const THROTTLE_KEYS = new Set(["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"]);
 
-/** @param actual topics of the cluster by name; `config` is needed for declared topics only */
+/** @param actual the cluster's topics by name. `config` is needed only for declared topics. */
 export function planTopics(
   desired: readonly TopicSpec[],
   actual: ReadonlyMap<string, ActualTopic>,
-  allowed: Allowed = {},
-): Plan<TopicAction> {
+  allowed: AllowedTopicChanges = {},
+): ReconcilePlan<TopicAction> {
   const declared = new Set(desired.map((spec) => spec.name));
   const actions: TopicAction[] = [];
   let unchanged = 0;
   for (const spec of [...desired].sort(byName)) {
-    const own = planTopic(spec, actual.get(spec.name), allowed);
-    if (own.length === 0) unchanged += 1;
-    actions.push(...own);
+    const topicActions = planTopic(spec, actual.get(spec.name), allowed);
+    if (topicActions.length === 0) unchanged += 1;
+    actions.push(...topicActions);
   }
-  const unmanaged = [...actual.keys()].filter((name) => !declared.has(name) && !OWN_TOPICS.includes(name)).sort();
+  const unmanaged = [...actual.keys()]
+    .filter((name) => !declared.has(name) && !KAFKA_INTERNAL_TOPICS.includes(name))
+    .sort();
   return { actions, unchanged, unmanaged };
 }
 
 function planTopic(
   spec: TopicSpec,
   actual: ActualTopic | undefined,
-  { movesReplicas = false, endOfCompaction = false, lessRetention = false, sizeLimit = "-1" }: Allowed,
+  { movesReplicas = false, endOfCompaction = false, lessRetention = false, sizeLimit = "-1" }: AllowedTopicChanges,
 ): TopicAction[] {
   const topic = spec.name;
   if (spec.state === "absent")
@@ -161,31 +177,31 @@ function planTopic(
       reason: `replicas move only where that is asked for; set replicationFactor to ${actual.replicationFactor}, or allow the rule replication-factor-changed for one \`up\``,
     });
   }
-  const [former, next] = [actual.config, spec.config].map((own) => ({ ...actual.defaults, ...own })) as [
+  const [previous, next] = [actual.config, spec.config].map((config) => ({ ...actual.defaults, ...config })) as [
     Config,
     Config,
   ];
-  if (losesLastRecords(former, next) && !endOfCompaction) {
+  if (startsDeletingCompactedRecords(previous, next) && !endOfCompaction) {
     refusals.push({
       kind: "refuse",
       topic,
-      field: POLICY,
-      found: former[POLICY] ?? "default",
-      wanted: spec.config[POLICY] ?? "default",
+      field: CLEANUP_POLICY_KEY,
+      found: previous[CLEANUP_POLICY_KEY] ?? "default",
+      wanted: spec.config[CLEANUP_POLICY_KEY] ?? "default",
       reason:
         "the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up`",
     });
   }
-  const changes = configChanges(spec.config, actual.config);
-  const deletesByRetention = (next[POLICY] ?? "delete").includes("delete");
-  const missingMarks = changes.filter(isTakenOver).length;
-  const takesOver = missingMarks > 0;
+  const changes = diffConfigs(spec.config, actual.config);
+  const deletesByRetention = (next[CLEANUP_POLICY_KEY] ?? "delete").includes("delete");
+  const missingManagedConfigs = changes.filter(indicatesTopicAdoption).length;
+  const takesOver = missingManagedConfigs > 0;
   // If only one config is missing, somebody deleted it from one of the stack's topics, so the inherited retention was never intended.
-  const inherited = missingMarks > 1 && deletesByRetention ? actual.defaults : undefined;
-  for (const field of takesOver && !lessRetention ? RETENTION : []) {
+  const inherited = missingManagedConfigs > 1 && deletesByRetention ? actual.defaults : undefined;
+  for (const field of takesOver && !lessRetention ? RETENTION_KEYS : []) {
     const found = actual.config[field] ?? (field in spec.config ? inherited?.[field] : undefined);
     const { [field]: wanted = field === "retention.bytes" ? sizeLimit : null } = spec.config;
-    if (found === undefined || !takesRecords({ key: field, from: found, to: wanted })) continue;
+    if (found === undefined || !mayDeleteRecords({ key: field, from: found, to: wanted })) continue;
     refusals.push({
       kind: "refuse",
       topic,
@@ -210,7 +226,7 @@ function planTopic(
   return actions;
 }
 
-function configChanges(
+function diffConfigs(
   wanted: Readonly<Record<string, string>>,
   found: Readonly<Record<string, string>>,
 ): ConfigChange[] {
@@ -218,20 +234,23 @@ function configChanges(
   return keys.flatMap((key): ConfigChange[] => {
     const from = found[key] ?? null;
     const to = wanted[key] ?? null;
-    if (to === null && OPERATIONAL.has(key)) return [];
-    return from !== null && to !== null && sameValue(from, to) ? [] : [{ key, from, to }];
+    if (to === null && THROTTLE_KEYS.has(key)) return [];
+    return from !== null && to !== null && isSameConfigValue(from, to) ? [] : [{ key, from, to }];
   });
 }
 
-/** The broker parses a value and prints it anew: `0.50` comes back as `0.5`, `compact, delete` as `compact,delete`. */
-export function sameValue(a: string, b: string): boolean {
+/**
+ * Compares two config values the way a broker normalizes them. For example, `0.50` comes back as `0.5`, and `compact,
+ * delete` as `compact,delete`.
+ */
+export function isSameConfigValue(a: string, b: string): boolean {
   if (a === b) return true;
   if (/^-?\d+$/.test(a) && /^-?\d+$/.test(b)) return BigInt(a) === BigInt(b);
-  const [x, y] = [canonical(a), canonical(b)];
+  const [x, y] = [normalizeValue(a), normalizeValue(b)];
   return x === y || (x !== "" && y !== "" && Number(x) === Number(y));
 }
 
-function canonical(value: string): string {
+function normalizeValue(value: string): string {
   return /^(true|false)$/i.test(value) ? value.toLowerCase() : value.replaceAll(/\s*,\s*/g, ",");
 }
 

@@ -1,268 +1,322 @@
-/** The role `reconcile`: looks, plans, rehearses, applies, and looks again where somebody else changed things meanwhile. */
+/**
+ * The `reconcile` agent command. It reads the cluster, plans the changes, validates them and applies them. It starts
+ * over if somebody else changed something in the meantime.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
-import { namesOf } from "../../../kafka/access/logins.ts";
-import type { Cluster } from "../../../kafka/client/connection.ts";
-import type { Failure } from "../../../kafka/client/outcome.ts";
-import { backOff, type RetryOptions, retryUntil } from "../../../kafka/client/retry.ts";
+import { alternatingUsernames } from "../../../kafka/access/logins.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import type { AdminRequestFailure } from "../../../kafka/client/outcome.ts";
+import { backoffDelayMs, type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { count } from "../../../kafka/values/words.ts";
-import { clusterMismatch } from "../../rollout/preflight/clusterIdentity.ts";
-import { applyReplicationFactors, blocker } from "../../rollout/reassign/replicationFactor.ts";
-import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
-import type { Output } from "../../shared/runtime/output.ts";
-import { applyAccess } from "../../users/job/apply.ts";
-import { changesOfAccess, type DesiredAccess } from "../../users/job/changes.ts";
-import { awaitCredentials } from "../../users/job/credentialPropagation.ts";
-import type { AccessPlan } from "../../users/job/plan.ts";
-import { apply, rehearse, total } from "./apply.ts";
-import { alterBrokerConfig, changesOfBrokerConfig } from "./applyBrokerConfig.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
+import { findClusterMismatch } from "../../rollout/job/preflight/clusterIdentity.ts";
+import { applyReplicationFactors, findReplicationFactorBlocker } from "../../rollout/job/reassign/replicationFactor.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
+import type { Reporter } from "../../shared/runtime/reporter.ts";
+import { applyAccessPlan } from "../../users/job/apply.ts";
+import { computeAccessChanges, type DesiredAccess } from "../../users/job/changes.ts";
+import { waitForCredentialPropagation } from "../../users/job/credentialPropagation.ts";
+import type { AccessChangePlan } from "../../users/job/plan.ts";
+import { applyTopicPlan, dryRunTopicPlan, mergeApplyOutcomes } from "./apply.ts";
+import { applyBrokerConfigChanges, findBrokerConfigChanges } from "./applyBrokerConfig.ts";
 import type { ConfigChange } from "./configChange.ts";
-import { changesOfFeatures, raiseFeatures } from "./features.ts";
-import { formatAction, formatSummary } from "./format.ts";
-import { awaitLeaders } from "./leaders.ts";
-import { type Observation, observe } from "./observe.ts";
-import { INTERNAL, inStages, internalTopics, MIN_ISR } from "./order.ts";
-import { type Action, type FeatureChange, type Plan, planTopics } from "./plan.ts";
-import { REMOTE_LOG_METADATA, replicaWarning, tieredReplicas, withoutSizeLimit } from "./remoteLogMetadata.ts";
-import { share } from "./unattended.ts";
+import { applyFeatureUpgrades, findFeatureUpgrades } from "./features.ts";
+import { formatReconcileAction, formatReconcileSummary } from "./format.ts";
+import { waitForPartitionLeaders } from "./leaders.ts";
+import { type ObservedTopics, readActualTopics } from "./observe.ts";
+import { type FeatureLevelChange, planTopics, type ReconcileAction, type ReconcilePlan } from "./plan.ts";
+import {
+  maxTieredReplicationFactor,
+  REMOTE_LOG_METADATA_TOPIC,
+  remoteLogMetadataWarning,
+  unlimitedRemoteLogMetadataSpec,
+} from "./remoteLogMetadata.ts";
+import { desiredInternalTopics, MIN_ISR_KEY, REPLICATED_INTERNAL_TOPICS, splitAroundReplicaMoves } from "./stages.ts";
+import { splitUnattendedActions } from "./unattended.ts";
 
-/** What the cluster should hold. */
-export interface Desired {
+/** The desired topics, broker configuration, metadata version and users. */
+export interface DesiredClusterState {
   readonly topics: readonly TopicSpec[];
-  /** Cluster-wide configuration of the brokers; left alone where it is undefined. */
+  /** The cluster-wide broker configuration. If it is undefined, the configuration is left unchanged. */
   readonly brokerConfig: Readonly<Record<string, string>> | undefined;
-  /** Level of `metadata.version` to finalise, with the features that belong to it; left alone where it is undefined. */
+  /**
+   * The `metadata.version` to finalise, together with its features. If it is undefined, features are left unchanged.
+   */
   readonly metadataVersion: string | undefined;
-  /** Users with their rights and limits; left alone where it is undefined. */
+  /** The users with their ACLs and quotas. If it is undefined, users are left unchanged. */
   readonly access?: DesiredAccess | undefined;
 }
 
-/** That replicas may be added and taken away. */
-export interface ReplicationOptions {
-  /** Replication factor of Kafka's internal topics; those of declared topics are declared. */
+/** The options for a run that may add or remove replicas. */
+export interface ReplicationChangeOptions {
+  /** The replication factor of Kafka's internal topics. Declared topics specify their own. */
   readonly internal: number;
-  /** Bytes a second and broker; null for no limit. */
+  /** The replication throttle in bytes per second per broker, or null for no limit. */
   readonly throttle: number | null;
   /** Whether to check first that all brokers are up and have room, and that the throttle is high enough. */
   readonly room: boolean;
-  /** The share of each volume that new replicas must leave free; default 0.1. */
+  /** The fraction of each volume that new replicas must leave free. Defaults to 0.1. */
   readonly keepFree?: number | undefined;
-  /** The replication factor of `__remote_log_metadata`; default `internal`, or that of a tiered topic if it is higher. */
+  /**
+   * The replication factor of `__remote_log_metadata`. Defaults to `internal`, or to the factor of a tiered topic if
+   * that is higher.
+   */
   readonly remoteLogMetadata?: number | undefined;
 }
 
 export interface ReconcileOptions {
   readonly brokers: readonly string[];
-  /** The stack's own `cluster.id`: no other cluster is touched. Default: whichever answers. */
+  /** The stack's `cluster.id`, so that no other cluster is changed. If it is omitted, any cluster is accepted. */
   readonly clusterId?: string | undefined;
-  /** Only report; the exit code tells of drift. */
+  /** If true, nothing is changed, and the exit code reports drift. */
   readonly check: boolean;
-  /** Nobody looks at this run: what unattended.ts names is left to one that somebody asks for; the exit code tells of drift. */
+  /**
+   * True for a scheduled run. It leaves changes that could delete records to a deployment, and reports them as drift in
+   * the exit code.
+   */
   readonly unattended: boolean;
-  /** Wait until every broker shows the new partitions with leaders, and lets new logins in. */
+  /** Whether to wait until every broker reports leaders for the new partitions and accepts the new credentials. */
   readonly wait: boolean;
-  /** Default: another replication factor is refused. */
-  readonly replication?: ReplicationOptions | undefined;
-  /** Default: a topic that is compacted stays so. */
+  /** If this is omitted, a change of the replication factor is refused. */
+  readonly replication?: ReplicationChangeOptions | undefined;
+  /** Whether compaction may be turned off for a topic. Defaults to false. */
   readonly endOfCompaction?: boolean;
-  /** The only topics to look for beside those that are declared. Default: all are listed. */
+  /** The topics to read in addition to the declared topics. By default all topics are read. */
   readonly others?: readonly string[];
-  /** The time until then is allowed anew whenever brokers have got through a part of a long plan. */
+  /** The deadline. The full time is granted again whenever the brokers finish part of a long plan. */
   readonly deadline: number;
 }
 
 /** The document of `--json`. */
 export interface ReconcileReport {
   readonly outcome: "applied" | "unchanged" | "drift" | "refused" | "failed";
-  readonly plan: Plan;
-  /** What the brokers did not accept; nothing was changed where the rehearsal found them. */
-  readonly failures: readonly Failure[];
+  readonly plan: ReconcilePlan;
+  /** The changes that the brokers rejected. If the dry run found them, nothing was changed. */
+  readonly failures: readonly AdminRequestFailure[];
   readonly milliseconds: number;
 }
 
-/** Brokers join one by one; a topic may need more of them than are there yet, but a stack can also ask for too many. */
+/**
+ * Brokers join one by one, so a topic may need more brokers than are up yet. The wait is limited, because a stack may
+ * also ask for too many.
+ */
 const BROKERS_JOIN_MS = 60_000;
 
-/** An `up` that follows waits for nobody: a scheduled run that waited would undo what it changes. */
+/**
+ * A scheduled run gives up if the brokers take longer than this to answer. A deployment does not wait for it, so a late
+ * run could undo the deployment's changes.
+ */
 const STALE_MS = 20_000;
 
-const NO_PLAN: Plan = { actions: [], unchanged: 0, unmanaged: [] };
+const EMPTY_PLAN: ReconcilePlan = { actions: [], unchanged: 0, unmanaged: [] };
 
-const CODES: Record<ReconcileReport["outcome"], ExitCode> = {
-  applied: EXIT.ok,
-  unchanged: EXIT.ok,
-  drift: EXIT.drift,
-  refused: EXIT.refused,
-  failed: EXIT.failed,
+const EXIT_CODE_BY_OUTCOME: Record<ReconcileReport["outcome"], AgentExitCode> = {
+  applied: AGENT_EXIT_CODES.ok,
+  unchanged: AGENT_EXIT_CODES.ok,
+  drift: AGENT_EXIT_CODES.drift,
+  refused: AGENT_EXIT_CODES.refused,
+  failed: AGENT_EXIT_CODES.failed,
 };
 
 /**
- * Brings the cluster to what is desired: the configuration of its brokers, topics and users, then its features.
- * @returns the exit code; lines and report are on `out`
- * @throws the last error where the cluster gives no answer until the deadline
+ * Brings the cluster to the desired state. It applies the broker configuration, topics and users first, then the
+ * features. Messages and the report are written to `out`.
+ * @returns the exit code
+ * @throws the last error if the cluster does not answer before the deadline
  */
-export async function reconcile(
-  cluster: Cluster,
-  desired: Desired,
+export async function reconcileCluster(
+  cluster: KafkaClusterClient,
+  desired: DesiredClusterState,
   options: ReconcileOptions,
-  out: Output,
-): Promise<ExitCode> {
+  out: Reporter,
+): Promise<AgentExitCode> {
   const start = Date.now();
   const retry = { deadline: options.deadline, say: out.progress };
   const { topics, brokerConfig, metadataVersion, access } = desired;
   const { replication } = options;
-  // A run that nobody looks at leaves to an `up` what that one refuses.
+  // An unattended run does not refuse these changes, because it leaves them to a deployment, which refuses them.
   const allowed = {
     movesReplicas: replication !== undefined,
     endOfCompaction: options.unattended || (options.endOfCompaction ?? false),
     lessRetention: options.unattended,
     sizeLimit: brokerConfig?.["log.retention.bytes"],
   };
-  // Only the run that configures the brokers looks after the index of tiered storage. A team's run has no rights on it.
-  const ownTopics = replication ? INTERNAL : brokerConfig === undefined ? [] : [REMOTE_LOG_METADATA];
-  const described = new Set([...topics.map((spec) => spec.name), ...ownTopics]);
-  const look = () =>
-    retryUntil(`brokers at ${options.brokers.join(",")}`, retry, () => observe(cluster, described, options.others));
-  const asked = !options.check && !options.unattended;
-  const ofCluster = (brokers: Observation["brokers"]) =>
-    retryUntil("configuration of the cluster", retry, async () => ({
-      features: metadataVersion === undefined ? [] : await changesOfFeatures(cluster, metadataVersion),
-      configs: brokerConfig === undefined ? [] : await changesOfBrokerConfig(cluster, brokerConfig, brokers, asked),
-      users: access === undefined ? undefined : await changesOfAccess(cluster, access),
+  // Only the run that configures the brokers manages the tiered storage index. A team's run has no ACLs for it.
+  const managedInternalTopics = replication
+    ? REPLICATED_INTERNAL_TOPICS
+    : brokerConfig === undefined
+      ? []
+      : [REMOTE_LOG_METADATA_TOPIC];
+  const described = new Set([...topics.map((spec) => spec.name), ...managedInternalTopics]);
+  const readTopics = () =>
+    retryUntilDeadline(`brokers at ${options.brokers.join(",")}`, retry, () =>
+      readActualTopics(cluster, described, options.others),
+    );
+  const isAttendedRun = !options.check && !options.unattended;
+  const findClusterChanges = (brokers: ObservedTopics["brokers"]) =>
+    retryUntilDeadline("configuration of the cluster", retry, async () => ({
+      features: metadataVersion === undefined ? [] : await findFeatureUpgrades(cluster, metadataVersion),
+      configs:
+        brokerConfig === undefined ? [] : await findBrokerConfigChanges(cluster, brokerConfig, brokers, isAttendedRun),
+      users: access === undefined ? undefined : await computeAccessChanges(cluster, access),
     }));
-  const end = (outcome: ReconcileReport["outcome"], plan: Plan, line: string, failures: readonly Failure[] = []) => {
+  const finish = (
+    outcome: ReconcileReport["outcome"],
+    plan: ReconcilePlan,
+    line: string,
+    failures: readonly AdminRequestFailure[] = [],
+  ) => {
     for (const { topic, message } of failures) out.error(`x ${topic}  ${message}`);
     const milliseconds = Date.now() - start;
-    const say = CODES[outcome] === EXIT.ok ? out.line : out.error;
-    say(`${line} (${milliseconds} ms)`);
+    const print = EXIT_CODE_BY_OUTCOME[outcome] === AGENT_EXIT_CODES.ok ? out.line : out.error;
+    print(`${line} (${milliseconds} ms)`);
     out.document({ outcome, plan, failures, milliseconds } satisfies ReconcileReport);
-    return CODES[outcome];
+    return EXIT_CODE_BY_OUTCOME[outcome];
   };
 
   const { brokers, clusterId = null } = options;
-  const strange = await retryUntil(`brokers at ${brokers.join(",")}`, retry, () =>
-    clusterMismatch(cluster, { clusterId, voters: [] }),
+  const mismatch = await retryUntilDeadline(`brokers at ${brokers.join(",")}`, retry, () =>
+    findClusterMismatch(cluster, { clusterId, voters: [] }),
   );
-  if (strange !== undefined) {
-    const line = `refused: ${strange}; nothing of Kafka was changed. Then run the other stack's \`up --refresh\``;
-    return end("refused", NO_PLAN, line);
+  if (mismatch !== undefined) {
+    const line = `refused: ${mismatch}; nothing of Kafka was changed. Then run the other stack's \`up --refresh\``;
+    return finish("refused", EMPTY_PLAN, line);
   }
   for (let round = 0; ; round += 1) {
-    let seen = await look();
+    let observed = await readTopics();
     if (options.unattended && round === 0 && Date.now() - start > STALE_MS) {
       const line = "failed: brokers took so long to answer that something else may be declared by now";
-      return end("failed", NO_PLAN, `${line}; the next run sees to it`);
+      return finish("failed", EMPTY_PLAN, `${line}; the next run sees to it`);
     }
-    const { features, configs, users } = await ofCluster(seen.brokers);
-    const internal = internalSpecs(seen, desired, options);
-    const warning = replication || brokerConfig === undefined ? undefined : replicaWarning(seen.topics, topics);
+    const { features, configs, users } = await findClusterChanges(observed.brokers);
+    const internal = internalSpecs(observed, desired, options);
+    const warning =
+      replication || brokerConfig === undefined ? undefined : remoteLogMetadataWarning(observed.topics, topics);
     if (warning !== undefined && round === 0) out.line(warning);
-    const planned = planTopics([...topics, ...internal], seen.topics, allowed);
-    const whole = withAccess(withCluster(planned, features, configs), users);
-    const { scheduled, left } = options.unattended ? share(whole.actions) : { scheduled: whole.actions, left: [] };
-    const plan = { ...whole, actions: scheduled };
-    for (const action of left) out.error(`${formatAction(action)}; left to the Job of an \`up\``);
-    const done = (outcome: "applied" | "unchanged", line: string) =>
+    const planned = planTopics([...topics, ...internal], observed.topics, allowed);
+    const fullPlan = withAccessActions(withClusterActions(planned, features, configs), users);
+    const { scheduled, left } = options.unattended
+      ? splitUnattendedActions(fullPlan.actions)
+      : { scheduled: fullPlan.actions, left: [] };
+    const plan = { ...fullPlan, actions: scheduled };
+    for (const action of left) out.error(`${formatReconcileAction(action)}; left to the Job of an \`up\``);
+    const finishSuccessfully = (outcome: "applied" | "unchanged", line: string) =>
       left.length === 0
-        ? end(outcome, plan, line)
-        : end("drift", plan, `drift: ${count(left.length, "change")} left to the Job of an \`up\`; ${line}`);
+        ? finish(outcome, plan, line)
+        : finish("drift", plan, `drift: ${pluralize(left.length, "change")} left to the Job of an \`up\`; ${line}`);
     for (const action of plan.actions) {
-      const say = action.kind === "refuse" || options.check ? out.error : out.line;
-      say(formatAction(action));
+      const print = action.kind === "refuse" || options.check ? out.error : out.line;
+      print(formatReconcileAction(action));
     }
-    for (const line of formatSummary(plan)) out.line(line);
-    // Whoever is to be shut out does not stay because somebody has changed a topic.
-    const endWithLocks = async (outcome: "refused" | "failed", why: string, failures: readonly Failure[] = []) => {
-      const actions = options.check || !access ? [] : plan.actions.filter(ofThoseWhoGo(access));
-      if (!access || actions.length === 0) return end(outcome, plan, `${why}; nothing was changed`, failures);
-      const locked = await applyAccess(cluster, { actions }, access, retry);
-      const line = `${why}; users that are to go were shut out, and nothing else was changed`;
-      return end(outcome, plan, line, [...failures, ...locked.failures]);
+    for (const line of formatReconcileSummary(plan)) out.line(line);
+    // Removed users are locked out even if the run fails, so that a changed topic cannot keep their access alive.
+    const lockUsersAndFinish = async (
+      outcome: "refused" | "failed",
+      reason: string,
+      failures: readonly AdminRequestFailure[] = [],
+    ) => {
+      const actions = options.check || !access ? [] : plan.actions.filter(affectsRemovedUser(access));
+      if (!access || actions.length === 0) return finish(outcome, plan, `${reason}; nothing was changed`, failures);
+      const locked = await applyAccessPlan(cluster, { actions }, access, retry);
+      const line = `${reason}; users that are to go were shut out, and nothing else was changed`;
+      return finish(outcome, plan, line, [...failures, ...locked.failures]);
     };
     const refused = plan.actions.filter((action) => action.kind === "refuse");
-    if (refused.length > 0) return endWithLocks("refused", `refused: ${count(refused.length, "change")}`);
+    if (refused.length > 0) return lockUsersAndFinish("refused", `refused: ${pluralize(refused.length, "change")}`);
     if (plan.actions.length === 0) {
-      const declared = [count(topics.length, "topic"), ...(access ? [count(access.users.length, "user")] : [])];
-      return done("unchanged", `no drift: ${declared.join(" and ")} as declared`);
+      const declared = [pluralize(topics.length, "topic"), ...(access ? [pluralize(access.users.length, "user")] : [])];
+      return finishSuccessfully("unchanged", `no drift: ${declared.join(" and ")} as declared`);
     }
     if (options.check)
-      return end("drift", plan, `drift: ${count(plan.actions.length, "change")} needed; nothing was changed`);
+      return finish("drift", plan, `drift: ${pluralize(plan.actions.length, "change")} needed; nothing was changed`);
 
-    seen = await enoughBrokers(seen, plan, look, retry);
-    const wanted = new Map(
-      plan.actions.flatMap((one) => (one.kind === "replicationFactor" ? [[one.topic, one.to] as const] : [])),
+    observed = await waitForEnoughBrokers(observed, plan, readTopics, retry);
+    const replicationFactors = new Map(
+      plan.actions.flatMap((action) =>
+        action.kind === "replicationFactor" ? [[action.topic, action.to] as const] : [],
+      ),
     );
-    const unfit = await retryUntil("an answer about replicas", retry, () =>
-      blocker(cluster, wanted, replication?.room ?? true, replication),
+    const replicationBlocker = await retryUntilDeadline("an answer about replicas", retry, () =>
+      findReplicationFactorBlocker(cluster, replicationFactors, replication?.room ?? true, replication),
     );
-    if (unfit !== undefined) return endWithLocks("refused", `refused: ${unfit}`);
-    const configure = (actions: readonly Action[], validateOnly: boolean) =>
-      alterBrokerConfig(cluster, configsOf(actions), seen.brokers, retry, validateOnly);
-    const rehearsal = total([await configure(plan.actions, true), await rehearse(cluster, plan, retry)]);
-    if (rehearsal.failures.length > 0) {
-      const why = `failed: the brokers do not accept ${count(rehearsal.failures.length, "change")}`;
-      return endWithLocks("failed", why, rehearsal.failures);
+    if (replicationBlocker !== undefined) return lockUsersAndFinish("refused", `refused: ${replicationBlocker}`);
+    const configure = (actions: readonly ReconcileAction[], validateOnly: boolean) =>
+      applyBrokerConfigChanges(cluster, brokerConfigChanges(actions), observed.brokers, retry, validateOnly);
+    const dryRun = mergeApplyOutcomes([
+      await configure(plan.actions, true),
+      await dryRunTopicPlan(cluster, plan, retry),
+    ]);
+    if (dryRun.failures.length > 0) {
+      const reason = `failed: the brokers do not accept ${pluralize(dryRun.failures.length, "change")}`;
+      return lockUsersAndFinish("failed", reason, dryRun.failures);
     }
     const progress = (line: string): void => {
       retry.deadline = Date.now() + options.deadline - start;
       out.progress(line);
     };
-    const execute = async (actions: readonly Action[]) =>
-      total([
+    const execute = async (actions: readonly ReconcileAction[]) =>
+      mergeApplyOutcomes([
         await configure(actions, false),
-        await apply(cluster, { ...plan, actions }, retry, progress),
-        ...(access ? [await applyAccess(cluster, { actions }, access, retry)] : []),
+        await applyTopicPlan(cluster, { ...plan, actions }, retry, progress),
+        ...(access ? [await applyAccessPlan(cluster, { actions }, access, retry)] : []),
       ]);
-    const { before, after } = inStages(plan.actions, seen.topics);
-    let applied = rehearsal.raced ? rehearsal : await execute(before);
+    const { before, after } = splitAroundReplicaMoves(plan.actions, observed.topics);
+    let applied = dryRun.raced ? dryRun : await execute(before);
     const isDone = () => applied.failures.length === 0 && !applied.raced;
-    if (isDone() && options.wait) await awaitLeaders(cluster, plan, seen.brokers, retry);
-    if (isDone() && wanted.size + after.length > 0) {
+    if (isDone() && options.wait) await waitForPartitionLeaders(cluster, plan, observed.brokers, retry);
+    if (isDone() && replicationFactors.size + after.length > 0) {
       const asTheyAre = replication?.room === false;
-      await applyReplicationFactors(cluster, wanted, { retry, throttle: replication?.throttle, asTheyAre });
+      await applyReplicationFactors(cluster, replicationFactors, { retry, throttle: replication?.throttle, asTheyAre });
       applied = await execute(after);
     }
     if (applied.failures.length > 0) {
-      const line = `failed: ${applied.failures.length} of ${count(plan.actions.length, "change")}`;
-      return end("failed", plan, line, applied.failures);
+      const line = `failed: ${applied.failures.length} of ${pluralize(plan.actions.length, "change")}`;
+      return finish("failed", plan, line, applied.failures);
     }
-    if (isDone() && options.wait && access) await awaitCredentials(plan, access, retry);
-    const raised = isDone() ? await raiseFeatures(cluster, featuresOf(plan.actions), retry) : applied;
+    if (isDone() && options.wait && access) await waitForCredentialPropagation(plan, access, retry);
+    const raised = isDone() ? await applyFeatureUpgrades(cluster, featureChanges(plan.actions), retry) : applied;
     if (raised.failures.length > 0) {
-      return end("failed", plan, "failed: features of the cluster; everything else is as declared", raised.failures);
+      return finish("failed", plan, "failed: features of the cluster; everything else is as declared", raised.failures);
     }
-    if (!applied.raced) return done("applied", `applied: ${count(plan.actions.length, "change")}`);
+    if (!applied.raced) return finishSuccessfully("applied", `applied: ${pluralize(plan.actions.length, "change")}`);
     if (Date.now() > retry.deadline)
-      return end("failed", plan, "failed: topics kept changing while they were reconciled");
+      return finish("failed", plan, "failed: topics kept changing while they were reconciled");
     out.progress("topics changed meanwhile; looking again");
-    await sleep(backOff(round));
+    await sleep(backoffDelayMs(round));
   }
 }
 
-/** Kafka's own topics as this run wants them. */
+/** Returns the desired state of Kafka's internal topics for this run. */
 function internalSpecs(
-  seen: Observation,
-  { topics, brokerConfig }: Desired,
+  observed: ObservedTopics,
+  { topics, brokerConfig }: DesiredClusterState,
   { replication, check }: ReconcileOptions,
 ): TopicSpec[] {
-  if (!replication) return brokerConfig === undefined ? [] : withoutSizeLimit(seen.topics, check);
-  const { internal, remoteLogMetadata = Math.max(internal, tieredReplicas(topics)) } = replication;
-  return internalTopics(seen.topics, internal, brokerConfig?.[MIN_ISR], remoteLogMetadata);
+  if (!replication) return brokerConfig === undefined ? [] : unlimitedRemoteLogMetadataSpec(observed.topics, check);
+  const { internal, remoteLogMetadata = Math.max(internal, maxTieredReplicationFactor(topics)) } = replication;
+  return desiredInternalTopics(observed.topics, internal, brokerConfig?.[MIN_ISR_KEY], remoteLogMetadata);
 }
 
-const featuresOf = (actions: readonly Action[]): FeatureChange[] =>
+const featureChanges = (actions: readonly ReconcileAction[]): FeatureLevelChange[] =>
   actions.flatMap((action) => (action.kind === "finalise" ? action.features : []));
-const configsOf = (actions: readonly Action[]): ConfigChange[] =>
+const brokerConfigChanges = (actions: readonly ReconcileAction[]): ConfigChange[] =>
   actions.flatMap((action) => (action.kind === "configure" ? action.changes : []));
 
-/** Those that stay may need what the rest of the plan makes. */
-function ofThoseWhoGo({ users }: DesiredAccess): (action: Action) => boolean {
+/**
+ * Returns a filter for the actions on removed users. The actions of the remaining users may depend on the rest of the
+ * plan.
+ */
+function affectsRemovedUser({ users }: DesiredAccess): (action: ReconcileAction) => boolean {
   const present = users.filter(({ state }) => state === "present");
-  const stay = new Set(present.flatMap(({ name, accounts = [] }) => [...namesOf(name), ...accounts]));
-  return (action) => "login" in action && !stay.has(action.login);
+  const remaining = new Set(present.flatMap(({ name, accounts = [] }) => [...alternatingUsernames(name), ...accounts]));
+  return (action) => "login" in action && !remaining.has(action.login);
 }
 
-const withCluster = (plan: Plan, features: readonly FeatureChange[], changes: readonly ConfigChange[]): Plan => ({
+const withClusterActions = (
+  plan: ReconcilePlan,
+  features: readonly FeatureLevelChange[],
+  changes: readonly ConfigChange[],
+): ReconcilePlan => ({
   ...plan,
   actions: [
     ...(features.length > 0 ? [{ kind: "finalise", features } as const] : []),
@@ -271,7 +325,7 @@ const withCluster = (plan: Plan, features: readonly FeatureChange[], changes: re
   ],
 });
 
-const withAccess = (plan: Plan, users: AccessPlan | undefined): Plan =>
+const withAccessActions = (plan: ReconcilePlan, users: AccessChangePlan | undefined): ReconcilePlan =>
   users === undefined
     ? plan
     : {
@@ -282,13 +336,16 @@ const withAccess = (plan: Plan, users: AccessPlan | undefined): Plan =>
         deniedUsers: users.denied,
       };
 
-/** Waits, within bounds, for as many brokers as the widest topic is to have replicas; the brokers say so if they stay too few. */
-async function enoughBrokers(
-  first: Observation,
-  plan: Plan,
-  look: () => Promise<Observation>,
+/**
+ * Waits for a limited time until there are enough brokers for the highest replication factor. If there are still too
+ * few, the brokers report the error.
+ */
+async function waitForEnoughBrokers(
+  first: ObservedTopics,
+  plan: ReconcilePlan,
+  readTopics: () => Promise<ObservedTopics>,
   retry: RetryOptions,
-): Promise<Observation> {
+): Promise<ObservedTopics> {
   const needed = Math.max(
     0,
     ...plan.actions.map((action) => {
@@ -297,11 +354,11 @@ async function enoughBrokers(
     }),
   );
   const deadline = Math.min(retry.deadline, Date.now() + BROKERS_JOIN_MS);
-  let seen = first;
-  for (let round = 0; seen.brokers.length < needed && Date.now() < deadline; round += 1) {
-    if (round % 4 === 0) retry.say(`waiting for ${needed} brokers (${seen.brokers.length} there)`);
-    await sleep(backOff(round));
-    seen = await look();
+  let observed = first;
+  for (let round = 0; observed.brokers.length < needed && Date.now() < deadline; round += 1) {
+    if (round % 4 === 0) retry.say(`waiting for ${needed} brokers (${observed.brokers.length} there)`);
+    await sleep(backoffDelayMs(round));
+    observed = await readTopics();
   }
-  return seen;
+  return observed;
 }

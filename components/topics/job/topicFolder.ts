@@ -1,14 +1,14 @@
-/** The desired topics: one file a topic in a mounted ConfigMap. */
+/** Reads the desired topics from a mounted ConfigMap, which has one file per topic. */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseTopicFile, type TopicSpec } from "../../../kafka/topicFile.ts";
-import { messageOf } from "../../../kafka/values/words.ts";
+import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 
 /**
- * Reads every topic of a folder. Entries such as `..data`, which the kubelet makes to swap a ConfigMap at once, are not
- * topics.
- * @throws Error that holds the problems of all files, one a line
+ * Reads every topic file in a directory. It skips entries such as `..data`, which the kubelet uses to swap a ConfigMap
+ * atomically.
+ * @throws Error that lists the problems of all files, one per line
  */
 export function readTopicFolder(folder: string): TopicSpec[] {
   const problems: string[] = [];
@@ -19,7 +19,7 @@ export function readTopicFolder(folder: string): TopicSpec[] {
       try {
         return [parseTopicFile(name, readFileSync(join(folder, name), "utf8"))];
       } catch (error) {
-        problems.push(messageOf(error));
+        problems.push(getErrorMessage(error));
         return [];
       }
     });

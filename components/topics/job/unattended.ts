@@ -1,34 +1,42 @@
 /**
- * What a scheduled run leaves to an `up`, at which somebody looks: what takes records along. Whoever kept records for longer by hand had a
- * reason, and would find it undone an hour later.
+ * Decides which changes a scheduled run leaves to a deployment, where a person reviews them. These are the changes that
+ * delete records. Somebody who raised the retention by hand had a reason, and should not find it reverted an hour
+ * later.
  */
 
 import type { ConfigChange } from "./configChange.ts";
-import type { Action } from "./plan.ts";
-import { isTakenOver, takesRecords } from "./recordsTaken.ts";
+import { indicatesTopicAdoption, mayDeleteRecords } from "./dataLoss.ts";
+import type { ReconcileAction } from "./plan.ts";
 
-export interface Shares {
-  readonly scheduled: readonly Action[];
-  readonly left: readonly Action[];
+export interface UnattendedActionSplit {
+  /** The actions that a scheduled run may apply. */
+  readonly scheduled: readonly ReconcileAction[];
+  /** The actions that are left to a deployment. */
+  readonly left: readonly ReconcileAction[];
 }
 
-export function share(actions: readonly Action[]): Shares {
-  const of = (isLeft: boolean) => actions.flatMap((action) => part(action, isLeft));
-  return { scheduled: of(false), left: of(true) };
+export function splitUnattendedActions(actions: readonly ReconcileAction[]): UnattendedActionSplit {
+  const select = (isDeferred: boolean) => actions.flatMap((action) => partOfAction(action, isDeferred));
+  return { scheduled: select(false), left: select(true) };
 }
 
-function part(action: Action, isLeft: boolean): Action[] {
-  // With the first of its configs a topic that somebody else made would pass for the stack's own.
-  if (action.kind === "alter" && action.changes.some(isTakenOver) && action.changes.some(takesStated))
-    return isLeft ? [action] : [];
+function partOfAction(action: ReconcileAction, isDeferred: boolean): ReconcileAction[] {
+  // Defer the whole action, because applying any of its configs would make a topic that somebody else created look like
+  // one of the stack's topics.
+  if (
+    action.kind === "alter" &&
+    action.changes.some(indicatesTopicAdoption) &&
+    action.changes.some(reducesExplicitRetention)
+  )
+    return isDeferred ? [action] : [];
   if (action.kind === "alter" || action.kind === "configure") {
-    const changes = action.changes.filter((change) => takesRecords(change) === isLeft);
+    const changes = action.changes.filter((change) => mayDeleteRecords(change) === isDeferred);
     return changes.length > 0 ? [{ ...action, changes }] : [];
   }
-  return takesData(action) === isLeft ? [action] : [];
+  return deletesTopicData(action) === isDeferred ? [action] : [];
 }
 
-/** What a topic says itself. */
-const takesStated = (change: ConfigChange): boolean => change.from !== null && takesRecords(change);
+/** Returns whether a change may delete records by replacing a value that is set on the topic itself. */
+const reducesExplicitRetention = (change: ConfigChange): boolean => change.from !== null && mayDeleteRecords(change);
 
-const takesData = ({ kind }: Action): boolean => kind === "delete" || kind === "recreate";
+const deletesTopicData = ({ kind }: ReconcileAction): boolean => kind === "delete" || kind === "recreate";

@@ -1,139 +1,161 @@
-/** Carries an access plan out, with the broker's own message for each name that it will not change. */
+/** Applies an access plan, and reports the broker's message for each login that could not be changed. */
 import { pbkdf2, randomBytes } from "node:crypto";
 import { promisify } from "node:util";
 import { ClientQuotaEntityTypes, ScramMechanisms } from "@platformatic/kafka";
 import type { Acl } from "../../../kafka/access/acl.ts";
-import { ANY_CLIENT, OTHER_CLIENTS } from "../../../kafka/access/userFile.ts";
-import { chunks } from "../../../kafka/client/chunks.ts";
-import type { Cluster } from "../../../kafka/client/connection.ts";
-import type { Failure, Outcome } from "../../../kafka/client/outcome.ts";
+import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID } from "../../../kafka/access/userFile.ts";
+import { chunkBySize } from "../../../kafka/client/chunks.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import type { AdminRequestFailure, AdminRequestOutcome } from "../../../kafka/client/outcome.ts";
 import {
-  explainCode,
-  isRetriable,
+  describeErrorCode,
+  isRetriableErrorCode,
   type RetryOptions,
-  retryUntil,
+  retryUntilDeadline,
   TransientError,
 } from "../../../kafka/client/retry.ts";
 import type { DesiredAccess } from "./changes.ts";
-import { encode } from "./codes.ts";
-import { DISABLED_ITERATIONS, ITERATIONS } from "./disabledCredential.ts";
-import { USER } from "./observe.ts";
-import type { AccessAction, Actions, QuotaChange } from "./plan.ts";
+import { encodeAcl } from "./codes.ts";
+import { DISABLED_SCRAM_ITERATIONS, SCRAM_ITERATIONS } from "./disabledCredential.ts";
+import { USER_PRINCIPAL_PREFIX } from "./observe.ts";
+import type { AccessAction, PlanWithActions, QuotaChange } from "./plan.ts";
 
 const KEY_BYTES = 64;
 const ENTRIES_PER_REQUEST = 1_000;
 
-type Of<K extends AccessAction["kind"]> = Extract<AccessAction, { kind: K }>;
-interface Answer {
+type ActionOfKind<K extends AccessAction["kind"]> = Extract<AccessAction, { kind: K }>;
+interface ErrorResult {
   readonly errorCode: number;
   readonly errorMessage: string | null | undefined;
 }
 
-export async function applyAccess(
-  cluster: Cluster,
-  { actions }: Actions,
+export async function applyAccessPlan(
+  cluster: KafkaClusterClient,
+  { actions }: PlanWithActions,
   { passwords }: Pick<DesiredAccess, "passwords">,
   retry: RetryOptions,
-): Promise<Outcome> {
-  const failures: Failure[] = [];
+): Promise<AdminRequestOutcome> {
+  const failures: AdminRequestFailure[] = [];
   const failed = new Set<string>();
-  const note = (login: string, answer: Answer | undefined) => {
-    if (answer?.errorCode === 0) return;
+  const recordResult = (login: string, result: ErrorResult | undefined) => {
+    if (result?.errorCode === 0) return;
     failed.add(login);
-    failures.push({ topic: `user ${login}`, message: explainCode(answer?.errorCode ?? -1, answer?.errorMessage) });
-  };
-  /** Each request may come twice: what is there already, or gone, is no error. */
-  const ask = <A extends Answer>(goal: string, send: () => Promise<readonly A[]>) =>
-    retryUntil(goal, retry, async () => {
-      const answers = await send();
-      for (const { errorCode, errorMessage } of answers) {
-        if (isRetriable(errorCode)) throw new TransientError(`${goal}: ${explainCode(errorCode, errorMessage)}`);
-      }
-      return answers;
+    failures.push({
+      topic: `user ${login}`,
+      message: describeErrorCode(result?.errorCode ?? -1, result?.errorMessage),
     });
-  const of = <K extends AccessAction["kind"]>(kind: K) =>
-    actions.filter((action): action is Of<K> => action.kind === kind);
-  const entries = (pick: (action: Of<"rights">) => readonly Acl[]) =>
-    of("rights").flatMap((action) => pick(action).map((acl) => ({ login: action.login, acl })));
+  };
+  /** Retrying is safe, because creating an existing entry or deleting a missing one is not an error. */
+  const sendWithRetry = <A extends ErrorResult>(goal: string, send: () => Promise<readonly A[]>) =>
+    retryUntilDeadline(goal, retry, async () => {
+      const responses = await send();
+      for (const { errorCode, errorMessage } of responses) {
+        if (isRetriableErrorCode(errorCode))
+          throw new TransientError(`${goal}: ${describeErrorCode(errorCode, errorMessage)}`);
+      }
+      return responses;
+    });
+  const actionsOfKind = <K extends AccessAction["kind"]>(kind: K) =>
+    actions.filter((action): action is ActionOfKind<K> => action.kind === kind);
+  const entries = (pick: (action: ActionOfKind<"rights">) => readonly Acl[]) =>
+    actionsOfKind("rights").flatMap((action) => pick(action).map((acl) => ({ login: action.login, acl })));
 
-  for (const batch of chunks(
+  for (const batch of chunkBySize(
     entries(({ add }) => add),
     ENTRIES_PER_REQUEST,
   )) {
-    const request = batch.map(({ login, acl }) => ({ ...encode(acl), principal: `${USER}${login}` }));
-    const results = await ask(
+    const request = batch.map(({ login, acl }) => ({
+      ...encodeAcl(acl),
+      principal: `${USER_PRINCIPAL_PREFIX}${login}`,
+    }));
+    const results = await sendWithRetry(
       "access control entries to be made",
       async () => (await cluster.call("controller", "CreateAcls", request)).results,
     );
-    for (const [index, { login }] of batch.entries()) note(login, results[index]);
+    for (const [index, { login }] of batch.entries()) recordResult(login, results[index]);
   }
-  for (const batch of batchesBy(of("quotas"), (action) => entityKey(entityOf(action)))) {
-    const request = batch.map((action) => ({ entities: entityOf(action), ops: action.changes.map(operation) }));
-    const answers = await ask(
+  for (const batch of uniqueBatches(actionsOfKind("quotas"), (action) => entityKey(quotaEntity(action)))) {
+    const request = batch.map((action) => ({ entities: quotaEntity(action), ops: action.changes.map(quotaOperation) }));
+    const responses = await sendWithRetry(
       "quotas to be set",
       async () => (await cluster.call("controller", "AlterClientQuotas", request, false)).entries,
     );
-    const byEntity = new Map(answers.map((answer) => [entityKey(answer.entity), answer]));
-    for (const action of batch) note(action.login, byEntity.get(entityKey(entityOf(action))));
+    const byEntity = new Map(responses.map((result) => [entityKey(result.entity), result]));
+    for (const action of batch) recordResult(action.login, byEntity.get(entityKey(quotaEntity(action))));
   }
-  for (const batch of batchesBy(of("credential"), ({ login }) => login)) {
-    const made = await Promise.all(
+  for (const batch of uniqueBatches(actionsOfKind("credential"), ({ login }) => login)) {
+    const upsertions = await Promise.all(
       batch.map(async ({ login, change }) =>
-        change === "lock" ? locked(login) : credential(login, passwords.get(login) ?? ""),
+        change === "lock" ? lockedCredential(login) : createScramCredential(login, passwords.get(login) ?? ""),
       ),
     );
-    const results = await ask(
+    const results = await sendWithRetry(
       "credentials to be set",
-      async () => (await cluster.call("controller", "AlterUserScramCredentials", [], made)).results,
+      async () => (await cluster.call("controller", "AlterUserScramCredentials", [], upsertions)).results,
     );
     const byUser = new Map(results.map((result) => [result.user, result]));
-    for (const { login } of batch) note(login, byUser.get(login));
+    for (const { login } of batch) recordResult(login, byUser.get(login));
   }
-  // Last: what is taken away is never missing while something else waits, or was refused.
-  for (const batch of chunks(
+  // ACLs are removed last, so that a user never loses permissions while their replacement is pending or was rejected.
+  for (const batch of chunkBySize(
     entries(({ login, remove }) => (failed.has(login) ? [] : remove)),
     ENTRIES_PER_REQUEST,
   )) {
-    const filters = batch.map(({ login, acl }) => ({ ...encode(acl), principal: `${USER}${login}` }));
-    const filterResults = await ask(
+    const filters = batch.map(({ login, acl }) => ({
+      ...encodeAcl(acl),
+      principal: `${USER_PRINCIPAL_PREFIX}${login}`,
+    }));
+    const filterResults = await sendWithRetry(
       "access control entries to be removed",
       async () => (await cluster.call("controller", "DeleteAcls", filters)).filterResults,
     );
-    for (const [index, { login }] of batch.entries()) note(login, filterResults[index]);
+    for (const [index, { login }] of batch.entries()) recordResult(login, filterResults[index]);
   }
   return { failures, raced: false };
 }
 
-/** For requests in which Kafka refuses a key that comes twice, and which it answers in an order of its own. */
-const batchesBy = <T>(items: readonly T[], keyOf: (item: T) => string): T[][] =>
-  chunks([...new Map(items.map((item) => [keyOf(item), item])).values()], ENTRIES_PER_REQUEST);
+/**
+ * Splits items into batches without duplicate keys. It is for requests in which Kafka rejects duplicates and answers in
+ * a different order.
+ */
+const uniqueBatches = <T>(items: readonly T[], keyOf: (item: T) => string): T[][] =>
+  chunkBySize([...new Map(items.map((item) => [keyOf(item), item])).values()], ENTRIES_PER_REQUEST);
 
-function entityOf({ login, client }: Of<"quotas">) {
-  const clientId = client === OTHER_CLIENTS ? null : client;
+function quotaEntity({ login, client }: ActionOfKind<"quotas">) {
+  const clientId = client === DEFAULT_CLIENT_ID ? null : client;
   return [
     { entityType: ClientQuotaEntityTypes.USER, entityName: login },
-    ...(client === ANY_CLIENT ? [] : [{ entityType: ClientQuotaEntityTypes.CLIENT_ID, entityName: clientId }]),
+    ...(client === ANY_CLIENT_ID ? [] : [{ entityType: ClientQuotaEntityTypes.CLIENT_ID, entityName: clientId }]),
   ];
 }
 
 const entityKey = (entity: readonly { entityType: string; entityName?: string | null | undefined }[]): string =>
   String(entity.map(({ entityType, entityName }) => JSON.stringify([entityType, entityName])).sort());
 
-const operation = ({ key, to }: QuotaChange) =>
+const quotaOperation = ({ key, to }: QuotaChange) =>
   to === null ? { key, remove: true as const } : { key, value: to, remove: false as const };
 
-/** What no password opens. */
-const locked = (name: string) => ({
+/** Returns a random credential that no password matches. */
+const lockedCredential = (name: string) => ({
   name,
   mechanism: ScramMechanisms.SCRAM_SHA_512,
-  iterations: DISABLED_ITERATIONS,
+  iterations: DISABLED_SCRAM_ITERATIONS,
   salt: randomBytes(KEY_BYTES),
   saltedPassword: randomBytes(KEY_BYTES),
 });
 
-/** The password itself never leaves this process; who overhears the salted one can log in by it all the same (RFC 5802). */
-export async function credential(name: string, password: string) {
+/**
+ * Salts and hashes a password, which itself never leaves this process. Anyone who intercepts the salted password can
+ * still authenticate with it (RFC 5802).
+ */
+export async function createScramCredential(name: string, password: string) {
   const salt = randomBytes(KEY_BYTES);
-  const saltedPassword = await promisify(pbkdf2)(password.normalize("NFKC"), salt, ITERATIONS, KEY_BYTES, "sha512");
-  return { name, mechanism: ScramMechanisms.SCRAM_SHA_512, iterations: ITERATIONS, salt, saltedPassword };
+  const saltedPassword = await promisify(pbkdf2)(
+    password.normalize("NFKC"),
+    salt,
+    SCRAM_ITERATIONS,
+    KEY_BYTES,
+    "sha512",
+  );
+  return { name, mechanism: ScramMechanisms.SCRAM_SHA_512, iterations: SCRAM_ITERATIONS, salt, saltedPassword };
 }

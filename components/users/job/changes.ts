@@ -1,42 +1,53 @@
-/** From declared users to what must change: asks the cluster, and tries declared passwords. */
+/** Works out which changes the declared users need, by reading the cluster and testing the declared passwords. */
 import { AuthenticationError } from "@platformatic/kafka";
-import { openLogins, type UserSpec } from "../../../kafka/access/userFile.ts";
-import { askVersions, type Cluster, type ClusterOptions, openCluster } from "../../../kafka/client/connection.ts";
-import { observeAccess } from "./observe.ts";
-import { type AccessPlan, planAccess } from "./plan.ts";
+import { activeUsernames, type UserSpec } from "../../../kafka/access/userFile.ts";
+import {
+  createKafkaClusterClient,
+  fetchApiVersions,
+  type KafkaClusterClient,
+  type KafkaClusterClientOptions,
+} from "../../../kafka/client/connection.ts";
+import { readActualAccess } from "./observe.ts";
+import { type AccessChangePlan, planAccessChanges } from "./plan.ts";
 
 export interface DesiredAccess {
   readonly users: readonly UserSpec[];
-  /** By name to log in with; one for each of the users that are present. */
+  /** The passwords of all present users, keyed by login name. */
   readonly passwords: ReadonlyMap<string, string>;
-  /** Names that are the program's without being users: never listed as strangers, never touched. */
+  /** Names that belong to the platform but are not declared users. They are never changed or reported as unmanaged. */
   readonly kept: ReadonlySet<string>;
-  /** How names begin that declared users alone may have rights under. Default none. */
+  /** Name prefixes under which only declared users may have ACLs. Defaults to none. */
   readonly owned?: readonly string[];
-  /** Where a declared password is tried. */
-  readonly brokerEndpoint: ClusterOptions;
-}
-
-/** @throws the last error where the cluster gives no answer */
-export async function changesOfAccess(cluster: Cluster, access: DesiredAccess): Promise<AccessPlan> {
-  const { users, passwords, kept, owned, brokerEndpoint } = access;
-  const fits = (login: string) => canAuthenticate(brokerEndpoint, login, passwords.get(login) ?? "");
-  return planAccess(users, await observeAccess(cluster, openLogins(users), fits), kept, owned);
+  /** The endpoint against which the declared passwords are tested. */
+  readonly brokerEndpoint: KafkaClusterClientOptions;
 }
 
 /**
- * Kafka tells no password, nor whether two are the same; so the declared one is tried, as its user would.
- * @throws the library's errors where there is no answer
+ * Reads the cluster's users and returns the plan that makes them match the declared users.
+ * @throws the last error if the cluster does not respond
+ */
+export async function computeAccessChanges(
+  cluster: KafkaClusterClient,
+  access: DesiredAccess,
+): Promise<AccessChangePlan> {
+  const { users, passwords, kept, owned, brokerEndpoint } = access;
+  const passwordWorks = (login: string) => canAuthenticate(brokerEndpoint, login, passwords.get(login) ?? "");
+  return planAccessChanges(users, await readActualAccess(cluster, activeUsernames(users), passwordWorks), kept, owned);
+}
+
+/**
+ * Tests a password by connecting as its user, because Kafka can neither return nor compare passwords.
+ * @throws the client library's error if the broker does not respond
  */
 export async function canAuthenticate(
-  brokerEndpoint: ClusterOptions,
+  brokerEndpoint: KafkaClusterClientOptions,
   username: string,
   password: string,
 ): Promise<boolean> {
   const sasl = { mechanism: "SCRAM-SHA-512", username, password } as const;
-  const client = openCluster({ ...brokerEndpoint, security: { ...brokerEndpoint.security, sasl } });
+  const client = createKafkaClusterClient({ ...brokerEndpoint, security: { ...brokerEndpoint.security, sasl } });
   try {
-    await askVersions(client);
+    await fetchApiVersions(client);
     return true;
   } catch (error) {
     if (isAuthenticationFailure(error)) return false;
@@ -46,7 +57,7 @@ export async function canAuthenticate(
   }
 }
 
-/** Whether a broker let a login not in. */
+/** Whether an error, or any of its causes, means that a broker rejected the credentials. */
 export function isAuthenticationFailure(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   const inner: unknown[] = error instanceof AggregateError ? error.errors : [];

@@ -1,4 +1,4 @@
-/** How the protocol numbers what access control entries consist of. */
+/** Converts ACLs to and from the numeric codes of the Kafka protocol. */
 import {
   AclOperations,
   type AclOperationValue,
@@ -9,9 +9,9 @@ import {
   ResourceTypes,
   type ResourceTypeValue,
 } from "@platformatic/kafka";
-import type { Acl, Operation, Pattern, Permission, Resource } from "../../../kafka/access/acl.ts";
+import type { Acl, AclOperation, AclPatternType, AclPermission, AclResourceType } from "../../../kafka/access/acl.ts";
 
-const RESOURCE_CODES: Readonly<Record<Resource, ResourceTypeValue>> = {
+const RESOURCE_CODES: Readonly<Record<AclResourceType, ResourceTypeValue>> = {
   topic: ResourceTypes.TOPIC,
   group: ResourceTypes.GROUP,
   transactionalId: ResourceTypes.TRANSACTIONAL_ID,
@@ -19,11 +19,11 @@ const RESOURCE_CODES: Readonly<Record<Resource, ResourceTypeValue>> = {
   delegationToken: ResourceTypes.DELEGATION_TOKEN,
   user: ResourceTypes.USER,
 };
-const PATTERN_CODES: Readonly<Record<Pattern, ResourcePatternTypeValue>> = {
+const PATTERN_CODES: Readonly<Record<AclPatternType, ResourcePatternTypeValue>> = {
   literal: ResourcePatternTypes.LITERAL,
   prefixed: ResourcePatternTypes.PREFIXED,
 };
-const OPERATION_CODES: Readonly<Record<Operation, AclOperationValue>> = {
+const OPERATION_CODES: Readonly<Record<AclOperation, AclOperationValue>> = {
   All: AclOperations.ALL,
   Read: AclOperations.READ,
   Write: AclOperations.WRITE,
@@ -39,13 +39,13 @@ const OPERATION_CODES: Readonly<Record<Operation, AclOperationValue>> = {
   DescribeTokens: AclOperations.DESCRIBE_TOKENS,
   TwoPhaseCommit: AclOperations.TWO_PHASE_COMMIT,
 };
-const PERMISSION_CODES: Readonly<Record<Permission, AclPermissionTypeValue>> = {
+const PERMISSION_CODES: Readonly<Record<AclPermission, AclPermissionTypeValue>> = {
   allow: AclPermissionTypes.ALLOW,
   deny: AclPermissionTypes.DENY,
 };
 
-/** An entry as the protocol has it, beside the principal. */
-export interface Coded {
+/** An ACL in protocol form, without its principal. */
+export interface EncodedAcl {
   readonly resourceType: ResourceTypeValue;
   readonly resourcePatternType: ResourcePatternTypeValue;
   readonly resourceName: string;
@@ -54,7 +54,7 @@ export interface Coded {
   readonly host: string;
 }
 
-export function encode({ permission, operation, resource, pattern, name, host }: Acl): Coded {
+export function encodeAcl({ permission, operation, resource, pattern, name, host }: Acl): EncodedAcl {
   return {
     resourceType: RESOURCE_CODES[resource],
     resourcePatternType: PATTERN_CODES[pattern],
@@ -65,19 +65,22 @@ export function encode({ permission, operation, resource, pattern, name, host }:
   };
 }
 
-/** @throws Error where a broker knows a number that this program does not */
-export function decode(coded: Coded): Acl {
+/**
+ * Converts an ACL from its protocol form.
+ * @throws Error if the broker returns a code that this program does not know
+ */
+export function decodeAcl(encoded: EncodedAcl): Acl {
   return {
-    permission: named(PERMISSION_CODES, coded.permissionType, "permission"),
-    operation: named(OPERATION_CODES, coded.operation, "operation"),
-    resource: named(RESOURCE_CODES, coded.resourceType, "resource"),
-    pattern: named(PATTERN_CODES, coded.resourcePatternType, "pattern"),
-    name: coded.resourceName,
-    host: coded.host,
+    permission: nameForCode(PERMISSION_CODES, encoded.permissionType, "permission"),
+    operation: nameForCode(OPERATION_CODES, encoded.operation, "operation"),
+    resource: nameForCode(RESOURCE_CODES, encoded.resourceType, "resource"),
+    pattern: nameForCode(PATTERN_CODES, encoded.resourcePatternType, "pattern"),
+    name: encoded.resourceName,
+    host: encoded.host,
   };
 }
 
-function named<T extends string>(codes: Readonly<Record<T, number>>, code: number, what: string): T {
+function nameForCode<T extends string>(codes: Readonly<Record<T, number>>, code: number, what: string): T {
   for (const name in codes) if (codes[name] === code) return name;
   throw new Error(`found ${what} ${code} in an access control entry, expected one that Kafka 4.3 knows`);
 }

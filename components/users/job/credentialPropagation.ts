@@ -1,47 +1,51 @@
-/** A login that was just made opens at one broker before it does at another: each reads the metadata at its own pace. */
+/**
+ * Waits for new credentials to reach every broker. Each broker reads the metadata log at its own pace, so a new login
+ * works on some brokers before others.
+ */
 
-import type { ClusterOptions } from "../../../kafka/client/connection.ts";
-import { type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import type { KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../kafka/client/retry.ts";
 import { canAuthenticate, type DesiredAccess } from "./changes.ts";
-import type { AccessAction, Actions } from "./plan.ts";
+import type { AccessAction, PlanWithActions } from "./plan.ts";
 
-const PACE = { first: 50, longest: 1_000 };
+const RETRY_BACKOFF_MS = { first: 50, longest: 1_000 };
 
 const isCredential = (action: { kind: string }): action is Extract<AccessAction, { kind: "credential" }> =>
   action.kind === "credential";
 
 /**
- * Waits until each broker lets in who was let in last: brokers read one log, so that they then know all that came before.
- * Clients take a refusal for good, and would not come again.
- * @throws TransientError that names the broker, when the deadline passes first
+ * Waits until every broker accepts the credential that was set last. All brokers read the same log, so they then know
+ * the earlier credentials too. The wait matters because clients treat an authentication failure as fatal and do not
+ * retry.
+ * @throws TransientError that names the broker, if the deadline passes first
  */
-export async function awaitCredentials(
-  { actions }: Actions,
+export async function waitForCredentialPropagation(
+  { actions }: PlanWithActions,
   { passwords, brokerEndpoint }: Pick<DesiredAccess, "passwords" | "brokerEndpoint">,
   retry: RetryOptions,
-  letsIn = canAuthenticate,
+  authenticate = canAuthenticate,
 ): Promise<void> {
   const last = actions.filter(isCredential).findLast(({ change }) => change !== "lock");
   if (last === undefined) return;
   const { login } = last;
-  const isKnown = async (broker: ClusterOptions) => {
+  const isKnown = async (broker: KafkaClusterClientOptions) => {
     try {
-      return await letsIn(broker, login, passwords.get(login) ?? "");
+      return await authenticate(broker, login, passwords.get(login) ?? "");
     } catch {
-      // A broker that is down reads the metadata before it serves anybody.
+      // A broker that is down catches up on the metadata before it serves any client.
       return true;
     }
   };
   await Promise.all(
     brokerEndpoint.brokers.map((address) =>
-      retryUntil(
+      retryUntilDeadline(
         `${address} to know ${login}`,
         retry,
         async () => {
           if (!(await isKnown({ ...brokerEndpoint, brokers: [address] })))
             throw new TransientError(`${address} does not accept ${login} yet`);
         },
-        PACE,
+        RETRY_BACKOFF_MS,
       ),
     ),
   );

@@ -1,11 +1,14 @@
 /**
- * A name that nobody may use any more keeps a credential that no password opens: one is never deleted. A broker of 3.9 to 4.3
- * that reads its metadata from a log without a snapshot, and in it a deletion, may drop every credential there is
- * (`ScramDelta.apply` lets go of the whole mechanism where the deletion is the first change that it comes to): after its next
- * start it would let nobody in.
+ * Credentials are never deleted. A revoked login gets a credential that no password matches instead, because a broker
+ * of Kafka 3.9 to 4.3 may drop all credentials when it replays a deletion from a metadata log without a snapshot.
+ * (`ScramDelta.apply` discards the whole mechanism if the deletion is the first change that it sees.) After its next
+ * start, that broker would reject every client.
  */
 
-/** Iterations of SCRAM-SHA-512: Kafka's least, which a login costs both sides (RFC 5802, KIP-554). */
-export const ITERATIONS = 4_096;
-/** All that Kafka tells of a credential; by it one that is locked is known. */
-export const DISABLED_ITERATIONS = ITERATIONS + 1;
+/**
+ * The SCRAM-SHA-512 iteration count. It is Kafka's minimum, because iterations make authentication more expensive (RFC
+ * 5802, KIP-554).
+ */
+export const SCRAM_ITERATIONS = 4_096;
+/** This count marks a locked credential, because the iteration count is all that Kafka reveals about a credential. */
+export const DISABLED_SCRAM_ITERATIONS = SCRAM_ITERATIONS + 1;

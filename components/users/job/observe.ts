@@ -1,4 +1,4 @@
-/** What the cluster holds of users, their rights and their limits. */
+/** Reads the users' credentials, ACLs and quotas from the cluster. */
 
 import {
   AclOperations,
@@ -10,22 +10,22 @@ import {
   ScramMechanisms,
 } from "@platformatic/kafka";
 import type { Acl } from "../../../kafka/access/acl.ts";
-import { ANY_CLIENT, OTHER_CLIENTS, QUOTAS, type UserQuotas } from "../../../kafka/access/userFile.ts";
-import { chunks } from "../../../kafka/client/chunks.ts";
-import type { Cluster } from "../../../kafka/client/connection.ts";
-import { explainCode } from "../../../kafka/client/retry.ts";
-import { withoutGuardQuotas } from "../../balance/guard/quotas.ts";
-import { decode } from "./codes.ts";
-import { DISABLED_ITERATIONS } from "./disabledCredential.ts";
+import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID, QUOTA_KEYS, type UserQuotas } from "../../../kafka/access/userFile.ts";
+import { chunkBySize } from "../../../kafka/client/chunks.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import { describeErrorCode } from "../../../kafka/client/retry.ts";
+import { withoutGuardQuotas } from "../../balance/job/guard/quotas.ts";
+import { decodeAcl } from "./codes.ts";
+import { DISABLED_SCRAM_ITERATIONS } from "./disabledCredential.ts";
 import type { ActualAccess } from "./plan.ts";
 
-const TRIES_AT_ONCE = 20;
-/** SECURITY_DISABLED: brokers without an authorizer. */
+const PASSWORD_TEST_CONCURRENCY = 20;
+/** The error code SECURITY_DISABLED, which brokers without an authorizer return. */
 const NO_AUTHORIZER = 54;
 
-/** Prefix of principals that log in by name. */
-export const USER = "User:";
-export const EVERYTHING = {
+/** The prefix of principals that authenticate by user name. */
+export const USER_PRINCIPAL_PREFIX = "User:";
+export const MATCH_ALL_ACLS_FILTER = {
   resourceType: ResourceTypes.ANY,
   resourceName: null,
   resourcePatternType: ResourcePatternTypes.ANY,
@@ -34,90 +34,99 @@ export const EVERYTHING = {
   operation: AclOperations.ANY,
   permissionType: AclPermissionTypes.ANY,
 } as const;
-const USERS = { entityType: ClientQuotaEntityTypes.USER, matchType: ClientQuotaMatchTypes.ANY } as const;
-const CLIENTS = { entityType: ClientQuotaEntityTypes.CLIENT_ID, matchType: ClientQuotaMatchTypes.ANY } as const;
+const ANY_USER_FILTER = { entityType: ClientQuotaEntityTypes.USER, matchType: ClientQuotaMatchTypes.ANY } as const;
+const ANY_CLIENT_ID_FILTER = {
+  entityType: ClientQuotaEntityTypes.CLIENT_ID,
+  matchType: ClientQuotaMatchTypes.ANY,
+} as const;
 
 /**
- * @param fits whether a declared password opens under a name
- * @throws Error with the broker's message where it will not tell
+ * Reads the cluster's credentials, ACLs and quotas, and tests the declared passwords.
+ * @param passwordWorks tests whether the declared password of a login is accepted
+ * @throws Error with the broker's message if a request is rejected
  */
-export async function observeAccess(
-  cluster: Cluster,
+export async function readActualAccess(
+  cluster: KafkaClusterClient,
   declared: readonly string[],
-  fits: (login: string) => Promise<boolean>,
+  passwordWorks: (login: string) => Promise<boolean>,
 ): Promise<ActualAccess> {
   const credentials = await readCredentials(cluster);
   const [{ acls, others }, quotas] = await Promise.all([readAcls(cluster), readQuotas(cluster)]);
   const fitting = new Set<string>();
-  // Some at a time: each begins with the first broker, and waits for it where its machine is gone.
-  for (const logins of chunks(
+  // Test several passwords at once, because each test starts with the first broker and has to wait if that broker's
+  // machine is gone.
+  for (const logins of chunkBySize(
     declared.filter((login) => credentials.get(login) === "open"),
-    TRIES_AT_ONCE,
+    PASSWORD_TEST_CONCURRENCY,
   )) {
-    const tried = await Promise.all(logins.map(async (login) => ((await fits(login)) ? [login] : [])));
+    const tried = await Promise.all(logins.map(async (login) => ((await passwordWorks(login)) ? [login] : [])));
     for (const login of tried.flat()) fitting.add(login);
   }
   return { credentials, fitting, acls, others, quotas };
 }
 
-async function readCredentials(cluster: Cluster): Promise<ActualAccess["credentials"]> {
-  const answer = await cluster.call("any", "DescribeUserScramCredentials", null);
-  if (answer.errorCode !== 0) {
-    throw new Error(`SCRAM credentials: ${explainCode(answer.errorCode, answer.errorMessage)}`);
+async function readCredentials(cluster: KafkaClusterClient): Promise<ActualAccess["credentials"]> {
+  const response = await cluster.call("any", "DescribeUserScramCredentials", null);
+  if (response.errorCode !== 0) {
+    throw new Error(`SCRAM credentials: ${describeErrorCode(response.errorCode, response.errorMessage)}`);
   }
-  const found = answer.results.flatMap(({ user, credentialInfos }) =>
+  const found = response.results.flatMap(({ user, credentialInfos }) =>
     credentialInfos
       .filter(({ mechanism }) => mechanism === ScramMechanisms.SCRAM_SHA_512)
-      .map(({ iterations }) => [user, iterations === DISABLED_ITERATIONS ? "locked" : "open"] as const),
+      .map(({ iterations }) => [user, iterations === DISABLED_SCRAM_ITERATIONS ? "locked" : "open"] as const),
   );
   return new Map(found);
 }
 
-async function readAcls(cluster: Cluster): Promise<Pick<ActualAccess, "acls" | "others">> {
-  const all = [...(await aclsByPrincipal(cluster))];
-  const isLogin = (principal: string) => principal.startsWith(USER) && !principal.includes("=");
+async function readAcls(cluster: KafkaClusterClient): Promise<Pick<ActualAccess, "acls" | "others">> {
+  const all = [...(await readAclsByPrincipal(cluster))];
+  const isLogin = (principal: string) => principal.startsWith(USER_PRINCIPAL_PREFIX) && !principal.includes("=");
   return {
-    acls: new Map(all.filter(([one]) => isLogin(one)).map(([one, acls]) => [one.slice(USER.length), acls])),
+    acls: new Map(
+      all
+        .filter(([principal]) => isLogin(principal))
+        .map(([principal, acls]) => [principal.slice(USER_PRINCIPAL_PREFIX.length), acls]),
+    ),
     others: all.flatMap(([principal]) => (isLogin(principal) ? [] : [principal])),
   };
 }
 
 /**
- * Entries by whom they are for; none where brokers check no rights.
- * @throws Error with the broker's message where it will not tell
+ * Returns all ACLs grouped by principal, or none if the brokers have no authorizer.
+ * @throws Error with the broker's message if the request is rejected
  */
-export async function aclsByPrincipal(cluster: Cluster): Promise<Map<string, Acl[]>> {
-  const answer = await cluster.call("any", "DescribeAcls", EVERYTHING);
-  if (answer.errorCode !== 0 && answer.errorCode !== NO_AUTHORIZER) {
-    throw new Error(`access control entries: ${explainCode(answer.errorCode, answer.errorMessage)}`);
+export async function readAclsByPrincipal(cluster: KafkaClusterClient): Promise<Map<string, Acl[]>> {
+  const response = await cluster.call("any", "DescribeAcls", MATCH_ALL_ACLS_FILTER);
+  if (response.errorCode !== 0 && response.errorCode !== NO_AUTHORIZER) {
+    throw new Error(`access control entries: ${describeErrorCode(response.errorCode, response.errorMessage)}`);
   }
   const acls = new Map<string, Acl[]>();
-  for (const { acls: entries, ...target } of answer.resources) {
+  for (const { acls: entries, ...target } of response.resources) {
     for (const { principal, ...entry } of entries) {
-      const own = acls.get(principal) ?? [];
-      own.push(decode({ ...target, ...entry }));
-      acls.set(principal, own);
+      const principalAcls = acls.get(principal) ?? [];
+      principalAcls.push(decodeAcl({ ...target, ...entry }));
+      acls.set(principal, principalAcls);
     }
   }
   return acls;
 }
 
-async function readQuotas(cluster: Cluster): Promise<Map<string, UserQuotas>> {
+async function readQuotas(cluster: KafkaClusterClient): Promise<Map<string, UserQuotas>> {
   const quotas = new Map<string, UserQuotas>();
-  for (const components of [[USERS], [USERS, CLIENTS]]) {
-    const answer = await cluster.call("any", "DescribeClientQuotas", components, true);
-    if (answer.errorCode !== 0) {
-      throw new Error(`quotas: ${explainCode(answer.errorCode, answer.errorMessage)}`);
+  for (const components of [[ANY_USER_FILTER], [ANY_USER_FILTER, ANY_CLIENT_ID_FILTER]]) {
+    const response = await cluster.call("any", "DescribeClientQuotas", components, true);
+    if (response.errorCode !== 0) {
+      throw new Error(`quotas: ${describeErrorCode(response.errorCode, response.errorMessage)}`);
     }
-    for (const { entity, values } of withoutGuardQuotas(answer.entries ?? [])) {
-      const named = (type: string) => entity.find(({ entityType }) => (entityType as string) === type);
-      const [user, client] = [named(USERS.entityType), named(CLIENTS.entityType)];
-      // Without a user's name it is nobody's.
+    for (const { entity, values } of withoutGuardQuotas(response.entries ?? [])) {
+      const findEntity = (type: string) => entity.find(({ entityType }) => (entityType as string) === type);
+      const [user, client] = [findEntity(ANY_USER_FILTER.entityType), findEntity(ANY_CLIENT_ID_FILTER.entityType)];
+      // A quota without a user name does not belong to any user.
       if (user?.entityName == null) continue;
-      const known = QUOTAS.flatMap((key) => values.filter((value) => (value.key as string) === key));
+      const known = QUOTA_KEYS.flatMap((key) => values.filter((value) => (value.key as string) === key));
       quotas.set(user.entityName, {
         ...quotas.get(user.entityName),
-        [client ? (client.entityName ?? OTHER_CLIENTS) : ANY_CLIENT]: Object.fromEntries(
+        [client ? (client.entityName ?? DEFAULT_CLIENT_ID) : ANY_CLIENT_ID]: Object.fromEntries(
           known.map(({ key, value }) => [key, value]),
         ),
       });

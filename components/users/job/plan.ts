@@ -1,21 +1,36 @@
 /**
- * What must change so that users, their rights and their limits are as declared: a pure function of both. What belongs to
- * a declared user is put right, both ways, but for what somebody denied it by hand; what belongs to anybody else is left alone and listed.
+ * Plans the changes that make users, ACLs and quotas match their declaration, as a pure function of the declared and
+ * actual state. A declared user's entries are added and removed as needed, except for DENY ACLs that were added
+ * manually. Everyone else's entries are only listed.
  */
-import { type Acl, aclText, distinct } from "../../../kafka/access/acl.ts";
-import { deniedByHand, LOCK, marksFirst, withMarks } from "../../../kafka/access/denials.ts";
-import { namesGoingWith, namesOf } from "../../../kafka/access/logins.ts";
-import { QUOTAS, type QuotaKey, type Quotas, type UserQuotas, type UserSpec } from "../../../kafka/access/userFile.ts";
+import { type Acl, formatAcl, uniqueSortedAcls } from "../../../kafka/access/acl.ts";
+import {
+  findManualDenyAcls,
+  sortDenyMarkersFirst,
+  USER_LOCK_ACLS,
+  withDenyMarkers,
+} from "../../../kafka/access/denials.ts";
+import { alternatingUsernames, usernamesDeletedWithUser } from "../../../kafka/access/logins.ts";
+import {
+  QUOTA_KEYS,
+  type QuotaKey,
+  type QuotaLimits,
+  type UserQuotas,
+  type UserSpec,
+} from "../../../kafka/access/userFile.ts";
 
-/** What the cluster holds, by name to log in with. */
+/** The credentials, ACLs and quotas on the cluster, keyed by login name. */
 export interface ActualAccess {
-  /** Names with a SCRAM-SHA-512 credential, and whether a password opens it; see lock.ts. */
+  /**
+   * The logins that have a SCRAM-SHA-512 credential, and whether it is usable or locked. See
+   * components/users/job/disabledCredential.ts.
+   */
   readonly credentials: ReadonlyMap<string, "open" | "locked">;
-  /** Those of the declared ones whose declared password opens. */
+  /** The declared logins whose declared password the brokers accept. */
   readonly fitting: ReadonlySet<string>;
   readonly acls: ReadonlyMap<string, readonly Acl[]>;
   readonly quotas: ReadonlyMap<string, UserQuotas>;
-  /** Principals with entries that are no name to log in with, such as `User:CN=kafka` or `Group:ops`. */
+  /** The principals with ACLs that are not login names, such as `User:CN=kafka` or `Group:ops`. */
   readonly others: readonly string[];
 }
 
@@ -31,93 +46,105 @@ export type AccessAction =
   | {
       readonly kind: "quotas";
       readonly login: string;
-      /** ANY_CLIENT for those of the user itself. */
+      /** The client id, or ANY_CLIENT_ID for the quotas of the user itself. */
       readonly client: string;
       readonly changes: readonly QuotaChange[];
     };
 
-/** Of any plan: actions of other kinds than those of users are passed over. */
-export interface Actions {
+/** Any plan that has actions. Actions that do not concern users are ignored. */
+export interface PlanWithActions {
   readonly actions: readonly { readonly kind: string }[];
 }
 
-export interface AccessPlan {
-  /** In the order in which they are carried out: nobody can log in before his rights and limits are there. */
+export interface AccessChangePlan {
+  /**
+   * The actions in execution order. Credentials come last, so that nobody can authenticate before their ACLs and quotas
+   * exist.
+   */
   readonly actions: readonly AccessAction[];
-  /** Declared users that need nothing. */
+  /** The number of declared users that need no change. */
   readonly unchanged: number;
-  /** Names and principals that nobody declared; never touched. */
+  /** The logins and principals that are not declared. They are never changed. */
   readonly unmanaged: readonly string[];
-  /** Names of declared users whom somebody denied something by hand: that stays. */
+  /** The logins of declared users that have manually added DENY ACLs, which are left in place. */
   readonly denied: readonly string[];
 }
 
-type Access = Pick<UserSpec, "acls" | "quotas" | "lent">;
-const NOBODY: Access = { acls: [], quotas: {} };
-const ORDER: Readonly<Record<AccessAction["kind"], number>> = { rights: 0, quotas: 1, credential: 2 };
+type LoginAccess = Pick<UserSpec, "acls" | "quotas" | "lent">;
+const NO_ACCESS: LoginAccess = { acls: [], quotas: {} };
+const ACTION_ORDER: Readonly<Record<AccessAction["kind"], number>> = { rights: 0, quotas: 1, credential: 2 };
 
 /**
- * @param kept names that are the program's without being users: brokers, the agent itself; one that ends in a colon stands for all
- * that begin so
- * @param owned how names begin that declared users alone may have rights under
+ * Returns the actions that turn the actual state into the desired state.
+ * @param reserved names that belong to the platform but are not declared users, such as the brokers and the agent. A
+ * name that ends in a colon is a prefix.
+ * @param ownedPrefixes name prefixes under which only declared users may have ACLs
  */
-export function planAccess(
+export function planAccessChanges(
   desired: readonly UserSpec[],
   actual: ActualAccess,
-  kept: ReadonlySet<string> = new Set(),
-  owned: readonly string[] = [],
-): AccessPlan {
+  reserved: ReadonlySet<string> = new Set(),
+  ownedPrefixes: readonly string[] = [],
+): AccessChangePlan {
   const actions: AccessAction[] = [];
   const denied: string[] = [];
   let unchanged = 0;
   for (const user of desired) {
-    const names = user.state === "absent" ? namesGoingWith(user.name) : namesOf(user.name);
-    const own = [...names, ...(user.accounts ?? [])].flatMap((login) => {
-      const wanted = accessOf(user, login);
-      if (without(deniedByHand(actual.acls.get(login) ?? []), wanted.acls).length > 0) denied.push(login);
+    const names = user.state === "absent" ? usernamesDeletedWithUser(user.name) : alternatingUsernames(user.name);
+    const loginActions = [...names, ...(user.accounts ?? [])].flatMap((login) => {
+      const wanted = desiredAccess(user, login);
+      if (aclsNotIn(findManualDenyAcls(actual.acls.get(login) ?? []), wanted.acls).length > 0) denied.push(login);
       return [
-        ...planRights(login, wanted, actual),
+        ...planAclsAndQuotas(login, wanted, actual),
         ...(names.includes(login) ? planCredential(user, login, actual) : []),
       ];
     });
-    if (own.length === 0) unchanged += 1;
-    actions.push(...own);
+    if (loginActions.length === 0) unchanged += 1;
+    actions.push(...loginActions);
   }
-  const known = desired.flatMap(({ name, accounts = [] }) => [...namesGoingWith(name), ...accounts]);
-  const declared = new Set([...known, ...kept]);
+  const known = desired.flatMap(({ name, accounts = [] }) => [...usernamesDeletedWithUser(name), ...accounts]);
+  const declared = new Set([...known, ...reserved]);
   const open = [...actual.credentials].filter(([, state]) => state === "open").map(([login]) => login);
-  const there = new Set([...open, ...actual.acls.keys(), ...actual.quotas.keys()]);
-  const beginnings = [...kept].filter((name) => name.endsWith(":"));
-  const isKept = (login: string) => declared.has(login) || beginnings.some((one) => login.startsWith(one));
-  const strangers = [...there].filter((login) => !isKept(login));
-  const former = strangers
-    .filter((login) => owned.some((beginning) => login.startsWith(beginning)))
-    .map((login) => [login, planRights(login, NOBODY, actual)] as const)
-    .filter(([, own]) => own.length > 0);
-  actions.push(...former.flatMap(([, own]) => own));
-  const gone = new Set(former.map(([login]) => login));
-  const unmanaged = [...strangers.filter((login) => !gone.has(login)), ...actual.others].sort();
-  return { actions: actions.sort((a, b) => ORDER[a.kind] - ORDER[b.kind]), unchanged, unmanaged, denied };
+  const existing = new Set([...open, ...actual.acls.keys(), ...actual.quotas.keys()]);
+  const reservedPrefixes = [...reserved].filter((name) => name.endsWith(":"));
+  const isManaged = (login: string) =>
+    declared.has(login) || reservedPrefixes.some((prefix) => login.startsWith(prefix));
+  const undeclared = [...existing].filter((login) => !isManaged(login));
+  const stale = undeclared
+    .filter((login) => ownedPrefixes.some((prefix) => login.startsWith(prefix)))
+    .map((login) => [login, planAclsAndQuotas(login, NO_ACCESS, actual)] as const)
+    .filter(([, loginActions]) => loginActions.length > 0);
+  actions.push(...stale.flatMap(([, loginActions]) => loginActions));
+  const gone = new Set(stale.map(([login]) => login));
+  const unmanaged = [...undeclared.filter((login) => !gone.has(login)), ...actual.others].sort();
+  return { actions: actions.sort((a, b) => ACTION_ORDER[a.kind] - ACTION_ORDER[b.kind]), unchanged, unmanaged, denied };
 }
 
-/** What a user's name is to have. One that is locked keeps its rights, and may use none of them. */
-function accessOf({ state, logins, accounts = [], ...user }: UserSpec, login: string): Access {
-  const own = state !== "absent" && [...logins, ...accounts].includes(login) ? user : NOBODY;
-  return state === "locked" ? { ...own, acls: [...own.acls, ...LOCK] } : own;
+/**
+ * Returns the ACLs and quotas that a login should have. A locked user keeps its ACLs, but DENY ACLs prevent it from
+ * using them.
+ */
+function desiredAccess({ state, logins, accounts = [], ...user }: UserSpec, login: string): LoginAccess {
+  const access = state !== "absent" && [...logins, ...accounts].includes(login) ? user : NO_ACCESS;
+  return state === "locked" ? { ...access, acls: [...access.acls, ...USER_LOCK_ACLS] } : access;
 }
 
 function planCredential({ state, logins }: UserSpec, login: string, actual: ActualAccess): AccessAction[] {
-  const opens = state === "present" && logins.includes(login);
-  const change = credentialChange(opens, actual.credentials.get(login), actual.fitting.has(login));
+  const shouldBeValid = state === "present" && logins.includes(login);
+  const change = credentialChange(shouldBeValid, actual.credentials.get(login), actual.fitting.has(login));
   return change ? [{ kind: "credential", login, change }] : [];
 }
 
-function planRights(login: string, { acls, quotas, lent = [] }: Access, actual: ActualAccess): AccessAction[] {
+function planAclsAndQuotas(
+  login: string,
+  { acls, quotas, lent = [] }: LoginAccess,
+  actual: ActualAccess,
+): AccessAction[] {
   const found = actual.acls.get(login) ?? [];
-  const wanted = withMarks(acls);
+  const wanted = withDenyMarkers(acls);
   const [add, remove] = [
-    marksFirst(without(wanted, found)),
-    without(found, [...wanted, ...lent, ...deniedByHand(found)]),
+    sortDenyMarkersFirst(aclsNotIn(wanted, found)),
+    aclsNotIn(found, [...wanted, ...lent, ...findManualDenyAcls(found)]),
   ];
   const limits = actual.quotas.get(login) ?? {};
   const clients = [...new Set([...Object.keys(limits), ...Object.keys(quotas)])].sort();
@@ -131,22 +158,22 @@ function planRights(login: string, { acls, quotas, lent = [] }: Access, actual: 
 }
 
 function credentialChange(
-  opens: boolean,
+  shouldBeValid: boolean,
   found: "open" | "locked" | undefined,
-  fits: boolean,
+  passwordWorks: boolean,
 ): "create" | "replace" | "lock" | undefined {
-  if (!opens) return found === "open" ? "lock" : undefined;
+  if (!shouldBeValid) return found === "open" ? "lock" : undefined;
   if (found === undefined) return "create";
-  return fits ? undefined : "replace";
+  return passwordWorks ? undefined : "replace";
 }
 
-function without(acls: readonly Acl[], others: readonly Acl[]): Acl[] {
-  const known = new Set(others.map(aclText));
-  return distinct(acls).filter((acl) => !known.has(aclText(acl)));
+function aclsNotIn(acls: readonly Acl[], others: readonly Acl[]): Acl[] {
+  const known = new Set(others.map(formatAcl));
+  return uniqueSortedAcls(acls).filter((acl) => !known.has(formatAcl(acl)));
 }
 
-function quotaChanges(found: Quotas, wanted: Quotas): QuotaChange[] {
-  return QUOTAS.flatMap((key) => {
+function quotaChanges(found: QuotaLimits, wanted: QuotaLimits): QuotaChange[] {
+  return QUOTA_KEYS.flatMap((key) => {
     const [from, to] = [found[key] ?? null, wanted[key] ?? null];
     return from === to ? [] : [{ key, from, to }];
   });

@@ -1,49 +1,52 @@
-/** OpenID Connect as its issuer has it: an address or a name that differs by a letter refuses every token. */
+/**
+ * Rules that check the OpenID Connect settings against the issuer's conventions, because a URL or name that differs by
+ * one character makes every token invalid.
+ */
 
-import { nearest } from "../../../kafka/values/nearest.ts";
-import { presentUsers, type Rule, userPath, WARNING } from "../../rule.ts";
+import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { ALWAYS_WARNING, listPresentUsers, type SettingsRule, userSettingPath } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
-import type { Finding } from "../../shared/settings/problem.ts";
+import type { RuleFinding } from "../../shared/settings/problem.ts";
 
-/** Issuers without a slash at the end of `iss`: Keycloak's realms, Okta's servers, Entra's tokens of version 2. */
-const WITHOUT_SLASH = /\/realms\/[^/]+\/$|\/oauth2\/[^/]+\/$|\/v2\.0\/$/;
-/** Those with one: Auth0, and Entra's tokens of version 1. */
-const WITH_SLASH = /^https:\/\/(?:[\w.-]+\.auth0\.com|sts\.windows\.net\/[^/]+)$/;
+/** These issuers have no trailing slash in `iss`: Keycloak realms, Okta servers and Entra's version 2 tokens. */
+const UNEXPECTED_TRAILING_SLASH = /\/realms\/[^/]+\/$|\/oauth2\/[^/]+\/$|\/v2\.0\/$/;
+/** These issuers have a trailing slash in `iss`: Auth0 and Entra's version 1 tokens. */
+const MISSING_TRAILING_SLASH = /^https:\/\/(?:[\w.-]+\.auth0\.com|sts\.windows\.net\/[^/]+)$/;
 
-function ofIssuer(path: string, issuer: string): Finding[] {
-  const [meant, expected] = WITHOUT_SLASH.test(issuer)
+function issuerUrlFindings(path: string, issuer: string): RuleFinding[] {
+  const [corrected, expected] = UNEXPECTED_TRAILING_SLASH.test(issuer)
     ? [issuer.slice(0, -1), "no slash at its end, as tokens of this issuer have none"]
     : [`${issuer}/`, "a slash at its end, as tokens of this issuer have one"];
-  return WITHOUT_SLASH.test(issuer) || WITH_SLASH.test(issuer)
-    ? [{ path, found: issuer, expected, remedy: `set ${path}=${meant}` }]
+  return UNEXPECTED_TRAILING_SLASH.test(issuer) || MISSING_TRAILING_SLASH.test(issuer)
+    ? [{ path, found: issuer, expected, remedy: `set ${path}=${corrected}` }]
     : [];
 }
 
-const DISCOVERY = ".well-known/openid-configuration";
-/** What an issuer has beside its keys. */
-const NO_KEYS = /\/(?:\.well-known\/.*configuration|token|authorize|auth|userinfo|introspect)\/?$/;
+const DISCOVERY_PATH = ".well-known/openid-configuration";
+/** Matches the endpoints of an issuer that do not serve its keys. */
+const NON_JWKS_ENDPOINT = /\/(?:\.well-known\/.*configuration|token|authorize|auth|userinfo|introspect)\/?$/;
 
-function ofKeys(issuer: string, keys: string): Finding[] {
+function jwksUrlFindings(issuer: string, keys: string): RuleFinding[] {
   const base = issuer.replace(/\/$/, "");
-  if (!NO_KEYS.test(keys) && keys.replace(/\/$/, "") !== base) return [];
+  if (!NON_JWKS_ENDPOINT.test(keys) && keys.replace(/\/$/, "") !== base) return [];
   const path = "security.tokens.external.keys";
   const remedy = /\/realms\/[^/]+$/.test(base)
     ? `set ${path}=${base}/protocol/openid-connect/certs`
-    : `set ${path} to the jwks_uri that ${base}/${DISCOVERY} names`;
+    : `set ${path} to the jwks_uri that ${base}/${DISCOVERY_PATH} names`;
   return [{ path, found: keys, expected: "the address of the issuer's keys, its jwks_uri", remedy }];
 }
 
-/** Audiences that an issuer puts into every token, whoever it is for. */
-const OF_EVERYBODY = ["account"];
+/** The audiences that an issuer adds to every token, regardless of the intended service. */
+const GENERIC_AUDIENCES = ["account"];
 
-function ofExternal({ security: { tokens } }: Settings): Finding[] {
+function externalIssuerFindings({ security: { tokens } }: Settings): RuleFinding[] {
   if (!tokens?.external) return [];
   const { issuer, keys, audience, claim = "" } = tokens.external;
   const at = "security.tokens.external";
   return [
-    ...ofIssuer(`${at}.issuer`, issuer),
-    ...ofKeys(issuer, keys),
-    ...(OF_EVERYBODY.includes(audience)
+    ...issuerUrlFindings(`${at}.issuer`, issuer),
+    ...jwksUrlFindings(issuer, keys),
+    ...(GENERIC_AUDIENCES.includes(audience)
       ? [
           {
             path: `${at}.audience`,
@@ -66,28 +69,28 @@ function ofExternal({ security: { tokens } }: Settings): Finding[] {
   ];
 }
 
-export const ISSUER_RULES: readonly Rule[] = [
+export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
   {
     id: "issuer-misnamed",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Issuer, keys, audience and claim are as the OpenID Connect issuer has them: else brokers or the web UI refuse every token.",
     check: (settings) => [
-      ...ofExternal(settings),
-      ...(settings.ui.enabled && settings.ui.oidc ? ofIssuer("ui.oidc.issuer", settings.ui.oidc.issuer) : []),
+      ...externalIssuerFindings(settings),
+      ...(settings.ui.enabled && settings.ui.oidc ? issuerUrlFindings("ui.oidc.issuer", settings.ui.oidc.issuer) : []),
     ],
   },
   {
     id: "subject-with-prefix",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Subjects are written as in the token: the prefixes `User:` and `oidc:` are added automatically.",
     check: (settings) =>
-      presentUsers(settings).flatMap(({ name, user: { subjects = [] } }) =>
+      listPresentUsers(settings).flatMap(({ name, user: { subjects = [] } }) =>
         subjects.flatMap((subject) => {
           const bare = subject.replace(/^(?:User:|oidc:)+/i, "");
-          const path = userPath(name, "subjects");
+          const path = userSettingPath(name, "subjects");
           const expected = "the name alone, as the token has it";
           return bare === subject ? [] : [{ path, found: subject, expected, remedy: `write ${bare}` }];
         }),
@@ -95,25 +98,25 @@ export const ISSUER_RULES: readonly Rule[] = [
   },
   {
     id: "account-outside-clients",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "ServiceAccounts of users are in client namespaces: pods of a misspelt one get no ACLs.",
     check: (settings) => {
       const known = Object.keys(settings.clients.namespaces);
-      return presentUsers(settings).flatMap(({ name, user: { serviceAccounts = [] } }) =>
+      return listPresentUsers(settings).flatMap(({ name, user: { serviceAccounts = [] } }) =>
         serviceAccounts.flatMap((account) => {
-          const [namespace = "", own = ""] = account.split("/");
+          const [namespace = "", accountName = ""] = account.split("/");
           if (known.includes(namespace) || namespace === settings.namespace.name) return [];
-          const [similar] = nearest(namespace, known);
+          const [similar] = suggestSimilarWords(namespace, known);
           return [
             {
-              path: userPath(name, "serviceAccounts"),
+              path: userSettingPath(name, "serviceAccounts"),
               found: account,
               expected: "an account in a namespace of clients.namespaces",
               remedy:
                 similar === undefined
                   ? `declare clients.namespaces.${namespace}`
-                  : `did you mean ${similar}/${own}? Else declare clients.namespaces.${namespace}`,
+                  : `did you mean ${similar}/${accountName}? Else declare clients.namespaces.${namespace}`,
             },
           ];
         }),

@@ -1,23 +1,23 @@
 /** Rules for the namespaces in which a user's Secret is created. */
-import { logsIn } from "../../../kafka/security/modes.ts";
-import { ERROR, presentUsers, type Rule, userPath, WARNING } from "../../rule.ts";
+import { usesSasl } from "../../../kafka/security/modes.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, listPresentUsers, type SettingsRule, userSettingPath } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
-import { namespacesRemedy, namespacesWithoutTeam } from "../secretNamespaces.ts";
+import { namespacesWithoutTeam, userNamespacesRemedy } from "../secretNamespaces.ts";
 
-export const SECRET_NAMESPACE_RULES: readonly Rule[] = [
+export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
   {
     id: "user-namespace-unknown",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A user's Secret is created in declared client namespaces.",
     check: (settings) => {
       const known = Object.keys(settings.clients.namespaces);
       const suggested = namespacesWithoutTeam(settings);
-      return presentUsers(settings).flatMap(({ name, user }) =>
+      return listPresentUsers(settings).flatMap(({ name, user }) =>
         user.namespaces
           .filter((namespace) => !known.includes(namespace))
           .map((namespace) => ({
-            path: userPath(name, "namespaces"),
+            path: userSettingPath(name, "namespaces"),
             found: JSON.stringify(namespace),
             expected: suggested.length === 0 ? "a namespace of clients.namespaces" : suggested.join(" or "),
             remedy: `declare clients.namespaces.${namespace}, or correct the name`,
@@ -27,15 +27,15 @@ export const SECRET_NAMESPACE_RULES: readonly Rule[] = [
   },
   {
     id: "user-without-namespace",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "Each user's Secret is created in at least one namespace.",
     check: (settings) =>
-      logsIn(settings)
-        ? presentUsers(settings)
+      usesSasl(settings)
+        ? listPresentUsers(settings)
             .filter(({ user }) => user.namespaces.length === 0 && (user.password !== false || user.serviceAccounts))
             .map(({ name }) => ({
-              path: userPath(name, "namespaces"),
+              path: userSettingPath(name, "namespaces"),
               found: "none, so that nobody gets its Secret",
               expected: "a namespace of clients.namespaces",
               remedy:
@@ -45,28 +45,28 @@ export const SECRET_NAMESPACE_RULES: readonly Rule[] = [
   },
   {
     id: "login-in-every-namespace",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "A user's Secret is created in the namespaces of its applications, not in all client namespaces.",
     check: (settings, { running }) => {
       const all = Object.keys(settings.clients.namespaces);
       // A team's users always get their Secret in the team's namespaces, so there is nothing to set for them.
-      const everywhere = presentUsers(settings).filter(
+      const everywhere = listPresentUsers(settings).filter(
         ({ user }) => user.team === undefined && user.namespaces.length === all.length && user.password !== false,
       );
       const [first] = everywhere;
       if (all.length < 2 || !first) return [];
-      // Settings that an early release applied have no users.
+      // The settings that an early release applied have no `users` section.
       const applied: Partial<Settings> | undefined = running();
       const deployed = applied?.users?.items[first.name]?.namespaces ?? [];
       const isGuarded = namespacesWithoutTeam(settings).filter((name) => deployed.includes(name)).length > 1;
       const override = isGuarded ? "; this deletes a deployed Secret, so also allow address-removed for a day" : "";
       return [
         {
-          path: userPath(first.name, "namespaces"),
+          path: userSettingPath(first.name, "namespaces"),
           found: `all ${all.length}, as for ${everywhere.length} of the users`,
           expected: "the namespaces of its applications",
-          remedy: namespacesRemedy(settings, first.name) + override,
+          remedy: userNamespacesRemedy(settings, first.name) + override,
         },
       ];
     },

@@ -1,53 +1,67 @@
-/** Logins by tokens: brokers that can verify them, and nobody who gets in as somebody else. */
+/**
+ * Rules for token authentication. The brokers must be able to verify tokens, and no client may authenticate as someone
+ * else.
+ */
 
-import { saslEndpoint } from "../../../kafka/clientEndpoints.ts";
-import { versionFacts } from "../../../kafka/versions.ts";
-import { alike, ERROR, type NamedUser, presentUsers, type Rule, userPath, WARNING } from "../../rule.ts";
+import { findSaslEndpoint } from "../../../kafka/clientEndpoints.ts";
+import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
+import {
+  ALWAYS_ERROR,
+  ALWAYS_WARNING,
+  findDuplicateGroups,
+  listPresentUsers,
+  type NamedUser,
+  type SettingsRule,
+  userSettingPath,
+} from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
-import type { Finding } from "../../shared/settings/problem.ts";
+import type { RuleFinding } from "../../shared/settings/problem.ts";
 
 const usesTokens = ({ security: { tokens } }: Settings): boolean =>
   tokens?.client !== undefined || tokens?.external !== undefined;
 
-/** How users have clients that log in by tokens, with the issuer of these. */
-const KINDS = [
+/** The user settings that list token clients, each with the `security.tokens` issuer that it requires. */
+const TOKEN_CLIENT_KINDS = [
   { key: "serviceAccounts", of: "client", set: "{ client: { issuer: kubernetes } }" },
   { key: "subjects", of: "external", set: "{ external: { issuer: …, keys: …, audience: … } }" },
 ] as const;
-type Kind = (typeof KINDS)[number];
+type TokenClientKind = (typeof TOKEN_CLIENT_KINDS)[number];
 
 interface Account {
   readonly name: string;
   readonly account: string;
 }
-const accountsOf = (settings: Settings, { key }: Pick<Kind, "key"> = KINDS[0]): Account[] =>
-  presentUsers(settings).flatMap(({ name, user }) => (user[key] ?? []).map((account) => ({ name, account })));
+const tokenAccounts = (settings: Settings, { key }: Pick<TokenClientKind, "key"> = TOKEN_CLIENT_KINDS[0]): Account[] =>
+  listPresentUsers(settings).flatMap(({ name, user }) => (user[key] ?? []).map((account) => ({ name, account })));
 
-/** What API servers and clouds take as made out to themselves, beside URLs, which the schema refuses. */
-const TAKEN_ELSEWHERE =
+/**
+ * The audiences that API servers and cloud providers accept as their own. URLs are not listed, because the schema
+ * already rejects them.
+ */
+const RESERVED_AUDIENCES =
   /^(?:api|vault|kubernetes(?:\.default.*)?|.*\.(?:amazonaws|googleapis|azure|windows)\.(?:com|net))$/;
 
-const withoutLogin = ({ name, user }: NamedUser): Finding[] =>
-  user.password === false && KINDS.every(({ key }) => (user[key] ?? []).length === 0)
+const missingLoginFindings = ({ name, user }: NamedUser): RuleFinding[] =>
+  user.password === false && TOKEN_CLIENT_KINDS.every(({ key }) => (user[key] ?? []).length === 0)
     ? [
         {
-          path: userPath(name, "password"),
+          path: userSettingPath(name, "password"),
           found: "false, without serviceAccounts or subjects",
           expected: "some way to authenticate",
-          remedy: `state ${userPath(name, "serviceAccounts")}, or leave password out`,
+          remedy: `state ${userSettingPath(name, "serviceAccounts")}, or leave password out`,
         },
       ]
     : [];
 
-export const TOKEN_RULES: readonly Rule[] = [
+export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
   {
     id: "tokens-release",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "Authentication by tokens needs Kafka 4.1 or newer: older brokers never notice that an issuer's keys change.",
     check: (settings) =>
-      usesTokens(settings) && ["3.9", "4.0"].includes(versionFacts(settings.kafka.version)?.line ?? "")
+      usesTokens(settings) && ["3.9", "4.0"].includes(findKafkaVersionInfo(settings.kafka.version)?.line ?? "")
         ? [
             {
               path: "security.tokens",
@@ -60,11 +74,11 @@ export const TOKEN_RULES: readonly Rule[] = [
   },
   {
     id: "tokens-without-authentication",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Tokens need a security mode with authentication: in plaintext brokers ask for none.",
     check: (settings) =>
-      usesTokens(settings) && saslEndpoint(settings) === undefined
+      usesTokens(settings) && findSaslEndpoint(settings) === undefined
         ? [
             {
               path: "security.tokens",
@@ -77,11 +91,11 @@ export const TOKEN_RULES: readonly Rule[] = [
   },
   {
     id: "tokens-unencrypted",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary: "Tokens are sent over TLS: whoever sees one can authenticate with it until it expires.",
     check: (settings) =>
-      usesTokens(settings) && saslEndpoint(settings)?.protocol === "SASL_PLAINTEXT"
+      usesTokens(settings) && findSaslEndpoint(settings)?.protocol === "SASL_PLAINTEXT"
         ? [
             {
               path: "security.tokens",
@@ -95,7 +109,7 @@ export const TOKEN_RULES: readonly Rule[] = [
   },
   {
     id: "external-tokens-without-access",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Tokens of an external issuer need externalAccess: only its listener accepts them.",
     check: ({ security: { tokens }, externalAccess }) =>
@@ -112,11 +126,11 @@ export const TOKEN_RULES: readonly Rule[] = [
   },
   {
     id: "token-audience-elsewhere",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary: "No other service accepts the audience of Kafka's tokens: brokers could use them there.",
     check: ({ security: { tokens } }) =>
-      TAKEN_ELSEWHERE.test(tokens?.client?.audience ?? "")
+      RESERVED_AUDIENCES.test(tokens?.client?.audience ?? "")
         ? [
             {
               path: "security.tokens.client.audience",
@@ -129,17 +143,17 @@ export const TOKEN_RULES: readonly Rule[] = [
   },
   {
     id: "accounts-without-tokens",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Users have ServiceAccounts, or clients of another issuer, only where brokers accept their tokens.",
     check: (settings) =>
-      KINDS.flatMap(({ key, of, set }) => {
-        const [first] = accountsOf(settings, { key });
+      TOKEN_CLIENT_KINDS.flatMap(({ key, of, set }) => {
+        const [first] = tokenAccounts(settings, { key });
         return settings.security.tokens?.[of] || !first
           ? []
           : [
               {
-                path: userPath(first.name, key),
+                path: userSettingPath(first.name, key),
                 found: `${first.account}, without security.tokens.${of}`,
                 expected: "brokers that accept its tokens",
                 remedy: `set security.tokens=${set}, or leave ${key} out`,
@@ -149,14 +163,14 @@ export const TOKEN_RULES: readonly Rule[] = [
   },
   {
     id: "service-account-twice",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "A ServiceAccount, or client of another issuer, belongs to one user: brokers see its name and not the user's.",
     check: (settings) =>
-      KINDS.flatMap(({ key }) =>
-        alike(accountsOf(settings, { key }), ({ account }) => account).map((group) => ({
-          path: userPath(group[1]?.name ?? "", key),
+      TOKEN_CLIENT_KINDS.flatMap(({ key }) =>
+        findDuplicateGroups(tokenAccounts(settings, { key }), ({ account }) => account).map((group) => ({
+          path: userSettingPath(group[1]?.name ?? "", key),
           found: `${group[0]?.account ?? ""}, also of ${group[0]?.name ?? ""}`,
           expected: "an account of one user",
           remedy: "give one user the roles of both, or each application an account of its own",
@@ -165,14 +179,14 @@ export const TOKEN_RULES: readonly Rule[] = [
   },
   {
     id: "service-account-default",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "A user's ServiceAccount is its application's own: pods that state none have the account default.",
     check: (settings) =>
-      accountsOf(settings)
+      tokenAccounts(settings)
         .filter(({ account }) => account.endsWith("/default"))
         .map(({ name, account }) => ({
-          path: userPath(name, "serviceAccounts"),
+          path: userSettingPath(name, "serviceAccounts"),
           found: `${account}, which every pod of the namespace has that states no other`,
           expected: "an account of its application",
           remedy: "create one, and set it as the pod's serviceAccountName",
@@ -180,9 +194,9 @@ export const TOKEN_RULES: readonly Rule[] = [
   },
   {
     id: "user-without-login",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A user without a password has a ServiceAccount, or is a client of another issuer.",
-    check: (settings) => presentUsers(settings).flatMap(withoutLogin),
+    check: (settings) => listPresentUsers(settings).flatMap(missingLoginFindings),
   },
 ];

@@ -1,125 +1,130 @@
-/** The checks as data: what each asks, when it does not apply, and how it is answered. */
+/**
+ * The list of verification checks. Each entry has a title, an optional condition for skipping it, and the function that
+ * runs it.
+ */
 
 import { once } from "node:events";
 import { connect } from "node:net";
-import type { Cluster, ClusterOptions } from "../../../kafka/client/connection.ts";
-import { describeQuorum, lateVoters } from "../../../kafka/client/quorum.ts";
-import { explainCode, type RetryOptions, TransientError } from "../../../kafka/client/retry.ts";
-import { describeTopics } from "../../../kafka/client/topicConfigs.ts";
+import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
+import { describeQuorum, findLaggingVoterIds } from "../../../kafka/client/quorum.ts";
+import { describeErrorCode, type RetryOptions, TransientError } from "../../../kafka/client/retry.ts";
+import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { count, messageOf } from "../../../kafka/values/words.ts";
-import { ConnectApi } from "../../connect/job/rest.ts";
-import { RegistryApi } from "../../schemaRegistry/job/api.ts";
-import { SERVICES } from "../../shared/services.ts";
-import { formatAction } from "../../topics/job/format.ts";
-import { observe } from "../../topics/job/observe.ts";
+import { getErrorMessage, pluralize } from "../../../kafka/values/messageText.ts";
+import { ConnectRestClient } from "../../connect/job/rest.ts";
+import { SchemaRegistryClient } from "../../schemaRegistry/job/api.ts";
+import { SHARED_SERVICES } from "../../shared/services.ts";
+import { formatReconcileAction } from "../../topics/job/format.ts";
+import { readActualTopics } from "../../topics/job/observe.ts";
 import { planTopics } from "../../topics/job/plan.ts";
 import type { VerifySpec } from "../spec.ts";
-import { roundTrip } from "./roundTrip.ts";
-import { ensureTopic, groupCoordinator } from "./setup.ts";
+import { produceAndReadBack } from "./roundTrip.ts";
+import { ensureRoundTripTopic, findVerifyGroupCoordinator } from "./setup.ts";
 
-export interface Context {
-  readonly cluster: Cluster;
-  readonly options: ClusterOptions;
+export interface VerifyContext {
+  readonly cluster: KafkaClusterClient;
+  readonly options: KafkaClusterClientOptions;
   readonly spec: VerifySpec;
-  /** Declared topics; absent where the caller gave none. */
+  /** The declared topics, or undefined if the caller did not provide any. */
   readonly topics: readonly TopicSpec[] | undefined;
   readonly retry: RetryOptions;
 }
-export interface Check {
-  /** Names the check in `--json`, in every release. */
+export interface VerifyCheck {
+  /** Identifies the check in the `--json` output. It is stable across releases. */
   readonly id: string;
   readonly title: string;
-  /** Why the check does not apply to this stack; absent where it always applies. */
-  readonly skip?: (context: Context) => string | undefined;
+  /** Returns the reason why the check does not apply to this stack. Omit it if the check always applies. */
+  readonly skip?: (context: VerifyContext) => string | undefined;
   /**
-   * @returns what was found, in a few words
-   * @throws TransientError for what may settle by itself, Error for what will not
+   * Runs the check.
+   * @returns a short description of what was found
+   * @throws TransientError for a problem that may resolve by itself, and Error for any other problem
    */
-  readonly run: (context: Context) => Promise<string>;
+  readonly run: (context: VerifyContext) => Promise<string>;
 }
 
 const MIN_ISR = "min.insync.replicas";
-const CATCH_UP = 30_000;
-const CONNECT_MS = 5_000;
+const MAX_VOTER_LAG_MS = 30_000;
+const CONNECT_TIMEOUT_MS = 5_000;
 const NO_REGISTRY = "not part of this stack";
 
-const zookeeper = ({ spec }: Context) =>
+const skipWithZooKeeper = ({ spec }: VerifyContext) =>
   spec.mode === "zookeeper" ? "metadata lives in ZooKeeper, whose own probes tell of its health" : undefined;
-const elsewhere = (id: string, title: string, reason: string): Check => ({
+const skippedCheck = (id: string, title: string, reason: string): VerifyCheck => ({
   id,
   title,
   skip: () => reason,
   run: () => Promise.resolve(reason),
 });
 
-export const CHECKS: readonly Check[] = [
-  elsewhere("R-VAL-01", "namespace", "the API server knows; this Job runs in it"),
-  { id: "R-VAL-02", title: "quorum has a leader and its voters", skip: zookeeper, run: quorumVoters },
-  { id: "R-VAL-03", title: "brokers registered", run: brokersRegistered },
-  elsewhere("R-VAL-04", "Schema Registry pods", "this Job runs once they are ready, where there are some"),
-  elsewhere("R-VAL-05", "Connect pods", "this Job runs once they are ready, where there are some"),
-  { id: "R-VAL-06", title: "quorum's voters keep up", skip: zookeeper, run: quorumKeepsUp },
-  { id: "R-VAL-07", title: "brokers answer at their advertised addresses", run: brokersAnswer },
-  { id: "R-VAL-08", title: "topics as declared", skip: noFolder, run: topicsAsDeclared },
-  { id: "R-VAL-09", title: "critical topics replicated", skip: noCriticalTopics, run: criticalTopics },
-  { id: "R-VAL-10", title: "Schema Registry reachable", skip: noRegistry, run: registryAnswers },
-  { id: "R-VAL-11", title: "Connect reachable", skip: noConnect, run: connectAnswers },
-  { id: "R-VAL-12", title: "a transaction written and read back", run: transaction },
-  { id: "R-VAL-13", title: "no under-replicated partition", run: inSync },
-  elsewhere("R-VAL-14", "volumes bound", "the API server knows; brokers would not start without"),
-  { id: "R-VAL-15", title: "services reachable", skip: noServices, run: servicesReachable },
+export const VERIFY_CHECKS: readonly VerifyCheck[] = [
+  skippedCheck("R-VAL-01", "namespace", "the API server knows; this Job runs in it"),
+  { id: "R-VAL-02", title: "quorum has a leader and its voters", skip: skipWithZooKeeper, run: checkQuorumVoters },
+  { id: "R-VAL-03", title: "brokers registered", run: checkBrokersRegistered },
+  skippedCheck("R-VAL-04", "Schema Registry pods", "this Job runs once they are ready, where there are some"),
+  skippedCheck("R-VAL-05", "Connect pods", "this Job runs once they are ready, where there are some"),
+  { id: "R-VAL-06", title: "quorum's voters keep up", skip: skipWithZooKeeper, run: checkQuorumLag },
+  { id: "R-VAL-07", title: "brokers answer at their advertised addresses", run: checkAdvertisedAddresses },
+  { id: "R-VAL-08", title: "topics as declared", skip: skipWithoutTopicFolder, run: checkDeclaredTopics },
+  { id: "R-VAL-09", title: "critical topics replicated", skip: skipWithoutCriticalTopics, run: checkCriticalTopics },
+  { id: "R-VAL-10", title: "Schema Registry reachable", skip: skipWithoutRegistry, run: checkSchemaRegistry },
+  { id: "R-VAL-11", title: "Connect reachable", skip: skipWithoutConnect, run: checkConnect },
+  { id: "R-VAL-12", title: "a transaction written and read back", run: checkTransaction },
+  { id: "R-VAL-13", title: "no under-replicated partition", run: checkReplicasInSync },
+  skippedCheck("R-VAL-14", "volumes bound", "the API server knows; brokers would not start without"),
+  { id: "R-VAL-15", title: "services reachable", skip: skipWithoutServices, run: checkServices },
 ];
 
-async function quorum(cluster: Cluster) {
+async function readQuorum(cluster: KafkaClusterClient) {
   const { errorCode, errorMessage, quorum: found } = await describeQuorum(cluster);
-  if (errorCode !== 0) throw new Error(explainCode(errorCode, errorMessage));
+  if (errorCode !== 0) throw new Error(describeErrorCode(errorCode, errorMessage));
   if (!found || found.leaderId < 0) throw new TransientError("the quorum has no leader");
   return found;
 }
 
-async function quorumVoters({ cluster, spec }: Context): Promise<string> {
-  const { leaderId, currentVoters } = await quorum(cluster);
+async function checkQuorumVoters({ cluster, spec }: VerifyContext): Promise<string> {
+  const { leaderId, currentVoters } = await readQuorum(cluster);
   const found = currentVoters.map((voter) => voter.replicaId).toSorted(ascending);
   const wanted = spec.controllers.toSorted(ascending);
-  if (found.join() !== wanted.join()) throw new Error(`found voters ${list(found)}, expected ${list(wanted)}`);
-  return `leader ${leaderId}, voters ${list(found)}`;
+  if (found.join() !== wanted.join())
+    throw new Error(`found voters ${formatIds(found)}, expected ${formatIds(wanted)}`);
+  return `leader ${leaderId}, voters ${formatIds(found)}`;
 }
 
-async function quorumKeepsUp({ cluster }: Context): Promise<string> {
-  const { currentVoters } = await quorum(cluster);
-  const late = lateVoters(currentVoters, CATCH_UP);
-  if (late.length > 0) throw new TransientError(`voters ${list(late)} lag behind`);
-  return `${count(currentVoters.length, "voter")} keep up with the leader`;
+async function checkQuorumLag({ cluster }: VerifyContext): Promise<string> {
+  const { currentVoters } = await readQuorum(cluster);
+  const late = findLaggingVoterIds(currentVoters, MAX_VOTER_LAG_MS);
+  if (late.length > 0) throw new TransientError(`voters ${formatIds(late)} lag behind`);
+  return `${pluralize(currentVoters.length, "voter")} keep up with the leader`;
 }
 
-async function brokersRegistered({ cluster, spec }: Context): Promise<string> {
+async function checkBrokersRegistered({ cluster, spec }: VerifyContext): Promise<string> {
   const { brokers } = await cluster.call("any", "Metadata", [], false, false);
   const text = `${brokers.length}/${spec.brokers}`;
   if (brokers.length >= spec.brokers) return text;
-  const there = new Set(brokers.map(({ nodeId }) => nodeId));
-  const missing = Array.from({ length: spec.brokers }, (_, id) => id).filter((id) => !there.has(id));
+  const registered = new Set(brokers.map(({ nodeId }) => nodeId));
+  const missing = Array.from({ length: spec.brokers }, (_, id) => id).filter((id) => !registered.has(id));
   throw new TransientError(`${text} brokers, without ${missing.join(", ")}`);
 }
 
-async function brokersAnswer({ cluster }: Context): Promise<string> {
+async function checkAdvertisedAddresses({ cluster }: VerifyContext): Promise<string> {
   const { brokers } = await cluster.call("any", "Metadata", [], false, false);
   for (const broker of brokers) await cluster.call(broker, "Metadata", [], false, false);
   return brokers.map(({ nodeId, host, port }) => `${nodeId} at ${host}:${port}`).join(", ");
 }
 
-async function topicsAsDeclared({ cluster, topics = [] }: Context): Promise<string> {
-  const { topics: actual } = await observe(cluster, new Set(topics.map((topic) => topic.name)));
+async function checkDeclaredTopics({ cluster, topics = [] }: VerifyContext): Promise<string> {
+  const { topics: actual } = await readActualTopics(cluster, new Set(topics.map((topic) => topic.name)));
   const { actions } = planTopics(topics, actual);
   const [first] = actions;
-  if (first) throw new Error(`${count(actions.length, "difference")}, such as ${formatAction(first)}`);
+  if (first) throw new Error(`${pluralize(actions.length, "difference")}, such as ${formatReconcileAction(first)}`);
   return `${topics.length}/${topics.length}`;
 }
 
-async function criticalTopics({ cluster, spec }: Context): Promise<string> {
+async function checkCriticalTopics({ cluster, spec }: VerifyContext): Promise<string> {
   const names = spec.criticalTopics.map((topic) => topic.name);
-  const { topics } = await observe(cluster, new Set());
-  const described = await describeTopics(
+  const { topics } = await readActualTopics(cluster, new Set());
+  const described = await describeTopicConfigs(
     cluster,
     names.filter((name) => topics.has(name)),
     [MIN_ISR],
@@ -132,41 +137,43 @@ async function criticalTopics({ cluster, spec }: Context): Promise<string> {
       ["replication factor", topic.replicationFactor, replicationFactor],
       [MIN_ISR, minIsr.get(name) ?? Number.NaN, minInSyncReplicas],
     ] as const;
-    return rows.flatMap(([what, found, wanted]) =>
-      found === wanted ? [] : [`${name}: found ${what} ${found}, expected ${wanted}`],
+    return rows.flatMap(([label, found, wanted]) =>
+      found === wanted ? [] : [`${name}: found ${label} ${found}, expected ${wanted}`],
     );
   });
   if (problems.length > 0) throw new Error(problems.join("; "));
   return names.join(", ");
 }
 
-async function transaction({ cluster, options, spec, retry }: Context): Promise<string> {
-  await ensureTopic(cluster, spec.roundTripTopic, retry);
-  const { wrote, read } = await roundTrip(cluster, options, spec.roundTripTopic, 3, retry);
-  const coordinator = await groupCoordinator(cluster, retry);
+async function checkTransaction({ cluster, options, spec, retry }: VerifyContext): Promise<string> {
+  await ensureRoundTripTopic(cluster, spec.roundTripTopic, retry);
+  const { wrote, read } = await produceAndReadBack(cluster, options, spec.roundTripTopic, 3, retry);
+  const coordinator = await findVerifyGroupCoordinator(cluster, retry);
   return `wrote ${wrote}, read ${read} on ${spec.roundTripTopic}; consumer groups coordinated by broker ${coordinator}`;
 }
 
-async function inSync({ cluster }: Context): Promise<string> {
+async function checkReplicasInSync({ cluster }: VerifyContext): Promise<string> {
   const { topics } = await cluster.call("any", "Metadata", null, false, false);
-  const partitions = topics.flatMap(({ name, partitions: own }) => own.map((partition) => ({ name, ...partition })));
+  const partitions = topics.flatMap(({ name, partitions: topicPartitions }) =>
+    topicPartitions.map((partition) => ({ name, ...partition })),
+  );
   const behind = partitions.filter(({ isrNodes, replicaNodes }) => isrNodes.length < replicaNodes.length);
   const [first] = behind;
   if (first) {
-    const which = `${first.name ?? ""}-${first.partitionIndex} with in-sync replicas ${list(first.isrNodes)} of ${list(first.replicaNodes)}`;
-    throw new TransientError(`${behind.length} of ${count(partitions.length, "partition")}, such as ${which}`);
+    const example = `${first.name ?? ""}-${first.partitionIndex} with in-sync replicas ${formatIds(first.isrNodes)} of ${formatIds(first.replicaNodes)}`;
+    throw new TransientError(`${behind.length} of ${pluralize(partitions.length, "partition")}, such as ${example}`);
   }
-  return `0 of ${count(partitions.length, "partition")}`;
+  return `0 of ${pluralize(partitions.length, "partition")}`;
 }
 
-async function servicesReachable({ spec }: Context): Promise<string> {
+async function checkServices({ spec }: VerifyContext): Promise<string> {
   for (const { name, host, port } of spec.services) {
-    const socket = connect({ host, port, timeout: CONNECT_MS });
+    const socket = connect({ host, port, timeout: CONNECT_TIMEOUT_MS });
     try {
-      socket.once("timeout", () => socket.destroy(new Error(`no connection within ${CONNECT_MS} ms`)));
+      socket.once("timeout", () => socket.destroy(new Error(`no connection within ${CONNECT_TIMEOUT_MS} ms`)));
       await once(socket, "connect");
     } catch (error) {
-      throw new TransientError(`${name} at ${host}:${port}: ${messageOf(error)}`);
+      throw new TransientError(`${name} at ${host}:${port}: ${getErrorMessage(error)}`);
     } finally {
       socket.destroy();
     }
@@ -174,50 +181,51 @@ async function servicesReachable({ spec }: Context): Promise<string> {
   return spec.services.map(({ name, port }) => `${name}:${port}`).join(", ");
 }
 
-const connectOf = ({ spec }: Context) => spec.services.find(({ name }) => name === SERVICES.connect.app);
+const findConnectService = ({ spec }: VerifyContext) =>
+  spec.services.find(({ name }) => name === SHARED_SERVICES.connect.app);
 
-async function connectAnswers(context: Context): Promise<string> {
-  const { host, port } = connectOf(context) ?? { host: "", port: 0 };
+async function checkConnect(context: VerifyContext): Promise<string> {
+  const { host, port } = findConnectService(context) ?? { host: "", port: 0 };
   const url = `http://${host}:${port}`;
-  const connectors = [...(await new ConnectApi(url).connectors())];
+  const connectors = [...(await new ConnectRestClient(url).connectors())];
   const failed = connectors.filter(([, { state, tasks }]) =>
-    [{ state }, ...tasks].some((one) => one.state === "FAILED"),
+    [{ state }, ...tasks].some((status) => status.state === "FAILED"),
   );
   if (failed.length > 0) throw new TransientError(`failed: ${failed.map(([name]) => name).join(", ")}`);
-  return `${url}, ${count(connectors.length, "connector")}`;
+  return `${url}, ${pluralize(connectors.length, "connector")}`;
 }
 
-function noConnect(context: Context): string | undefined {
-  return connectOf(context) === undefined ? "not part of this stack" : undefined;
+function skipWithoutConnect(context: VerifyContext): string | undefined {
+  return findConnectService(context) === undefined ? "not part of this stack" : undefined;
 }
 
-async function registryAnswers({ spec: { schemaRegistry } }: Context): Promise<string> {
+async function checkSchemaRegistry({ spec: { schemaRegistry } }: VerifyContext): Promise<string> {
   if (!schemaRegistry) return NO_REGISTRY;
   const { url, compatibility, subjects } = schemaRegistry;
-  const api = new RegistryApi(url);
+  const api = new SchemaRegistryClient(url);
   const known = await api.subjects();
   const missing = subjects.filter((subject) => !known.includes(subject));
   if (missing.length > 0) throw new TransientError(`no schema of ${missing.join(", ")}`);
   const level = await api.compatibility();
   if (level !== compatibility) throw new Error(`found compatibility ${level ?? "none"}, expected ${compatibility}`);
-  return `${url}, ${level}, ${count(known.length, "subject")}`;
+  return `${url}, ${level}, ${pluralize(known.length, "subject")}`;
 }
 
-function noRegistry({ spec }: Context): string | undefined {
+function skipWithoutRegistry({ spec }: VerifyContext): string | undefined {
   return spec.schemaRegistry === undefined ? NO_REGISTRY : undefined;
 }
 
-function noCriticalTopics({ spec }: Context): string | undefined {
+function skipWithoutCriticalTopics({ spec }: VerifyContext): string | undefined {
   return spec.criticalTopics.length === 0 ? "no topic is marked critical" : undefined;
 }
 
-function noFolder({ topics }: Context): string | undefined {
+function skipWithoutTopicFolder({ topics }: VerifyContext): string | undefined {
   return topics === undefined ? "no folder of declared topics was given" : undefined;
 }
 
-function noServices({ spec }: Context): string | undefined {
+function skipWithoutServices({ spec }: VerifyContext): string | undefined {
   return spec.services.length === 0 ? "no service is named" : undefined;
 }
 
 const ascending = (a: number, b: number) => a - b;
-const list = (ids: readonly number[]) => `[${ids.join(", ")}]`;
+const formatIds = (ids: readonly number[]) => `[${ids.join(", ")}]`;

@@ -1,74 +1,85 @@
-/** The checks that only `deploy verify` asks the brokers for: room on their disks, throttled producers, and internal topics. */
-import type { Cluster } from "../../../kafka/client/connection.ts";
-import { checkCode } from "../../../kafka/client/retry.ts";
-import { humanBytes } from "../../../kafka/values/units.ts";
-import { needsSizes, threshold, type Usage } from "../../balance/guard/decision.ts";
-import { readQuotas } from "../../balance/guard/guard.ts";
-import { guardRate } from "../../balance/guard/quotas.ts";
-import type { BrokerNode } from "../../rollout/reassign/state.ts";
-import { readVolume, replicaBytes } from "../../rollout/reassign/volumes.ts";
-import type { HealthExpectations } from "../health.ts";
-import type { Check } from "./checks.ts";
+/** The broker checks that only `deploy verify` runs. They cover disk space, throttled producers and internal topics. */
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import { assertNoKafkaError } from "../../../kafka/client/retry.ts";
+import { formatBytes } from "../../../kafka/values/units.ts";
+import { freeSpaceThreshold, needsReplicaSizes, type VolumeUsage } from "../../balance/job/guard/decision.ts";
+import { readClientQuotas } from "../../balance/job/guard/guard.ts";
+import { currentGuardRate } from "../../balance/job/guard/quotas.ts";
+import type { LiveBroker } from "../../rollout/job/reassign/state.ts";
+import { readBrokerVolume, totalReplicaBytes } from "../../rollout/job/reassign/volumes.ts";
+import type { HealthCheckExpectations } from "../health.ts";
+import type { VerifyCheck } from "./checks.ts";
 
 const UNKNOWN_TOPIC = 3;
-const MAKE_ROOM = "Raise kafka.storage.data or lower the retention of large topics, and deploy";
+const DISK_SPACE_REMEDY = "Raise kafka.storage.data or lower the retention of large topics, and deploy";
 
-export function healthChecks({ minFreePercent, internalTopics }: HealthExpectations): Check[] {
+export function createHealthChecks({ minFreePercent, internalTopics }: HealthCheckExpectations): VerifyCheck[] {
   return [
-    { id: "disk space", title: "disks have room", run: ({ cluster }) => disksHaveRoom(cluster, minFreePercent) },
-    { id: "disk guard", title: "producers are not throttled", run: ({ cluster }) => producersAreFree(cluster) },
+    { id: "disk space", title: "disks have room", run: ({ cluster }) => checkDiskSpace(cluster, minFreePercent) },
+    {
+      id: "disk guard",
+      title: "producers are not throttled",
+      run: ({ cluster }) => checkProducersNotThrottled(cluster),
+    },
     {
       id: "internal topics",
       title: "internal topics replicated",
-      run: ({ cluster }) => internalTopicsAreReplicated(cluster, internalTopics),
+      run: ({ cluster }) => checkInternalTopics(cluster, internalTopics),
     },
   ];
 }
 
-/** Uses the disk guard's threshold, which ignores other people's files, so a large shared disk is judged by what Kafka could use. */
-async function disksHaveRoom(cluster: Cluster, percent: number): Promise<string> {
+/**
+ * Checks free space against the disk guard's threshold. That threshold ignores unrelated files, so a large shared disk
+ * is judged by the space that Kafka could use.
+ */
+async function checkDiskSpace(cluster: KafkaClusterClient, percent: number): Promise<string> {
   const { brokers } = await cluster.call("any", "Metadata", [], false, false);
   const nodes = brokers.map(({ nodeId: id, host, port }) => ({ id, host, port })).sort((a, b) => a.id - b.id);
   const volumes = await Promise.all(nodes.map((node) => readUsage(cluster, node, percent)));
   const full = volumes
-    .filter((volume) => volume.free < threshold(volume, percent))
-    .map((volume) => `${describeFree(volume)}, expected at least ${humanBytes(threshold(volume, percent))}`);
-  if (full.length > 0) throw new Error(`${full.join("; ")}. ${MAKE_ROOM}`);
+    .filter((volume) => volume.free < freeSpaceThreshold(volume, percent))
+    .map((volume) => `${describeFree(volume)}, expected at least ${formatBytes(freeSpaceThreshold(volume, percent))}`);
+  if (full.length > 0) throw new Error(`${full.join("; ")}. ${DISK_SPACE_REMEDY}`);
   const [fullest] = volumes.toSorted((a, b) => a.free - b.free);
   return fullest ? `${describeFree(fullest)}, and no broker has less` : "no broker is registered";
 }
 
-function describeFree({ id, free }: Usage): string {
-  return `broker ${id} has ${humanBytes(free)} free`;
+function describeFree({ id, free }: VolumeUsage): string {
+  return `broker ${id} has ${formatBytes(free)} free`;
 }
 
-/** The sizes of all replicas make a large answer, so they are requested only if the result depends on them. */
-async function readUsage(cluster: Cluster, node: Omit<BrokerNode, "rack">, percent: number): Promise<Usage> {
-  const brief = await readVolume(cluster, node, false);
-  const withSizes = brief !== undefined && needsSizes(brief, percent);
-  const volume = withSizes ? await readVolume(cluster, node, true) : brief;
+/** Listing all replica sizes makes the response large, so they are requested only if the result depends on them. */
+async function readUsage(
+  cluster: KafkaClusterClient,
+  node: Omit<LiveBroker, "rack">,
+  percent: number,
+): Promise<VolumeUsage> {
+  const brief = await readBrokerVolume(cluster, node, false);
+  const withSizes = brief !== undefined && needsReplicaSizes(brief, percent);
+  const volume = withSizes ? await readBrokerVolume(cluster, node, true) : brief;
   if (!volume) throw new Error(`broker ${node.id} reports no usable log directory. Check the broker's log`);
   const { id, total, free } = volume;
-  return { id, total, free, replicas: withSizes ? replicaBytes(volume) : total - free };
+  return { id, total, free, replicas: withSizes ? totalReplicaBytes(volume) : total - free };
 }
 
-async function producersAreFree(cluster: Cluster): Promise<string> {
-  const rate = guardRate(await readQuotas(cluster));
+async function checkProducersNotThrottled(cluster: KafkaClusterClient): Promise<string> {
+  const rate = currentGuardRate(await readClientQuotas(cluster));
   if (rate === undefined) return "the disk guard has set no limit";
   throw new Error(
-    `the disk guard limits producers to ${humanBytes(rate)}/s until every broker has room again. ${MAKE_ROOM}`,
+    `the disk guard limits producers to ${formatBytes(rate)}/s until every broker has room again. ${DISK_SPACE_REMEDY}`,
   );
 }
 
-async function internalTopicsAreReplicated(
-  cluster: Cluster,
-  expected: HealthExpectations["internalTopics"],
+async function checkInternalTopics(
+  cluster: KafkaClusterClient,
+  expected: HealthCheckExpectations["internalTopics"],
 ): Promise<string> {
   const { topics } = await cluster.call("any", "Metadata", Object.keys(expected), false, false);
   const existing = topics.filter(({ errorCode }) => errorCode !== UNKNOWN_TOPIC);
   const problems = existing.flatMap(({ name, errorCode, partitions }) => {
     const topic = name ?? "";
-    checkCode(errorCode, topic);
+    assertNoKafkaError(errorCode, topic);
     const found = Math.min(...partitions.map(({ replicaNodes }) => replicaNodes.length));
     const wanted = expected[topic] ?? 1;
     return found < wanted ? [`${topic}: found replication factor ${found}, expected ${wanted}`] : [];

@@ -1,32 +1,43 @@
 /**
- * Writes records to a topic in one transaction and reads them back as a read_committed consumer does, straight from the
- * partitions' leaders: what an exactly-once application needs, without joining a group and waiting for its rebalance.
+ * Writes records to a topic in one transaction, and reads them back with read_committed directly from the partition
+ * leaders. This tests what an exactly-once application needs, without joining a group and waiting for a rebalance.
  */
 import { randomUUID } from "node:crypto";
 import { Consumer, FetchIsolationLevels, type KafkaRecord, type RecordsBatch } from "@platformatic/kafka";
-import { VERIFY_GROUP } from "../../../kafka/access/platformUsers.ts";
-import { type Cluster, type ClusterOptions, clientOptions, outliveLogins } from "../../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { VERIFY_CONSUMER_GROUP } from "../../../kafka/access/platformUsers.ts";
+import {
+  ignoreRepeatedAuthErrors,
+  type KafkaClusterClient,
+  type KafkaClusterClientOptions,
+  kafkaClientOptions,
+} from "../../../kafka/client/connection.ts";
+import {
+  describeErrorCode,
+  type RetryOptions,
+  retryUntilDeadline,
+  TransientError,
+} from "../../../kafka/client/retry.ts";
 import { TransactionalProducer } from "../../../kafka/client/transactions.ts";
 
-export interface RoundTrip {
+export interface RoundTripResult {
   readonly wrote: number;
   readonly read: number;
   readonly partitions: number;
 }
 
-/** Header whose value tells one run's records from everything else on the topic. */
+/** The header that distinguishes one run's records from all other records in the topic. */
 const RUN_HEADER = "kafka-platform-run";
 /**
- * Kafka meters producers by user and client id. Without logins all Jobs are the same user, so with the agent's client id these few
- * records would wait for the bytes of a restore or a benchmark while the disk guard throttles producers.
+ * The check uses a dedicated client id, because Kafka meters producers by user and client id. Without authentication
+ * all Jobs are the same user, so while the disk guard throttles producers, these few records would otherwise wait
+ * behind a restore or a benchmark.
  */
 const CLIENT_ID = "kafka-platform-verify";
 const IS_CONTROL = 0x20;
-const BYTES = 1 << 20;
+const FETCH_BYTES = 1 << 20;
 
-/** Where a partition's records of this run begin, and where to fetch next. */
-interface Position {
+/** Tracks the next offset to fetch from a partition, and the records of this run that have not been read yet. */
+interface PartitionCursor {
   readonly partition: number;
   readonly leader: number;
   next: bigint;
@@ -34,33 +45,37 @@ interface Position {
 }
 
 /**
- * @param records how many to write; they are spread over the topic's partitions by key
- * @throws Error when a record is missing at the deadline, comes twice or out of order within its partition
+ * Writes the records and reads them back.
+ * @param records the number of records, which are spread over the topic's partitions
+ * @throws Error if a record is still missing at the deadline, is duplicated, or is out of order within its partition
  */
-export async function roundTrip(
-  cluster: Cluster,
-  options: ClusterOptions,
+export async function produceAndReadBack(
+  cluster: KafkaClusterClient,
+  options: KafkaClusterClientOptions,
   topic: string,
   records: number,
   retry: RetryOptions,
-): Promise<RoundTrip> {
-  const run = randomUUID();
-  const { topicId, leaders } = await retryUntil(`leaders of ${topic}`, retry, () => locate(cluster, topic));
-  const positions = await produce(options, topic, run, spread(records, leaders.length), leaders);
-  await readBack(options, { topic, topicId, run }, positions, retry);
+): Promise<RoundTripResult> {
+  const runId = randomUUID();
+  const { topicId, leaders } = await retryUntilDeadline(`leaders of ${topic}`, retry, () =>
+    findLeaders(cluster, topic),
+  );
+  const positions = await produce(options, topic, runId, distributeSequences(records, leaders.length), leaders);
+  await readBack(options, { topic, topicId, run: runId }, positions, retry);
   return { wrote: records, read: records, partitions: positions.length };
 }
 
-/** Sequence numbers 0 … n-1 dealt out to partitions, so that each partition's are in order. */
-function spread(records: number, partitions: number): number[][] {
+/** Distributes the sequence numbers 0 to n-1 over the partitions, in ascending order within each partition. */
+function distributeSequences(records: number, partitions: number): number[][] {
   const lists = Array.from({ length: Math.min(records, partitions) }, (): number[] => []);
   for (let sequence = 0; sequence < records; sequence += 1) lists[sequence % lists.length]?.push(sequence);
   return lists;
 }
 
-async function locate(cluster: Cluster, name: string): Promise<{ topicId: string; leaders: number[] }> {
+async function findLeaders(cluster: KafkaClusterClient, name: string): Promise<{ topicId: string; leaders: number[] }> {
   const [topic] = (await cluster.call("any", "Metadata", [name], false, false)).topics;
-  if (!topic || topic.errorCode !== 0) throw new TransientError(`${name}: ${explainCode(topic?.errorCode ?? 3, null)}`);
+  if (!topic || topic.errorCode !== 0)
+    throw new TransientError(`${name}: ${describeErrorCode(topic?.errorCode ?? 3, null)}`);
   const partitions = topic.partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
   const leaderless = partitions.find(({ leaderId }) => leaderId < 0);
   if (leaderless) throw new TransientError(`${name}: partition ${leaderless.partitionIndex} has no leader`);
@@ -68,30 +83,30 @@ async function locate(cluster: Cluster, name: string): Promise<{ topicId: string
 }
 
 async function produce(
-  options: ClusterOptions,
+  options: KafkaClusterClientOptions,
   topic: string,
-  run: string,
+  runId: string,
   sequences: readonly number[][],
   leaders: readonly number[],
-): Promise<Position[]> {
+): Promise<PartitionCursor[]> {
   const producer = new TransactionalProducer({
-    ...clientOptions(options),
+    ...kafkaClientOptions(options),
     clientId: CLIENT_ID,
     idempotent: true,
-    transactionalId: `${VERIFY_GROUP}-${run}`,
+    transactionalId: `${VERIFY_CONSUMER_GROUP}-${runId}`,
     retries: 10,
     retryDelay: 500,
   });
-  outliveLogins(producer);
+  ignoreRepeatedAuthErrors(producer);
   try {
     const transaction = await producer.beginTransaction();
-    const messages = sequences.flatMap((own, partition) =>
-      own.map((sequence) => ({
+    const messages = sequences.flatMap((partitionSequences, partition) =>
+      partitionSequences.map((sequence) => ({
         topic,
         partition,
-        key: Buffer.from(`${run}/${partition}`),
+        key: Buffer.from(`${runId}/${partition}`),
         value: Buffer.from(String(sequence)),
-        headers: new Map([[Buffer.from(RUN_HEADER), Buffer.from(run)]]),
+        headers: new Map([[Buffer.from(RUN_HEADER), Buffer.from(runId)]]),
       })),
     );
     const { offsets = [] } = await transaction.send({ messages });
@@ -108,30 +123,30 @@ async function produce(
 }
 
 async function readBack(
-  options: ClusterOptions,
-  { topic, topicId, run }: { topic: string; topicId: string; run: string },
-  positions: Position[],
+  options: KafkaClusterClientOptions,
+  { topic, topicId, run: runId }: { topic: string; topicId: string; run: string },
+  positions: PartitionCursor[],
   retry: RetryOptions,
 ): Promise<void> {
-  const consumer = new Consumer({ ...clientOptions(options), groupId: `${VERIFY_GROUP}-${run}` });
-  outliveLogins(consumer);
+  const consumer = new Consumer({ ...kafkaClientOptions(options), groupId: `${VERIFY_CONSUMER_GROUP}-${runId}` });
+  ignoreRepeatedAuthErrors(consumer);
   consumer.topics.trackAll(topic);
   try {
-    await retryUntil(`records on ${topic}`, retry, async () => {
+    await retryUntilDeadline(`records on ${topic}`, retry, async () => {
       const waiting = positions.filter((position) => position.missing.length > 0);
       for (const leader of new Set(waiting.map((position) => position.leader))) {
-        const open = waiting.filter((position) => position.leader === leader);
+        const cursors = waiting.filter((position) => position.leader === leader);
         const { responses } = await consumer.fetch({
           node: leader,
-          topics: [{ topicId, partitions: open.map(fetchPosition) }],
+          topics: [{ topicId, partitions: cursors.map(fetchPosition) }],
           isolationLevel: FetchIsolationLevels.READ_COMMITTED,
           minBytes: 1,
-          maxBytes: 10 * BYTES,
+          maxBytes: 10 * FETCH_BYTES,
           maxWaitTime: 500,
         });
         for (const { partitionIndex, records } of responses.flatMap((response) => response.partitions)) {
-          const position = open.find(({ partition }) => partition === partitionIndex);
-          if (position) for (const batch of records ?? []) take(position, batch, run);
+          const position = cursors.find(({ partition }) => partition === partitionIndex);
+          if (position) for (const batch of records ?? []) consumeBatch(position, batch, runId);
         }
       }
       const missing = positions.reduce((sum, position) => sum + position.missing.length, 0);
@@ -142,14 +157,15 @@ async function readBack(
   }
 }
 
-function fetchPosition({ partition, next }: Position) {
-  return { partition, fetchOffset: next, currentLeaderEpoch: -1, lastFetchedEpoch: -1, partitionMaxBytes: BYTES };
+function fetchPosition({ partition, next }: PartitionCursor) {
+  return { partition, fetchOffset: next, currentLeaderEpoch: -1, lastFetchedEpoch: -1, partitionMaxBytes: FETCH_BYTES };
 }
 
-/** Strikes off what arrived: the next record of this run has to be the first that is still missing. */
-function take(position: Position, batch: RecordsBatch, run: string): void {
-  const own = (batch.attributes & IS_CONTROL) === 0 ? batch.records.filter((record) => isOf(record, run)) : [];
-  for (const record of own) {
+/** Marks the records of a batch as read. Each record of this run must be the first record that is still missing. */
+function consumeBatch(position: PartitionCursor, batch: RecordsBatch, runId: string): void {
+  const runRecords =
+    (batch.attributes & IS_CONTROL) === 0 ? batch.records.filter((record) => belongsToRun(record, runId)) : [];
+  for (const record of runRecords) {
     if (batch.firstOffset + BigInt(record.offsetDelta) < position.next) continue;
     const [expected] = position.missing;
     const found = Number(record.value?.toString());
@@ -161,6 +177,6 @@ function take(position: Position, batch: RecordsBatch, run: string): void {
   position.next = batch.firstOffset + BigInt(batch.lastOffsetDelta) + 1n;
 }
 
-function isOf(record: KafkaRecord, run: string): boolean {
-  return record.headers.some(([key, value]) => key?.toString() === RUN_HEADER && value?.toString() === run);
+function belongsToRun(record: KafkaRecord, runId: string): boolean {
+  return record.headers.some(([key, value]) => key?.toString() === RUN_HEADER && value?.toString() === runId);
 }

@@ -1,16 +1,25 @@
-/** What a produce-and-consume check stands on: its topic, and a coordinator for consumer groups. */
+/** Sets up what the produce-and-consume check needs, which is a topic and a consumer group coordinator. */
 import { FindCoordinatorKeyTypes } from "@platformatic/kafka";
-import { VERIFY_GROUP } from "../../../kafka/access/platformUsers.ts";
-import { CHANGE_TIMEOUT, type Cluster } from "../../../kafka/client/connection.ts";
-import { explainCode, type RetryOptions, retryUntil, TransientError } from "../../../kafka/client/retry.ts";
+import { VERIFY_CONSUMER_GROUP } from "../../../kafka/access/platformUsers.ts";
+import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import {
+  describeErrorCode,
+  type RetryOptions,
+  retryUntilDeadline,
+  TransientError,
+} from "../../../kafka/client/retry.ts";
 
 const ALREADY_EXISTS = 36;
-/** The records are read back at once; they need not outlive the hour. */
-const RETENTION = { "retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete" };
+/** The records are read back immediately, so one hour of retention is enough. */
+const TOPIC_CONFIG = { "retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete" };
 
-/** Makes the topic, one partition on up to three brokers, unless it is there. */
-export async function ensureTopic(cluster: Cluster, name: string, retry: RetryOptions): Promise<void> {
-  await retryUntil(`topic ${name}`, retry, async () => {
+/** Creates the topic with one partition and up to three replicas, unless it already exists. */
+export async function ensureRoundTripTopic(
+  cluster: KafkaClusterClient,
+  name: string,
+  retry: RetryOptions,
+): Promise<void> {
+  await retryUntilDeadline(`topic ${name}`, retry, async () => {
     const { brokers, topics } = await cluster.call("any", "Metadata", [name], false, false);
     if (topics.some((topic) => topic.errorCode === 0)) return;
     const topic = {
@@ -18,23 +27,26 @@ export async function ensureTopic(cluster: Cluster, name: string, retry: RetryOp
       numPartitions: 1,
       replicationFactor: Math.min(3, brokers.length),
       assignments: [],
-      configs: Object.entries(RETENTION).map(([key, value]) => ({ name: key, value })),
+      configs: Object.entries(TOPIC_CONFIG).map(([key, value]) => ({ name: key, value })),
     };
-    const answer = await cluster.call("controller", "CreateTopics", [topic], CHANGE_TIMEOUT, false);
+    const answer = await cluster.call("controller", "CreateTopics", [topic], ADMIN_OPERATION_TIMEOUT_MS, false);
     for (const { errorCode, errorMessage } of answer.topics) {
       if (errorCode === 0 || errorCode === ALREADY_EXISTS) continue;
-      throw new TransientError(`${name}: ${explainCode(errorCode, errorMessage)}`);
+      throw new TransientError(`${name}: ${describeErrorCode(errorCode, errorMessage)}`);
     }
   });
 }
 
-/** @returns id of the broker that coordinates this agent's group; the first request makes `__consumer_offsets` */
-export async function groupCoordinator(cluster: Cluster, retry: RetryOptions): Promise<number> {
-  return retryUntil("a coordinator of consumer groups", retry, async () => {
-    const answer = await cluster.call("any", "FindCoordinator", FindCoordinatorKeyTypes.GROUP, [VERIFY_GROUP]);
+/**
+ * Returns the id of the broker that coordinates this agent's group. The first such request creates
+ * `__consumer_offsets`.
+ */
+export async function findVerifyGroupCoordinator(cluster: KafkaClusterClient, retry: RetryOptions): Promise<number> {
+  return retryUntilDeadline("a coordinator of consumer groups", retry, async () => {
+    const answer = await cluster.call("any", "FindCoordinator", FindCoordinatorKeyTypes.GROUP, [VERIFY_CONSUMER_GROUP]);
     const [coordinator] = answer.coordinators;
     if (!coordinator || coordinator.errorCode !== 0) {
-      const reason = explainCode(coordinator?.errorCode ?? -1, coordinator?.errorMessage);
+      const reason = describeErrorCode(coordinator?.errorCode ?? -1, coordinator?.errorMessage);
       throw new TransientError(`no coordinator of consumer groups: ${reason}`);
     }
     return coordinator.nodeId;

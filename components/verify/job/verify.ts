@@ -1,71 +1,77 @@
-/** The role `verify`: every check once, in order, one line each, and the exit code of the worst. */
+/**
+ * The `verify` agent command. It runs the checks in order, prints one line for each check, and fails if any check
+ * fails.
+ */
 
-import { explain, retryUntil } from "../../../kafka/client/retry.ts";
-import { EXIT, type ExitCode } from "../../shared/runtime/exit.ts";
-import type { Output } from "../../shared/runtime/output.ts";
-import { type CheckResult, formatResult, formatSummary } from "../results.ts";
-import { CHECKS, type Check, type Context } from "./checks.ts";
-import { roundTrip } from "./roundTrip.ts";
+import { describeError, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
+import type { Reporter } from "../../shared/runtime/reporter.ts";
+import { VERIFY_CHECKS, type VerifyCheck, type VerifyContext } from "./checks.ts";
+import { formatCheckResult, formatVerifySummary, type VerifyCheckResult } from "./results.ts";
+import { produceAndReadBack } from "./roundTrip.ts";
 
-export { type CheckResult, formatResult };
+export { formatCheckResult, type VerifyCheckResult };
 
-/** The document of `--json`. */
+/** The report that `--json` prints. */
 export interface VerifyReport {
   readonly outcome: "ok" | "failed";
-  readonly checks: readonly CheckResult[];
+  readonly checks: readonly VerifyCheckResult[];
 }
 
-/** Records to write to a topic and read back beside the checks. */
+/** An additional check that writes records to a topic and reads them back. */
 export interface RoundTripRequest {
   readonly topic: string;
   readonly records: number;
 }
 
-/** Milliseconds that each check gets to settle even when the deadline of the whole run has passed. */
-const LEAST_MS = 5_000;
+/** Each check gets at least this long to succeed, even after the deadline of the whole run has passed. */
+const MIN_CHECK_TIME_MS = 5_000;
 
-/** @returns exit code 0 where no check failed, else 1; lines and report are on `out` */
-export async function verify(
-  context: Context,
-  extra: RoundTripRequest | undefined,
-  out: Output,
-  checks: readonly Check[] = CHECKS,
-): Promise<ExitCode> {
-  const all = extra ? [...checks, readWrite(extra)] : checks;
-  const results: CheckResult[] = [];
-  for (const check of all) {
-    const result = await answer(check, context);
+/**
+ * Runs the checks and writes the results to `out`.
+ * @returns exit code 0 if no check failed, otherwise 1
+ */
+export async function runVerifyChecks(
+  context: VerifyContext,
+  roundTripRequest: RoundTripRequest | undefined,
+  out: Reporter,
+  checks: readonly VerifyCheck[] = VERIFY_CHECKS,
+): Promise<AgentExitCode> {
+  const allChecks = roundTripRequest ? [...checks, roundTripCheck(roundTripRequest)] : checks;
+  const results: VerifyCheckResult[] = [];
+  for (const check of allChecks) {
+    const result = await runCheck(check, context);
     results.push(result);
-    const say = result.state === "FAIL" ? out.error : out.line;
-    say(formatResult(result));
+    const print = result.state === "FAIL" ? out.error : out.line;
+    print(formatCheckResult(result));
   }
   const failed = results.filter((result) => result.state === "FAIL").length;
-  out.line(formatSummary(results));
+  out.line(formatVerifySummary(results));
   out.document({ outcome: failed > 0 ? "failed" : "ok", checks: results } satisfies VerifyReport);
-  return failed > 0 ? EXIT.failed : EXIT.ok;
+  return failed > 0 ? AGENT_EXIT_CODES.failed : AGENT_EXIT_CODES.ok;
 }
 
-async function answer(check: Check, context: Context): Promise<CheckResult> {
+async function runCheck(check: VerifyCheck, context: VerifyContext): Promise<VerifyCheckResult> {
   const { id, title } = check;
   const reason = check.skip?.(context);
   if (reason !== undefined) return { id, title, state: "skip", detail: reason, milliseconds: 0 };
   const start = Date.now();
-  // One check that waits long must not leave the ones after it without a second try.
-  const retry = { ...context.retry, deadline: Math.max(context.retry.deadline, start + LEAST_MS) };
+  // A slow check must not use up the time that later checks need for a retry.
+  const retry = { ...context.retry, deadline: Math.max(context.retry.deadline, start + MIN_CHECK_TIME_MS) };
   try {
-    const detail = await retryUntil(title, retry, () => check.run({ ...context, retry }));
+    const detail = await retryUntilDeadline(title, retry, () => check.run({ ...context, retry }));
     return { id, title, state: "ok", detail, milliseconds: Date.now() - start };
   } catch (error) {
-    return { id, title, state: "FAIL", detail: explain(error), milliseconds: Date.now() - start };
+    return { id, title, state: "FAIL", detail: describeError(error), milliseconds: Date.now() - start };
   }
 }
 
-function readWrite({ topic, records }: RoundTripRequest): Check {
+function roundTripCheck({ topic, records }: RoundTripRequest): VerifyCheck {
   return {
     id: "round trip",
     title: "records written and read back",
     run: async ({ cluster, options, retry }) => {
-      const { wrote, read } = await roundTrip(cluster, options, topic, records, retry);
+      const { wrote, read } = await produceAndReadBack(cluster, options, topic, records, retry);
       return `wrote ${wrote}, read ${read} on ${topic}`;
     },
   };

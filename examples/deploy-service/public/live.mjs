@@ -1,17 +1,18 @@
-// Keeps the page current: fetches it again and replaces the parts that changed, so that what somebody types or has opened stays.
-const partsOf = (page) => [...page.querySelectorAll("[data-live]")];
-const shown = new Map(partsOf(document).map(({ id, innerHTML }) => [id, innerHTML]));
+// Keeps the page up to date by fetching it again. Only changed parts are replaced, so that typed text and opened
+// sections are preserved.
+const findLiveParts = (page) => [...page.querySelectorAll("[data-live]")];
+const shown = new Map(findLiveParts(document).map(({ id, innerHTML }) => [id, innerHTML]));
 
 async function refresh() {
   const response = await fetch(location.href, { redirect: "error", signal: AbortSignal.timeout(10_000) });
   if (!response.ok) throw new Error(response.statusText);
-  const parts = partsOf(new DOMParser().parseFromString(await response.text(), "text/html"));
+  const parts = findLiveParts(new DOMParser().parseFromString(await response.text(), "text/html"));
   const changed = parts.filter(({ id, innerHTML }) => shown.get(id) !== innerHTML);
   for (const part of changed) {
     shown.set(part.id, part.innerHTML);
     document.getElementById(part.id).replaceChildren(...part.childNodes);
   }
-  // A click that was meant for the former plan must not approve the one that has just taken its place.
+  // The button is disabled briefly, so that a click meant for the previous plan cannot approve the new plan.
   const button = changed.some(({ id }) => id === "approval") && document.querySelector("#approval button");
   if (!button) return;
   button.disabled = true;

@@ -1,7 +1,10 @@
-/** The plugin's process: it tells the engine its port on standard output, and ends with the engine, however that went. */
-import { start } from "./server.ts";
+/**
+ * The plugin's entry point. It prints its port to standard output for the engine, and exits when the engine exits for
+ * any reason.
+ */
+import { startRandomProviderServer } from "./server.ts";
 
-const { port } = await start();
+const { port } = await startRandomProviderServer();
 process.stdout.write(`${port}\n`);
 const parent = process.ppid;
 setInterval(() => {

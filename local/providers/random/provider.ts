@@ -1,36 +1,39 @@
-/** The random provider: a result is drawn once, kept in the state, and drawn anew when any input changes. */
+/**
+ * Implements the random provider. A result is generated once, stored in the state, and regenerated when any input
+ * changes.
+ */
 import { isDeepStrictEqual } from "node:util";
-import { KINDS, type Kind } from "./resources.ts";
-import { hasUnknown, plainMap, UNKNOWN, type Values } from "./values.ts";
+import { RANDOM_RESOURCE_TYPES, type RandomResourceType } from "./resources.ts";
+import { containsUnknownValue, type PropertyMap, UNKNOWN_VALUE_SENTINEL, unwrapSecretProperties } from "./values.ts";
 
-/** Release of pulumi-random that it is modelled on. */
-export const VERSION = "4.21.2";
+/** The release of pulumi-random that this provider is modelled on. */
+export const RANDOM_PROVIDER_VERSION = "4.21.2";
 
-export interface Failure {
+export interface InputCheckFailure {
   readonly property: string;
   readonly reason: string;
 }
 
-function kindOf(type: string): Kind {
-  const kind = KINDS[type];
+function requireResourceType(type: string): RandomResourceType {
+  const kind = RANDOM_RESOURCE_TYPES[type];
   if (kind) return kind;
-  const known = Object.keys(KINDS).map((token) => token.split(":")[2]);
+  const known = Object.keys(RANDOM_RESOURCE_TYPES).map((token) => token.split(":")[2]);
   throw new Error(
     `${type}: not offered by the stand-in; expected one of ${known.join(", ")}. Install the real plugin to use it.`,
   );
 }
 
-/** The inputs with defaults filled in, so that leaving a default out is no change. */
-function complete(kind: Kind, inputs: Values): Values {
+/** Returns the inputs with their defaults filled in, so that omitting a default value does not count as a change. */
+function withDefaults(kind: RandomResourceType, inputs: PropertyMap): PropertyMap {
   const defaults = Object.entries(kind.inputs).filter(
     (entry): entry is [string, string | number | boolean] => entry[1] !== undefined,
   );
   return { ...Object.fromEntries(defaults), ...inputs };
 }
 
-/** What is missing, and what a request may hold but this kind does not know. */
-export function check(type: string, given: Values): Failure[] {
-  const [kind, inputs] = [kindOf(type), plainMap(given)];
+/** Returns a failure for each missing input, and for each input that this resource type does not support. */
+export function checkRandomInputs(type: string, rawInputs: PropertyMap): InputCheckFailure[] {
+  const [kind, inputs] = [requireResourceType(type), unwrapSecretProperties(rawInputs)];
   const known = [...Object.keys(kind.inputs), "keepers"];
   const unknown = Object.keys(inputs).filter((key) => !known.includes(key) && !key.startsWith("__"));
   return [
@@ -44,20 +47,27 @@ export function check(type: string, given: Values): Failure[] {
   ];
 }
 
-/** The inputs that differ; each of them replaces the resource. */
-export function diff(type: string, olds: Values, news: Values): string[] {
-  const kind = kindOf(type);
-  const [before, after] = [olds, news].map((inputs) => plainMap(complete(kind, inputs)));
+/** Returns the names of the changed inputs. Any change replaces the resource. */
+export function diffRandomInputs(type: string, olds: PropertyMap, news: PropertyMap): string[] {
+  const kind = requireResourceType(type);
+  const [before, after] = [olds, news].map((inputs) => unwrapSecretProperties(withDefaults(kind, inputs)));
   return [...Object.keys(kind.inputs), "keepers"].filter((key) => !isDeepStrictEqual(before?.[key], after?.[key]));
 }
 
-/** Draws the result. In a preview, or over inputs that are not known yet, the results are unknown. */
-export function create(type: string, given: Values, preview: boolean): { id: string; outputs: Values } {
-  const kind = kindOf(type);
-  const inputs = complete(kind, given);
-  if (preview || hasUnknown(inputs)) {
-    return { id: "", outputs: { ...inputs, ...Object.fromEntries(kind.results.map((key) => [key, UNKNOWN])) } };
+/** Generates the resource's outputs. They are unknown during a preview, or if any input is still unknown. */
+export function createRandomResource(
+  type: string,
+  rawInputs: PropertyMap,
+  preview: boolean,
+): { id: string; outputs: PropertyMap } {
+  const kind = requireResourceType(type);
+  const inputs = withDefaults(kind, rawInputs);
+  if (preview || containsUnknownValue(inputs)) {
+    return {
+      id: "",
+      outputs: { ...inputs, ...Object.fromEntries(kind.results.map((key) => [key, UNKNOWN_VALUE_SENTINEL])) },
+    };
   }
-  const { id, outputs } = kind.draw(plainMap(inputs));
+  const { id, outputs } = kind.generate(unwrapSecretProperties(inputs));
   return { id, outputs: { ...inputs, ...outputs } };
 }

@@ -1,24 +1,27 @@
-/** The resources of the random provider: their inputs with defaults, and how each draws its result. */
+/**
+ * Defines the resource types of the random provider, with their inputs, their defaults and the function that generates
+ * their outputs.
+ */
 import { randomBytes, randomInt, randomUUID } from "node:crypto";
-import { secret, type Values } from "./values.ts";
-import { ADJECTIVES, ADVERBS, ANIMALS } from "./words.ts";
+import { type PropertyMap, wrapInSecretEnvelope } from "./values.ts";
+import { PET_NAME_ADJECTIVES, PET_NAME_ADVERBS, PET_NAME_ANIMALS } from "./words.ts";
 
-export interface Kind {
-  /** Inputs beside `keepers`; undefined stands for "no default". */
+export interface RandomResourceType {
+  /** The inputs other than `keepers`, with their defaults. An input without a default is undefined. */
   readonly inputs: Readonly<Record<string, string | number | boolean | undefined>>;
-  /** Inputs that must be given. */
+  /** The names of the required inputs. */
   readonly required: readonly string[];
-  /** Names of what `draw` returns in `outputs`. */
+  /** The names of the `outputs` that `draw` generates. */
   readonly results: readonly string[];
-  draw(inputs: Values): { id: string; outputs: Values };
+  generate(inputs: PropertyMap): { id: string; outputs: PropertyMap };
 }
 
-const number = (inputs: Values, key: string): number => {
+const numberInput = (inputs: PropertyMap, key: string): number => {
   const value = inputs[key];
   return typeof value === "number" ? value : 0;
 };
 
-const text = (inputs: Values, key: string): string => {
+const stringInput = (inputs: PropertyMap, key: string): string => {
   const value = inputs[key];
   return typeof value === "string" ? value : "";
 };
@@ -32,34 +35,41 @@ const pick = <T>(from: ArrayLike<T>): T => from[randomInt(from.length)] as T;
 
 function shuffled<T>(items: readonly T[]): T[] {
   const result = [...items];
-  for (let last = result.length - 1; last > 0; last--) {
-    const other = randomInt(last + 1);
-    [result[last], result[other]] = [result[other] as T, result[last] as T];
+  for (let index = result.length - 1; index > 0; index--) {
+    const other = randomInt(index + 1);
+    [result[index], result[other]] = [result[other] as T, result[index] as T];
   }
   return result;
 }
 
-/** A string over the wanted classes that holds at least the wanted number of each. */
-export function characters(inputs: Values): string {
+/**
+ * Generates a string from the enabled character classes, with at least the minimum number of characters from each
+ * class.
+ */
+export function generateRandomString(inputs: PropertyMap): string {
   const classes = [
-    { on: inputs["lower"], min: number(inputs, "minLower"), from: LOWER },
-    { on: inputs["upper"], min: number(inputs, "minUpper"), from: UPPER },
-    { on: inputs["numeric"] ?? inputs["number"], min: number(inputs, "minNumeric"), from: DIGITS },
-    { on: inputs["special"], min: number(inputs, "minSpecial"), from: text(inputs, "overrideSpecial") || SPECIAL },
+    { on: inputs["lower"], min: numberInput(inputs, "minLower"), from: LOWER },
+    { on: inputs["upper"], min: numberInput(inputs, "minUpper"), from: UPPER },
+    { on: inputs["numeric"] ?? inputs["number"], min: numberInput(inputs, "minNumeric"), from: DIGITS },
+    {
+      on: inputs["special"],
+      min: numberInput(inputs, "minSpecial"),
+      from: stringInput(inputs, "overrideSpecial") || SPECIAL,
+    },
   ];
-  const length = number(inputs, "length");
-  const least = classes.reduce((sum, { min }) => sum + min, 0);
+  const length = numberInput(inputs, "length");
+  const minLength = classes.reduce((sum, { min }) => sum + min, 0);
   if (length < 1) throw new Error(`length: found ${length}, expected at least 1.`);
-  if (least > length) {
+  if (minLength > length) {
     throw new Error(
-      `length: found ${length}, expected at least ${least}, the sum of minLower, minUpper, minNumeric and minSpecial.`,
+      `length: found ${length}, expected at least ${minLength}, the sum of minLower, minUpper, minNumeric and minSpecial.`,
     );
   }
   const alphabet = classes.map(({ on, from }) => (on === false ? "" : from)).join("");
   if (alphabet === "") throw new Error("At least one of lower, upper, numeric and special must be true.");
-  const due = classes.flatMap(({ min, from }) => Array.from({ length: min }, () => pick(from)));
-  const rest = Array.from({ length: length - due.length }, () => pick(alphabet));
-  return shuffled([...due, ...rest]).join("");
+  const requiredCharacters = classes.flatMap(({ min, from }) => Array.from({ length: min }, () => pick(from)));
+  const rest = Array.from({ length: length - requiredCharacters.length }, () => pick(alphabet));
+  return shuffled([...requiredCharacters, ...rest]).join("");
 }
 
 const STRING_INPUTS = {
@@ -78,30 +88,30 @@ const STRING_INPUTS = {
 
 const base64url = (bytes: Buffer): string => bytes.toString("base64url");
 
-const uuid: Kind = {
+const uuid: RandomResourceType = {
   inputs: {},
   required: [],
   results: ["result"],
-  draw: () => {
+  generate: () => {
     const result = randomUUID();
     return { id: result, outputs: { result } };
   },
 };
 
-/** By type token. Identifiers, defaults and secretness are those of the real plugin's resources. */
-export const KINDS: Readonly<Record<string, Kind>> = {
+/** The resource types, keyed by type token. Their ids, defaults and secret outputs match those of the real plugin. */
+export const RANDOM_RESOURCE_TYPES: Readonly<Record<string, RandomResourceType>> = {
   "random:index/randomPassword:RandomPassword": {
     inputs: STRING_INPUTS,
     required: ["length"],
     results: ["result"],
-    draw: (inputs) => ({ id: "none", outputs: { result: secret(characters(inputs)) } }),
+    generate: (inputs) => ({ id: "none", outputs: { result: wrapInSecretEnvelope(generateRandomString(inputs)) } }),
   },
   "random:index/randomString:RandomString": {
     inputs: STRING_INPUTS,
     required: ["length"],
     results: ["result"],
-    draw: (inputs) => {
-      const result = characters(inputs);
+    generate: (inputs) => {
+      const result = generateRandomString(inputs);
       return { id: result, outputs: { result } };
     },
   },
@@ -109,9 +119,9 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     inputs: { byteLength: undefined, prefix: undefined },
     required: ["byteLength"],
     results: ["b64Std", "b64Url", "dec", "hex"],
-    draw: (inputs) => {
-      const bytes = randomBytes(number(inputs, "byteLength"));
-      const prefix = text(inputs, "prefix");
+    generate: (inputs) => {
+      const bytes = randomBytes(numberInput(inputs, "byteLength"));
+      const prefix = stringInput(inputs, "prefix");
       const forms = {
         b64Std: bytes.toString("base64"),
         b64Url: base64url(bytes),
@@ -126,17 +136,23 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     inputs: { length: undefined },
     required: ["length"],
     results: ["base64", "hex"],
-    draw: (inputs) => {
-      const bytes = randomBytes(number(inputs, "length"));
-      return { id: "none", outputs: { base64: secret(bytes.toString("base64")), hex: secret(bytes.toString("hex")) } };
+    generate: (inputs) => {
+      const bytes = randomBytes(numberInput(inputs, "length"));
+      return {
+        id: "none",
+        outputs: {
+          base64: wrapInSecretEnvelope(bytes.toString("base64")),
+          hex: wrapInSecretEnvelope(bytes.toString("hex")),
+        },
+      };
     },
   },
   "random:index/randomInteger:RandomInteger": {
     inputs: { min: undefined, max: undefined },
     required: ["min", "max"],
     results: ["result"],
-    draw: (inputs) => {
-      const result = randomInt(number(inputs, "min"), number(inputs, "max") + 1);
+    generate: (inputs) => {
+      const result = randomInt(numberInput(inputs, "min"), numberInput(inputs, "max") + 1);
       return { id: `${result}`, outputs: { result } };
     },
   },
@@ -144,12 +160,12 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     inputs: { length: 2, prefix: undefined, separator: "-" },
     required: [],
     results: [],
-    draw: (inputs) => {
-      const length = number(inputs, "length");
-      const adverbs = Array.from({ length: Math.max(0, length - 2) }, () => pick(ADVERBS));
-      const words = [...adverbs, ...(length > 1 ? [pick(ADJECTIVES)] : []), pick(ANIMALS)];
-      const prefix = text(inputs, "prefix");
-      return { id: [...(prefix === "" ? [] : [prefix]), ...words].join(text(inputs, "separator")), outputs: {} };
+    generate: (inputs) => {
+      const length = numberInput(inputs, "length");
+      const adverbs = Array.from({ length: Math.max(0, length - 2) }, () => pick(PET_NAME_ADVERBS));
+      const words = [...adverbs, ...(length > 1 ? [pick(PET_NAME_ADJECTIVES)] : []), pick(PET_NAME_ANIMALS)];
+      const prefix = stringInput(inputs, "prefix");
+      return { id: [...(prefix === "" ? [] : [prefix]), ...words].join(stringInput(inputs, "separator")), outputs: {} };
     },
   },
   "random:index/randomUuid:RandomUuid": uuid,

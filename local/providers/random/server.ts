@@ -1,4 +1,4 @@
-/** Serves the provider to the engine: the gRPC service pulumirpc.ResourceProvider, and its port on standard output. */
+/** Serves the provider to the engine as the gRPC service pulumirpc.ResourceProvider. */
 import grpc from "@grpc/grpc-js";
 import pluginPb from "@pulumi/pulumi/proto/plugin_pb.js";
 import providerService from "@pulumi/pulumi/proto/provider_grpc_pb.js";
@@ -6,14 +6,14 @@ import type * as pb from "@pulumi/pulumi/proto/provider_pb.js";
 import providerPb from "@pulumi/pulumi/proto/provider_pb.js";
 import emptyPb from "google-protobuf/google/protobuf/empty_pb.js";
 import structPb from "google-protobuf/google/protobuf/struct_pb.js";
-import { check, create, diff, VERSION } from "./provider.ts";
-import type { Values } from "./values.ts";
+import { checkRandomInputs, createRandomResource, diffRandomInputs, RANDOM_PROVIDER_VERSION } from "./provider.ts";
+import type { PropertyMap } from "./values.ts";
 
 type Struct = InstanceType<typeof structPb.Struct>;
-export const pack = (values: Values): Struct => structPb.Struct.fromJavaScript(values);
-export const unpack = (struct: Struct | undefined): Values => struct?.toJavaScript() ?? {};
+export const toProtobufStruct = (values: PropertyMap): Struct => structPb.Struct.fromJavaScript(values);
+export const fromProtobufStruct = (struct: Struct | undefined): PropertyMap => struct?.toJavaScript() ?? {};
 
-/** A handler of one call; what it throws becomes the call's error. */
+/** Wraps the handler of a unary call. An error that the handler throws becomes the call's error. */
 const unary =
   <Request, Response>(handle: (request: Request) => Response) =>
   ({ request }: grpc.ServerUnaryCall<Request, unknown>, reply: grpc.sendUnaryData<Response>): void => {
@@ -28,10 +28,10 @@ const unsupported = (what: string) =>
   unary(() => {
     throw new Error(`The stand-in provider has no ${what}; install the real plugin to use them.`);
   });
-const nothing = unary(() => new emptyPb.Empty());
+const emptyResponse = unary(() => new emptyPb.Empty());
 
-/** Type token of a resource, e.g. `random:index/randomId:RandomId`. */
-const typeOf = (request: { getUrn(): string }): string => request.getUrn().split("::")[2]?.split("$").at(-1) ?? "";
+/** Returns the type token of a resource, such as `random:index/randomId:RandomId`. */
+const typeToken = (request: { getUrn(): string }): string => request.getUrn().split("::")[2]?.split("$").at(-1) ?? "";
 
 const service = {
   handshake: unary(() => {
@@ -39,10 +39,10 @@ const service = {
     response.setAcceptSecrets(true);
     return response;
   }),
-  attach: nothing,
+  attach: emptyResponse,
   getPluginInfo: unary(() => {
     const response = new pluginPb.PluginInfo();
-    response.setVersion(VERSION);
+    response.setVersion(RANDOM_PROVIDER_VERSION);
     return response;
   }),
   getSchema: unsupported("schema"),
@@ -61,7 +61,7 @@ const service = {
   check: unary((request: pb.CheckRequest) => {
     const response = new providerPb.CheckResponse();
     response.setInputs(request.getNews());
-    for (const { property, reason } of check(typeOf(request), unpack(request.getNews()))) {
+    for (const { property, reason } of checkRandomInputs(typeToken(request), fromProtobufStruct(request.getNews()))) {
       const failure = new providerPb.CheckFailure();
       failure.setProperty(property);
       failure.setReason(reason);
@@ -70,24 +70,32 @@ const service = {
     return response;
   }),
   diff: unary((request: pb.DiffRequest) => {
-    const changed = diff(typeOf(request), unpack(request.getOlds()), unpack(request.getNews()));
+    const changed = diffRandomInputs(
+      typeToken(request),
+      fromProtobufStruct(request.getOlds()),
+      fromProtobufStruct(request.getNews()),
+    );
     const response = new providerPb.DiffResponse();
     const { DIFF_NONE, DIFF_SOME } = providerPb.DiffResponse.DiffChanges;
     response.setChanges(changed.length > 0 ? DIFF_SOME : DIFF_NONE);
-    // A random value is never updated: every change draws a new one.
+    // A random value is never updated in place, so every change replaces it.
     response.setReplacesList(changed);
     response.setDiffsList(changed);
     return response;
   }),
   create: unary((request: pb.CreateRequest) => {
-    const { id, outputs } = create(typeOf(request), unpack(request.getProperties()), request.getPreview());
+    const { id, outputs } = createRandomResource(
+      typeToken(request),
+      fromProtobufStruct(request.getProperties()),
+      request.getPreview(),
+    );
     const response = new providerPb.CreateResponse();
     response.setId(id);
-    response.setProperties(pack(outputs));
+    response.setProperties(toProtobufStruct(outputs));
     return response;
   }),
   read: unary((request: pb.ReadRequest) => {
-    if (Object.keys(unpack(request.getProperties())).length === 0) {
+    if (Object.keys(fromProtobufStruct(request.getProperties())).length === 0) {
       throw new Error(`${request.getId()}: a random value cannot be read back; the state holds it.`);
     }
     const response = new providerPb.ReadResponse();
@@ -97,15 +105,15 @@ const service = {
     return response;
   }),
   update: unsupported("updates"),
-  delete: nothing,
-  cancel: nothing,
+  delete: emptyResponse,
+  cancel: emptyResponse,
   invoke: unsupported("functions"),
   call: unsupported("methods"),
   construct: unsupported("components"),
 };
 
 /** Starts the provider on a free loopback port. */
-export async function start(): Promise<{ port: number; stop: () => void }> {
+export async function startRandomProviderServer(): Promise<{ port: number; stop: () => void }> {
   const server = new grpc.Server();
   server.addService(providerService.ResourceProviderService, service);
   const port = await new Promise<number>((done, fail) => {

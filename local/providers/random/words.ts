@@ -1,5 +1,5 @@
 /** Words for RandomPet names. */
-export const ADVERBS = [
+export const PET_NAME_ADVERBS = [
   "barely",
   "boldly",
   "calmly",
@@ -11,7 +11,7 @@ export const ADVERBS = [
   "neatly",
   "rarely",
 ];
-export const ADJECTIVES = [
+export const PET_NAME_ADJECTIVES = [
   "able",
   "brave",
   "clever",
@@ -25,7 +25,7 @@ export const ADJECTIVES = [
   "smart",
   "swift",
 ];
-export const ANIMALS = [
+export const PET_NAME_ANIMALS = [
   "badger",
   "bear",
   "cat",

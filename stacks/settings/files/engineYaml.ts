@@ -1,6 +1,6 @@
 /**
- * YAML as the engine reads it. Its reader is one for YAML 1.1 and 1.2 at once: `012` is octal, `1_000` a thousand and an unquoted date a
- * timestamp, while bytes that are no text are refused, even in a comment.
+ * Parses YAML in the same way as the Pulumi engine, whose parser mixes YAML 1.1 and 1.2. `012` is octal, `1_000` is a
+ * thousand, and an unquoted date is a timestamp. Bytes that are not text are rejected, even in a comment.
  */
 import {
   type Document,
@@ -15,37 +15,45 @@ import {
   YAMLParseError,
 } from "yaml";
 
-/** What keeps the engine from reading a file. */
-export interface Unreadable {
+/** The reason why the engine cannot read a file. */
+export interface YamlEncodingProblem {
   readonly line: number;
   readonly found: string;
   readonly expected: string;
   readonly remedy: string;
 }
 
-/** The text of a file: UTF-8, or UTF-16 that says so, as editors on Windows write it. */
-export function decodeYaml(bytes: Uint8Array): { readonly text: string; readonly unreadable?: Unreadable } {
-  const encoding = MARKS.find(([, ...mark]) => mark.every((byte, i) => bytes[i] === byte))?.[0] ?? "utf-8";
+/** Decodes a file as UTF-8, or as UTF-16 if it has a byte order mark, which some Windows editors write. */
+export function decodeYamlBytes(bytes: Uint8Array): {
+  readonly text: string;
+  readonly unreadable?: YamlEncodingProblem;
+} {
+  const encoding = BYTE_ORDER_MARKS.find(([, ...mark]) => mark.every((byte, i) => bytes[i] === byte))?.[0] ?? "utf-8";
   const text = new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, "\n");
-  const control = text.search(CONTROL);
-  const at = isWhole(bytes, encoding) ? control : text.indexOf("\uFFFD");
-  if (at === -1) return { text };
+  const control = text.search(CONTROL_CHARACTER);
+  const problemIndex = isValidEncoding(bytes, encoding) ? control : text.indexOf("\uFFFD");
+  if (problemIndex === -1) return { text };
   const expected = "text in UTF-8, or in UTF-16 with its byte-order mark";
-  const found = at === control ? "a control character" : `bytes that are not ${encoding.toUpperCase()}`;
+  const found = problemIndex === control ? "a control character" : `bytes that are not ${encoding.toUpperCase()}`;
   return {
     text,
-    unreadable: { line: text.slice(0, at).split("\n").length, found, expected, remedy: "save the file as UTF-8" },
+    unreadable: {
+      line: text.slice(0, problemIndex).split("\n").length,
+      found,
+      expected,
+      remedy: "save the file as UTF-8",
+    },
   };
 }
 
-const MARKS = [
+const BYTE_ORDER_MARKS = [
   ["utf-16le", 0xff, 0xfe],
   ["utf-16be", 0xfe, 0xff],
 ] as const;
 
-const CONTROL = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
+const CONTROL_CHARACTER = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
 
-function isWhole(bytes: Uint8Array, encoding: string): boolean {
+function isValidEncoding(bytes: Uint8Array, encoding: string): boolean {
   try {
     new TextDecoder(encoding, { fatal: true }).decode(bytes);
     return true;
@@ -54,22 +62,25 @@ function isWhole(bytes: Uint8Array, encoding: string): boolean {
   }
 }
 
-/** Parses text; numbers, dates and merged mappings come out as the engine has them. */
-export function parseYaml(text: string, options: ParseOptions = {}): Document.Parsed {
-  const schema = { schema: "core", merge: true, customTags: (tags: Tags) => [NUMBER, ...tags] };
+/** Parses YAML text, and gives numbers, dates and merged mappings the same values as the engine does. */
+export function parsePulumiYaml(text: string, options: ParseOptions = {}): Document.Parsed {
+  const schema = { schema: "core", merge: true, customTags: (tags: Tags) => [NUMBER_TAG, ...tags] };
   const document = parseDocument(text, { ...options, ...schema, uniqueKeys: false });
-  const doubled = doubledKeys(document);
-  if (doubled.length > 0) document.errors = [...document.errors, ...doubled].sort((a, b) => a.pos[0] - b.pos[0]);
+  const duplicates = findDuplicateKeys(document);
+  if (duplicates.length > 0) document.errors = [...document.errors, ...duplicates].sort((a, b) => a.pos[0] - b.pos[0]);
   const toJS = document.toJS.bind(document);
-  document.toJS = (stated): unknown => toJS({ maxAliasCount: MOST_ALIASES, ...stated });
+  document.toJS = (toJsOptions): unknown => toJS({ maxAliasCount: MAX_ALIASES, ...toJsOptions });
   return document;
 }
 
-/** Hundreds of topics may share an anchor, which the engine takes; the parser's own limit is 100. */
-const MOST_ALIASES = 1_000_000;
+/** The engine allows hundreds of topics to share an anchor, but the parser's default limit is 100. */
+const MAX_ALIASES = 1_000_000;
 
-/** Keys that stand twice in a mapping. The parser itself would compare each key with all before it: most of the time for many topics. */
-function doubledKeys(document: Document): YAMLParseError[] {
+/**
+ * Finds keys that appear twice in a mapping. The parser's own check compares each key with all earlier keys, which
+ * dominates the run time if there are many topics.
+ */
+function findDuplicateKeys(document: Document): YAMLParseError[] {
   const errors: YAMLParseError[] = [];
   visit(document, {
     Map(_, { items }) {
@@ -86,8 +97,11 @@ function doubledKeys(document: Document): YAMLParseError[] {
   return errors;
 }
 
-/** Keys that the engine takes for numbers, truth values, dates, mappings or nothing: it refuses a mapping with one. */
-export function keysOfNoText(document: Document): { readonly text: string; readonly offset: number }[] {
+/**
+ * Finds keys that the engine reads as numbers, booleans, dates, mappings or null. The engine rejects a mapping that has
+ * such a key.
+ */
+export function findNonStringKeys(document: Document): { readonly text: string; readonly offset: number }[] {
   const found: { text: string; offset: number }[] = [];
   visit(document, {
     Pair(_, { key }) {
@@ -102,42 +116,45 @@ export function keysOfNoText(document: Document): { readonly text: string; reado
 
 const DATE = "DATE";
 
-/** Every plain scalar that begins like a number. */
-const NUMBER: ScalarTag = {
+/** Resolves every plain scalar that starts like a number. */
+const NUMBER_TAG: ScalarTag = {
   tag: "tag:yaml.org,2002:int",
   default: true,
   test: /^[-+.\d]/,
   resolve(text, onError) {
-    const date = timestamp(text);
+    const date = parseTimestamp(text);
     if (date !== undefined) return Object.assign(new Scalar(date), { format: DATE });
     if (/^[-+]?\.(?:inf|Inf|INF)$|^\.(?:nan|NaN|NAN)$/.test(text))
       onError(`${text} is no number that a setting can have`);
-    return number(text) ?? text;
+    return parseNumber(text) ?? text;
   },
 };
 
-function number(text: string): number | undefined {
+function parseNumber(text: string): number | undefined {
   const plain = text.replaceAll("_", "");
-  const [, sign = "", octal, whole] =
+  const [, sign = "", octal, prefixed] =
     /^([-+]?)(?:0([0-7]+)|(0[xX][\da-fA-F]+|0[oO][0-7]+|0[bB][01]+))$/.exec(plain) ?? [];
-  const based = octal === undefined ? whole : `0o${octal}`;
-  if (based !== undefined) return sign === "-" ? -Number(based) : Number(based);
+  const literal = octal === undefined ? prefixed : `0o${octal}`;
+  if (literal !== undefined) return sign === "-" ? -Number(literal) : Number(literal);
   if (!/^[-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:[eE][-+]?\d+)?$/.test(plain)) return undefined;
   const value = Number(plain);
   return Number.isFinite(value) ? value : undefined;
 }
 
-/** The text that the engine makes of an unquoted date; see engineValue.ts for what becomes of a whole day. */
-function timestamp(text: string): string | undefined {
+/**
+ * Returns the string that the engine produces for an unquoted date. stacks/settings/files/engineValue.ts turns a whole
+ * day back into a date.
+ */
+function parseTimestamp(text: string): string | undefined {
   const parts = /^(\d{4})-(\d\d?)-(\d\d?)(?:([Tt ])(\d\d?):(\d\d?):(\d\d?)(?:\.(\d+))?(Z|[-+]\d\d:\d\d)?)?$/.exec(text);
   if (parts === null) return undefined;
   const [, year, month = "", day = "", separator, hour = "", minute = "", second = "", fraction = "", zone] = parts;
-  // After a T there is a zone, after a blank none.
+  // A time after `T` must have a zone, and a time after a space must not.
   if (separator !== undefined && (separator === " ") !== (zone === undefined)) return undefined;
-  const two = (part: string) => part.padStart(2, "0");
-  const [date, time] = [`${year}-${two(month)}-${two(day)}`, [hour, minute, second].map(two).join(":")];
-  const given = new Date(`${date}T${time}Z`);
-  if (Number.isNaN(given.getTime()) || given.toISOString().slice(0, 19) !== `${date}T${time}`) return undefined;
+  const pad = (part: string) => part.padStart(2, "0");
+  const [date, time] = [`${year}-${pad(month)}-${pad(day)}`, [hour, minute, second].map(pad).join(":")];
+  const parsed = new Date(`${date}T${time}Z`);
+  if (Number.isNaN(parsed.getTime()) || parsed.toISOString().slice(0, 19) !== `${date}T${time}`) return undefined;
   const decimals = fraction.replace(/0+$/, "");
   const offset = zone === undefined || zone === "Z" ? undefined : zone.replace(":", "");
   return `${date} ${time}${decimals && `.${decimals}`} ${offset === undefined ? "+0000 UTC" : `${offset} ${offset}`}`;

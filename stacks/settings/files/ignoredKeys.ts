@@ -1,101 +1,118 @@
 /**
- * What stands in a stack file and reaches no setting. The engine passes over it without a word, and what comes up is another
- * stack than the one that somebody wrote down, in the end that of defaults.
+ * Finds keys in a stack file that never reach a setting. The engine ignores them silently, so the deployed stack would
+ * differ from the one that was written down, and might consist only of defaults.
  */
 import { type Document, isMap, isNode, type Node, visit } from "yaml";
 import { SettingsSchema } from "../../../components/schema.ts";
-import { isTree, type Tree } from "../../../components/shared/settings/path.ts";
-import { type Problem, show } from "../../../components/shared/settings/problem.ts";
-import { editDistance } from "../../../kafka/values/nearest.ts";
-import { keysAt } from "../schemaKeys.ts";
-import type { YamlFile } from "./yamlFile.ts";
+import { isJsonObject, type JsonObject } from "../../../components/shared/settings/path.ts";
+import { formatRedacted, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import { editDistance } from "../../../kafka/values/suggestions.ts";
+import { settingKeysAt } from "../schemaKeys.ts";
+import type { ParsedYamlFile } from "./yamlFile.ts";
 
-/** Top-level keys of the engine's own. */
+/** The top-level keys that the engine itself defines. */
 const ENGINE_KEYS = new Set(["config", "environment", "encryptedkey", "encryptionsalt", "secretsprovider"]);
-/** Namespaces of the engine and of providers, whose settings lie beside those of a project. */
-const PROVIDERS = new Set(["pulumi", "kubernetes", "random", "aws", "azure", "azure-native", "gcp"]);
+/** The namespaces of the engine and of providers, whose settings appear next to a project's settings. */
+const PROVIDER_NAMESPACES = new Set(["pulumi", "kubernetes", "random", "aws", "azure", "azure-native", "gcp"]);
 
-export interface Ignored {
-  /** What the engine would pass over, or take one of two for. */
-  readonly problems: readonly Problem[];
-  /** What is hardly meant; platforms run with it all the same, and go on. */
-  readonly doubts: readonly Problem[];
+export interface IgnoredKeyProblems {
+  /** The keys that the engine would ignore, or for which it would pick one of two values. */
+  readonly problems: readonly SettingsProblem[];
+  /** Probable mistakes. They don't block a platform that is already deployed. */
+  readonly doubts: readonly SettingsProblem[];
 }
 
-/** @param file name of the file, for messages */
-export function ignoredKeys({ document, content }: YamlFile, project: string, file: string): Ignored {
-  const surely = (...problems: Problem[]) => ({ problems, doubts: [] });
+/**
+ * Finds the keys of a stack file that the engine would ignore.
+ * @param file the name of the file, for messages
+ */
+export function findIgnoredKeys(
+  { document, content }: ParsedYamlFile,
+  project: string,
+  file: string,
+): IgnoredKeyProblems {
+  const withoutDoubts = (...problems: SettingsProblem[]) => ({ problems, doubts: [] });
   const top = content ?? {};
-  const ofFile = (found: string, remedy: string): Problem => {
+  const fileProblem = (found: string, remedy: string): SettingsProblem => {
     const expected = `config: and below it settings such as ${project}:preset`;
     return { rule: "stack-file-unreadable", severity: "error", path: file, found, expected, remedy };
   };
-  if (!isTree(top)) return surely(ofFile(show(top), "write a mapping that begins with config:"));
+  if (!isJsonObject(top))
+    return withoutDoubts(fileProblem(formatRedacted(top), "write a mapping that begins with config:"));
   const config = top["config"] ?? {};
-  if (!isTree(config)) {
+  if (!isJsonObject(config)) {
     const remedy = `write each setting as ${project}:<key>: <value>, without a dash before it`;
-    return surely(ofFile(`config: ${show(config)}`, remedy));
+    return withoutDoubts(fileProblem(`config: ${formatRedacted(config)}`, remedy));
   }
 
   const others = Object.keys(top).filter((key) => !ENGINE_KEYS.has(key));
   const foreign = Object.keys(config).filter((key) => {
-    const namespace = namespaceOf(key);
-    return namespace !== undefined && namespace !== project && !PROVIDERS.has(namespace);
+    const namespace = keyNamespace(key);
+    return namespace !== undefined && namespace !== project && !PROVIDER_NAMESPACES.has(namespace);
   });
-  const isTaken = Object.keys(config).some((key) => (namespaceOf(key) ?? project) === project);
-  const outside = outsideOfConfig(document, others, project);
-  // The engine has a key of that name too, for a list or a mapping.
+  const hasProjectSettings = Object.keys(config).some((key) => (keyNamespace(key) ?? project) === project);
+  const outside = settingsOutsideConfig(document, others, project);
+  // The engine also has a key named `environment`, but its value is a list or a mapping.
   if (typeof top["environment"] === "string") outside.push("environment");
-  const isMisspelt = (key: string) => isNear(namespaceOf(key) ?? "", project);
-  const ofProject = (key: string) => misspelt(key, key.replace(/^[^:]*/, project), config[key]);
+  const isMisspelt = (key: string) => isSimilar(keyNamespace(key) ?? "", project);
+  const wrongNamespaceProblem = (key: string) => misspeltKeyProblem(key, key.replace(/^[^:]*/, project), config[key]);
   const problems = [
-    ...others.filter((key) => isNear(key, "config")).map((key) => misspelt(key, "config", top[key])),
-    ...foreign.filter(isMisspelt).map(ofProject),
+    ...others.filter((key) => isSimilar(key, "config")).map((key) => misspeltKeyProblem(key, "config", top[key])),
+    ...foreign.filter(isMisspelt).map(wrongNamespaceProblem),
   ];
-  const doubts = foreign.filter((key) => !isMisspelt(key) && isTaken && isLost(key, config, project)).map(ofProject);
-  // A project may be called kafka, as one of its settings.
+  const doubts = foreign
+    .filter((key) => !isMisspelt(key) && hasProjectSettings && isMisplacedSetting(key, config, project))
+    .map(wrongNamespaceProblem);
+  // A project may have the same name as one of its settings, such as `kafka`.
   const nested = Object.hasOwn(SettingsSchema.shape, project) ? undefined : config[project];
-  if (isTree(nested)) {
+  if (isJsonObject(nested)) {
     const [key = "preset"] = Object.keys(nested);
     const remedy = `write each setting with both names in one key, as in ${project}:${key}: …`;
-    problems.push(ofFile(`${project}: ${show(nested)}`, remedy));
+    problems.push(fileProblem(`${project}: ${formatRedacted(nested)}`, remedy));
   }
   if (outside.length > 0) {
     const remedy = "put config: on a line above, and indent them by two blanks";
-    problems.push(ofFile(`${listed(outside)} outside of config:`, remedy));
+    problems.push(fileProblem(`${formatKeyList(outside)} outside of config:`, remedy));
   }
-  // The engine adds what a list of shared environments holds.
-  const isShared = typeof top["environment"] === "object" && top["environment"] !== null;
-  if (problems.length > 0 || isTaken || isShared) return { problems, doubts };
+  // The engine adds settings from shared environments, so the file itself may have none.
+  const usesSharedEnvironments = typeof top["environment"] === "object" && top["environment"] !== null;
+  if (problems.length > 0 || hasProjectSettings || usesSharedEnvironments) return { problems, doubts };
   const rest = [...others, ...foreign];
   if (rest.length > 0) {
     const remedy = `write settings as ${project}:<key> below config:, and take out what is none`;
-    return surely(ofFile(`only ${listed(rest)}`, remedy));
+    return withoutDoubts(fileProblem(`only ${formatKeyList(rest)}`, remedy));
   }
   const remedy = `write what is to run, or ${project}:preset: none for a platform of defaults, without topics`;
-  return { problems, doubts: [ofFile("no settings", remedy)] };
+  return { problems, doubts: [fileProblem("no settings", remedy)] };
 }
 
-/** Whether a key of another project holds what only this one has, and has not said by itself. */
-function isLost(key: string, config: Tree, project: string): boolean {
+/**
+ * Whether a key in another project's namespace contains only settings of this project, which the file does not also set
+ * in the right namespace.
+ */
+function isMisplacedSetting(key: string, config: JsonObject, project: string): boolean {
   const setting = key.slice(key.indexOf(":") + 1);
-  const [value, known] = [config[key], keysAt([setting])];
-  const isSaid = Object.hasOwn(config, setting) || Object.hasOwn(config, `${project}:${setting}`);
-  const own = isTree(value) ? Object.keys(value) : [];
-  return !isSaid && own.length > 0 && own.every((below) => known.includes(below));
+  const [value, known] = [config[key], settingKeysAt([setting])];
+  const isAlreadySet = Object.hasOwn(config, setting) || Object.hasOwn(config, `${project}:${setting}`);
+  const valueKeys = isJsonObject(value) ? Object.keys(value) : [];
+  return !isAlreadySet && valueKeys.length > 0 && valueKeys.every((childKey) => known.includes(childKey));
 }
 
-const namespaceOf = (key: string): string | undefined => (key.includes(":") ? key.replace(/:.*/s, "") : undefined);
+const keyNamespace = (key: string): string | undefined => (key.includes(":") ? key.replace(/:.*/s, "") : undefined);
 
-/** Settings that begin where `config` does; not those that are only there for others to take over by an anchor. */
-function outsideOfConfig({ contents }: Document, keys: readonly string[], project: string): string[] {
+/**
+ * Returns the settings that are at the same level as `config`, except those that only exist to be referenced through an
+ * anchor.
+ */
+function settingsOutsideConfig({ contents }: Document, keys: readonly string[], project: string): string[] {
   const pairs = isMap(contents) ? contents.items : [];
-  const isShared = (name: string) =>
+  const isAnchorSource = (name: string) =>
     pairs.some(({ key, value }) => String(key) === name && isNode(value) && hasAnchor(value));
   return keys.filter((key) => {
-    const namespace = namespaceOf(key);
-    const isSetting = namespace === undefined ? Object.hasOwn(SettingsSchema.shape, key) : isNear(namespace, project);
-    return isSetting && !isShared(key);
+    const namespace = keyNamespace(key);
+    const isSetting =
+      namespace === undefined ? Object.hasOwn(SettingsSchema.shape, key) : isSimilar(namespace, project);
+    return isSetting && !isAnchorSource(key);
   });
 }
 
@@ -109,17 +126,17 @@ function hasAnchor(node: Node): boolean {
   return found;
 }
 
-const isNear = (word: string, right: string): boolean =>
-  editDistance(word.toLowerCase().replaceAll("_", "-"), right.toLowerCase()) <= 2;
+const isSimilar = (word: string, correct: string): boolean =>
+  editDistance(word.toLowerCase().replaceAll("_", "-"), correct.toLowerCase()) <= 2;
 
-const listed = (keys: readonly string[]): string =>
+const formatKeyList = (keys: readonly string[]): string =>
   keys.length > 3 ? `${keys.slice(0, 3).join(", ")} and ${keys.length - 3} more` : keys.join(", ");
 
-const misspelt = (path: string, right: string, value: unknown): Problem => ({
+const misspeltKeyProblem = (path: string, correct: string, value: unknown): SettingsProblem => ({
   rule: "unknown-key",
   severity: "error",
   path,
-  found: `${path}: ${show(value)}`,
-  expected: `${right}, as nothing reads ${path}`,
-  remedy: `did you mean ${right}?`,
+  found: `${path}: ${formatRedacted(value)}`,
+  expected: `${correct}, as nothing reads ${path}`,
+  remedy: `did you mean ${correct}?`,
 });

@@ -1,6 +1,10 @@
-/** Where the files of a running program's project lie. */
+/** Locates the project folder of the running program. */
 import { existsSync } from "node:fs";
 import { PROJECT_ROOT } from "../../projectFolder.ts";
 
-/** @param stated what the engine says: older language hosts leave it out, and the SDK has a word in its place that is no folder */
-export const rootFolder = (stated: string): string => (stated !== "" && existsSync(stated) ? stated : PROJECT_ROOT);
+/**
+ * @param engineRoot the folder that the engine reports. Older language hosts omit it, and the SDK then returns a
+ * placeholder that is not a folder.
+ */
+export const resolveProjectRoot = (engineRoot: string): string =>
+  engineRoot !== "" && existsSync(engineRoot) ? engineRoot : PROJECT_ROOT;

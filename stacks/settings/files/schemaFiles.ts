@@ -1,14 +1,14 @@
-/** Schemas that a stack file names by their files, as text. */
+/** Loads the schemas that a stack file refers to by path. */
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { PROJECT_ROOT } from "../../projectFolder.ts";
 
 /**
- * The schema itself, without the blanks that make no difference. What is neither a schema nor the path of a file stays as it is, for a
- * rule to name.
+ * Returns a schema's text without insignificant whitespace. A value that is neither a schema nor the path of a file is
+ * returned unchanged, so that a rule can report it.
  */
-export function schemaText(said: string): string {
-  const text = /^\s*[{["]/.test(said) ? said : fileText(said);
+export function loadSchemaText(schemaOrPath: string): string {
+  const text = /^\s*[{["]/.test(schemaOrPath) ? schemaOrPath : readSchemaFile(schemaOrPath);
   try {
     return JSON.stringify(JSON.parse(text));
   } catch {
@@ -16,11 +16,12 @@ export function schemaText(said: string): string {
   }
 }
 
-function fileText(path: string): string {
-  // The folder of the Pulumi program, as its language host names it: that may be another program's, which only imports this one.
-  const own = resolve(process.env["PULUMI_NODEJS_ROOT_DIRECTORY"] || PROJECT_ROOT, path);
+function readSchemaFile(path: string): string {
+  // Look first in the folder that the language host reports. It may belong to another Pulumi program that imports this
+  // package.
+  const programPath = resolve(process.env["PULUMI_NODEJS_ROOT_DIRECTORY"] || PROJECT_ROOT, path);
   try {
-    return readFileSync(existsSync(own) ? own : resolve(PROJECT_ROOT, path), "utf8");
+    return readFileSync(existsSync(programPath) ? programPath : resolve(PROJECT_ROOT, path), "utf8");
   } catch {
     return path;
   }

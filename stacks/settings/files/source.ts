@@ -1,41 +1,50 @@
-/** What the engine says that the stack's configuration is, as the plain tree of a stack file. */
+/** Reads the stack's configuration from the Pulumi engine, as a plain tree in the form of a stack file. */
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
-import type { Tree } from "../../../components/shared/settings/path.ts";
+import type { JsonObject } from "../../../components/shared/settings/path.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
-import { engineValue } from "./engineValue.ts";
-import { rootFolder } from "./rootFolder.ts";
-import { readStackFile, type StackFile } from "./stackFile.ts";
+import { parsePulumiConfigValue } from "./engineValue.ts";
+import { resolveProjectRoot } from "./rootFolder.ts";
+import { type ParsedStackFile, readStackFile } from "./stackFile.ts";
 
-/** Stands for an encrypted value: settings become manifests and outputs, so the schema refuses it instead of showing it. */
-const SECRET = "[secret]";
-/** Exported by the SDK, though left out of its types; without it the engine's own masking of its output remains. */
+/**
+ * The placeholder for an encrypted value. Settings end up in manifests and outputs, so the schema rejects the
+ * placeholder and the secret is never shown.
+ */
+const SECRET_PLACEHOLDER = "[secret]";
+/**
+ * The SDK exports this function but omits it from its types. If it is missing, the engine still masks secrets in its
+ * own output.
+ */
 const { isConfigSecret } = pulumi.runtime as { isConfigSecret?: (key: string) => boolean };
 
 /**
- * The configuration of the running program. Every key of the project's namespace is taken, so that the schema can refuse
- * the unknown ones; the engine checks only those that Pulumi.yaml declares, and nothing inside them.
- * @param isNew whether no `up` has applied the file yet: what is hardly meant is refused then
- * @param root folder of Pulumi.yaml and of the stack's file
- * @throws SettingsError where the engine passed over something in that file
+ * Reads the configuration of the running program. It includes every key in the project's namespace, so that the schema
+ * can reject unknown keys. The engine only checks the keys that Pulumi.yaml declares, and nothing inside them.
+ * @param isNew whether the file has never been deployed, in which case probable mistakes are errors too
+ * @param root the folder of Pulumi.yaml and of the stack file
+ * @throws SettingsError if the engine ignored something in the stack file
  */
-export function pulumiConfigInput(isNew = true, root = rootFolder(pulumi.getRootDirectory())): Tree {
+export function readPulumiConfig(isNew = true, root = resolveProjectRoot(pulumi.getRootDirectory())): JsonObject {
   const prefix = `${pulumi.getProject()}:`;
-  const own = Object.entries(pulumi.runtime.allConfig()).filter(([key]) => key.startsWith(prefix));
+  const projectEntries = Object.entries(pulumi.runtime.allConfig()).filter(([key]) => key.startsWith(prefix));
   const input = Object.fromEntries(
-    own.map(([key, text]) => {
+    projectEntries.map(([key, text]) => {
       const name = key.slice(prefix.length);
-      return [name, isConfigSecret?.(key) === true ? SECRET : engineValue(name, text)];
+      return [name, isConfigSecret?.(key) === true ? SECRET_PLACEHOLDER : parsePulumiConfigValue(name, text)];
     }),
   );
-  const file = stackFile(root);
+  const file = tryReadStackFile(root);
   const refused = file ? [...file.problems, ...(isNew ? file.doubts : [])] : [];
   if (file && refused.length > 0 && isSourceOf(file, input)) throw new SettingsError(refused);
   return input;
 }
 
-/** The stack's file, unless it can't be read: the engine may have been given another. */
-function stackFile(root: string): StackFile | undefined {
+/**
+ * Returns the stack file, or undefined if it cannot be read. That is not an error, because the engine may have been
+ * given a different file.
+ */
+function tryReadStackFile(root: string): ParsedStackFile | undefined {
   try {
     return readStackFile(root, pulumi.getStack(), undefined, true);
   } catch (error) {
@@ -44,10 +53,13 @@ function stackFile(root: string): StackFile | undefined {
   }
 }
 
-/** Whether the configuration came out of this file, but for the cluster, which command lines may name instead. */
-function isSourceOf({ input, doubled }: StackFile, found: Tree): boolean {
-  const open = new Set(["kubernetes", ...doubled]);
-  const certain = (tree: Tree) =>
-    Object.fromEntries(Object.entries(tree).filter(([key, value]) => value !== undefined && !open.has(key)));
-  return isDeepStrictEqual(certain(input), certain(found));
+/**
+ * Whether the engine's configuration came from this file. The cluster is not compared, because command-line flags may
+ * override it.
+ */
+function isSourceOf({ input, duplicateKeys: doubled }: ParsedStackFile, engineConfig: JsonObject): boolean {
+  const ignoredKeys = new Set(["kubernetes", ...doubled]);
+  const comparable = (tree: JsonObject) =>
+    Object.fromEntries(Object.entries(tree).filter(([key, value]) => value !== undefined && !ignoredKeys.has(key)));
+  return isDeepStrictEqual(comparable(input), comparable(engineConfig));
 }

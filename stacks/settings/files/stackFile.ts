@@ -1,27 +1,28 @@
-/** Reads Pulumi.<stack>.yaml as the engine would, without an engine. */
+/** Reads Pulumi.<stack>.yaml in the same way as the Pulumi engine, without running the engine. */
 
-import { isTree, type Tree } from "../../../components/shared/settings/path.ts";
-import { type Problem, SettingsError } from "../../../components/shared/settings/problem.ts";
-import { engineValue } from "./engineValue.ts";
-import { type Ignored, ignoredKeys } from "./ignoredKeys.ts";
+import { isJsonObject, type JsonObject } from "../../../components/shared/settings/path.ts";
+import { SettingsError, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import { parsePulumiConfigValue } from "./engineValue.ts";
+import { findIgnoredKeys, type IgnoredKeyProblems } from "./ignoredKeys.ts";
 import { readYamlFile } from "./yamlFile.ts";
 
-export interface StackFile extends Ignored {
-  /** What the file says, with the project's defaults for keys that it leaves out. */
-  readonly input: Tree;
-  /** Settings that stand there twice, with and without the project's name. */
-  readonly doubled: readonly string[];
+export interface ParsedStackFile extends IgnoredKeyProblems {
+  /** The file's settings, with the project's defaults for omitted keys. */
+  readonly input: JsonObject;
+  /** The settings that appear twice, with and without the project's name. */
+  readonly duplicateKeys: readonly string[];
 }
 
 /**
- * What a stack's file says, with the project's defaults for keys that it leaves out.
- * @param dir folder of Pulumi.yaml
- * @param stack name of the stack
- * @param file its file; default Pulumi.<stack>.yaml
- * @param isNew whether what is hardly meant is refused, too
- * @throws SettingsError for a missing file, one that the engine cannot read or takes nothing from, and keys that stand twice
+ * Returns the settings in a stack file, with the project's defaults for omitted keys.
+ * @param dir the folder of Pulumi.yaml
+ * @param stack the name of the stack
+ * @param file the stack file, by default Pulumi.<stack>.yaml
+ * @param isNew whether probable mistakes are errors too
+ * @throws SettingsError if the file is missing, has duplicate keys, or the engine would fail on it or ignore its
+ * settings
  */
-export function stackFileInput(dir: string, stack: string, file?: string, isNew = false): Tree {
+export function readStackFileSettings(dir: string, stack: string, file?: string, isNew = false): JsonObject {
   const { input, problems, doubts } = readStackFile(dir, stack, file);
   const refused = isNew ? [...problems, ...doubts] : problems;
   if (refused.length > 0) throw new SettingsError(refused);
@@ -29,67 +30,79 @@ export function stackFileInput(dir: string, stack: string, file?: string, isNew 
 }
 
 /**
- * @param orNone whether a missing file is one without settings, as to the engine
- * @throws SettingsError for a missing file, and one that is no YAML
+ * Reads a stack file, and returns its settings together with its problems.
+ * @param allowMissing whether a missing file counts as empty, as it does for the engine
+ * @throws SettingsError if the file is missing or is not valid YAML
  */
-export function readStackFile(dir: string, stack: string, file = `Pulumi.${stack}.yaml`, orNone = false): StackFile {
-  const project = mapping(readYamlFile(dir, "Pulumi.yaml").content);
+export function readStackFile(
+  dir: string,
+  stack: string,
+  file = `Pulumi.${stack}.yaml`,
+  allowMissing = false,
+): ParsedStackFile {
+  const project = asMapping(readYamlFile(dir, "Pulumi.yaml").content);
   const name = String(project["name"]);
-  const declared = mapping(project["config"]);
-  const asRead = (key: string, value: unknown) => {
-    const { type } = mapping(declared[key]);
-    // The engine refuses them: it reads no mapping out of text.
+  const declared = asMapping(project["config"]);
+  const toEngineValue = (key: string, value: unknown) => {
+    const { type } = asMapping(declared[key]);
+    // Leave these values unchanged, because the engine rejects them instead of parsing a mapping from a string.
     if ((type === "object" || type === "array") && (value === null || typeof value === "string")) return value;
-    return engineValue(key, typeof value === "string" ? value : value === null ? "" : JSON.stringify(value));
+    return parsePulumiConfigValue(key, typeof value === "string" ? value : value === null ? "" : JSON.stringify(value));
   };
   const defaults = Object.entries(declared).map(([key, entry]) => {
-    const value = isTree(entry) ? entry["default"] : entry;
-    return [key, value === undefined ? undefined : asRead(key, value)] as const;
+    const value = isJsonObject(entry) ? entry["default"] : entry;
+    return [key, value === undefined ? undefined : toEngineValue(key, value)] as const;
   });
 
-  const stated = readYamlFile(dir, file, orNone);
-  const written = new Map<string, string[]>();
-  const own = Object.entries(mapping(mapping(stated.content)["config"])).flatMap(([key, value]) => {
-    const setting = settingOf(key, name);
+  const yaml = readYamlFile(dir, file, allowMissing);
+  const keysBySetting = new Map<string, string[]>();
+  const entries = Object.entries(asMapping(asMapping(yaml.content)["config"])).flatMap(([key, value]) => {
+    const setting = settingName(key, name);
     if (setting === undefined) return [];
-    written.set(setting, [...(written.get(setting) ?? []), key]);
-    return [[setting, hasSecret(value) ? "[secret]" : asRead(setting, value)] as const];
+    keysBySetting.set(setting, [...(keysBySetting.get(setting) ?? []), key]);
+    return [[setting, hasSecret(value) ? "[secret]" : toEngineValue(setting, value)] as const];
   });
-  const doubled = [...written].filter(([, keys]) => keys.length > 1);
-  const twice = doubled.map(([setting, keys]): Problem => {
+  const doubled = [...keysBySetting].filter(([, keys]) => keys.length > 1);
+  const duplicateProblems = doubled.map(([setting, keys]): SettingsProblem => {
     const found = `${keys.join(" and ")}, which are one key`;
     const remedy = `take one of the two out of ${file}`;
     return { rule: "duplicate-key", severity: "error", path: setting, found, expected: "each key once", remedy };
   });
-  const { problems, doubts } = ignoredKeys(stated, name, file);
-  const empty = own.filter(([key, value]) => value === "" && (key === "preset" || key === "environment"));
+  const { problems, doubts } = findIgnoredKeys(yaml, name, file);
+  const empty = entries.filter(([key, value]) => value === "" && (key === "preset" || key === "environment"));
   return {
     // A stack's value replaces the project's default as a whole, as in the engine.
-    input: Object.fromEntries([...defaults, ...own]),
-    problems: [...problems, ...twice],
-    doubts: [...doubts, ...empty.map(([key]) => leftEmpty(key))],
-    doubled: doubled.map(([setting]) => setting),
+    input: Object.fromEntries([...defaults, ...entries]),
+    problems: [...problems, ...duplicateProblems],
+    doubts: [...doubts, ...empty.map(([key]) => emptyValueProblem(key))],
+    duplicateKeys: doubled.map(([setting]) => setting),
   };
 }
 
-/** As by a template whose variable has no value. */
-const leftEmpty = (path: string): Problem => {
+/** Reports an empty value, which typically comes from a template with an unset variable. */
+const emptyValueProblem = (path: string): SettingsProblem => {
   const remedy = `write its name, or leave ${path} out for the default`;
   return { rule: "invalid-value", severity: "error", path, found: "no text", expected: "a name", remedy };
 };
 
-/** The engine takes a key without namespace for the project's, and knows an older form of those with one. */
-function settingOf(key: string, project: string): string | undefined {
+/**
+ * Returns the setting that a key refers to. The engine assigns a key without a namespace to the project, and also
+ * accepts the older form `<project>:config:<key>`.
+ */
+function settingName(key: string, project: string): string | undefined {
   if (!key.includes(":")) return key;
   return key.startsWith(`${project}:`) ? key.slice(project.length + 1).replace(/^config:/, "") : undefined;
 }
 
-/** An encrypted value says nothing here, and the settings have no room for secrets: one makes a secret of the whole key. */
+/**
+ * Whether a value contains an encrypted value, which makes the whole key a secret. It cannot be decrypted here, and
+ * settings must not contain secrets.
+ */
 function hasSecret(value: unknown): boolean {
   if (Array.isArray(value)) return value.some(hasSecret);
-  if (!isTree(value)) return false;
+  if (!isJsonObject(value)) return false;
   const values = Object.values(value);
   return (values.length === 1 && typeof value["secure"] === "string") || values.some(hasSecret);
 }
 
-const mapping = (value: unknown): Tree => (isTree(value) ? value : {});
+const asMapping = (value: unknown): JsonObject => (isJsonObject(value) ? value : {});

@@ -1,20 +1,20 @@
 /**
- * Words by which Strimzi's resources, Helm charts and Compose files say what is said here by another one. Left out without a word of
- * where it went, a number of brokers or a disk would be that of the defaults.
+ * Maps keys from Strimzi resources, Helm charts and Compose files to their equivalents here. Without such a hint a user
+ * might just delete the key, and get the default number of brokers or the default disk size.
  */
-import { formatPath, type Segment } from "../../../components/shared/settings/path.ts";
+import { formatSettingPath, type SettingPathSegment } from "../../../components/shared/settings/path.ts";
 
-interface Row {
-  /** Of the mapping that the key stands in; the top of a stack file is an empty text. */
+interface ForeignKeyHint {
+  /** Matches the path of the mapping that contains the key. The top level of a stack file has an empty path. */
   readonly at: RegExp;
   readonly key: RegExp;
-  /** What to do; `{at}` is the mapping's path. */
+  /** The advice for the user, in which `{at}` stands for the mapping's path. */
   readonly remedy: string;
 }
 
-const NODES = /^(?:|kafka|controllers|zookeeper)$/;
+const NODE_SECTIONS = /^(?:|kafka|controllers|zookeeper)$/;
 
-const ROWS: readonly Row[] = [
+const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
   { at: /^$/, key: /^(?:broker|brokers|cp-?kafka)$/i, remedy: "use kafka instead" },
   { at: /^$/, key: /^cp-?zookeeper$/i, remedy: "use zookeeper instead" },
   { at: /^$/, key: /^(?:cp-?)?kafka-?connect$/i, remedy: "use connect instead" },
@@ -58,12 +58,12 @@ const ROWS: readonly Row[] = [
     remedy: "use kafka.config instead",
   },
   { at: /^$/, key: /^(?:replicaCount|brokerCount)$/, remedy: "use kafka.replicas instead" },
-  { at: NODES, key: /^(?:replicaCount|brokers|nodes)$/, remedy: "use {at}.replicas instead" },
+  { at: NODE_SECTIONS, key: /^(?:replicaCount|brokers|nodes)$/, remedy: "use {at}.replicas instead" },
   { at: /^$/, key: /^(?:heapOpts|heapOptions|heapSize|KAFKA_HEAP_OPTS)$/i, remedy: "use kafka.heap instead" },
-  { at: NODES, key: /^(?:heapOpts|heapOptions|heap-?size|KAFKA_HEAP_OPTS)$/i, remedy: "use {at}.heap instead" },
+  { at: NODE_SECTIONS, key: /^(?:heapOpts|heapOptions|heap-?size|KAFKA_HEAP_OPTS)$/i, remedy: "use {at}.heap instead" },
   { at: /^$/, key: /^(?:persistence|volumes|disk)$/, remedy: "use kafka.storage.data instead" },
-  { at: NODES, key: /^(?:persistence|volumes|disk|diskSize)$/, remedy: "use {at}.storage.data instead" },
-  { at: NODES, key: /^storageClass(?:Name)?$/, remedy: "use {at}.storage.class instead" },
+  { at: NODE_SECTIONS, key: /^(?:persistence|volumes|disk|diskSize)$/, remedy: "use {at}.storage.data instead" },
+  { at: NODE_SECTIONS, key: /^storageClass(?:Name)?$/, remedy: "use {at}.storage.class instead" },
   { at: /\.storage$/, key: /^(?:size|volumes)$/, remedy: "use {at}.data instead" },
   { at: /\.storage$/, key: /^storageClass(?:Name)?$/, remedy: "use {at}.class instead" },
   { at: /\.resources$/, key: /^(?:cpu|memory)$/, remedy: "move it under {at}.requests" },
@@ -113,9 +113,9 @@ const ROWS: readonly Row[] = [
   { at: /^users\.items/, key: /^authorization$/, remedy: "use roles instead, or acls" },
 ];
 
-/** What to do about another tool's key; `undefined` for any other. */
-export function foreignKey(path: readonly Segment[]): string | undefined {
-  const [at, key] = [formatPath(path.slice(0, -1)), String(path.at(-1))];
-  const row = ROWS.find((one) => one.at.test(at) && one.key.test(key));
-  return row?.remedy.replaceAll("{at}", at).replaceAll("{key}", key);
+/** Returns the advice for a key from another tool, or `undefined` for any other key. */
+export function remedyForOtherToolsKey(path: readonly SettingPathSegment[]): string | undefined {
+  const [parentPath, key] = [formatSettingPath(path.slice(0, -1)), String(path.at(-1))];
+  const hint = FOREIGN_KEY_HINTS.find((candidate) => candidate.at.test(parentPath) && candidate.key.test(key));
+  return hint?.remedy.replaceAll("{at}", parentPath).replaceAll("{key}", key);
 }

@@ -1,71 +1,80 @@
-/** Keys that people write where they stand in other tools, and where the same is said here. */
+/** Recognizes keys that users put where other tools have them, and tells them where the setting belongs here. */
 
-import { formatPath, type Segment, withValue } from "../../../components/shared/settings/path.ts";
-import { inYaml } from "../../../components/shared/settings/problem.ts";
-import { clientsOf, linesOf } from "../../../kafka/catalogue/catalogue.ts";
-import { ownedBrokerKey, ownedTopicKey } from "../../../kafka/ownedKeys.ts";
-import { shownText } from "../../../kafka/values/plainSecrets.ts";
-import { isSetting, keysAt } from "../schemaKeys.ts";
-import { parseSetPath } from "../setPath.ts";
-import { foreignKey } from "./foreignKeys.ts";
+import {
+  formatSettingPath,
+  type SettingPathSegment,
+  withValueAtPath,
+} from "../../../components/shared/settings/path.ts";
+import { formatInlineYaml } from "../../../components/shared/settings/problem.ts";
+import { clientsSupportingKey, versionsSupportingKey } from "../../../kafka/catalogue/catalogue.ts";
+import { managedBrokerKeyReason, managedTopicKeyReason } from "../../../kafka/managedKeys.ts";
+import { redactPropertyValue } from "../../../kafka/values/redaction.ts";
+import { isSettingPath, settingKeysAt } from "../schemaKeys.ts";
+import { parseSetFlagPath } from "../setPath.ts";
+import { remedyForOtherToolsKey } from "./foreignKeys.ts";
 
-/** Kafka's own properties, written beside the settings in place of below `config`. */
-const OF_KAFKA = [
+/** The places where users write Kafka properties next to the settings instead of under `config`. */
+const KAFKA_PROPERTY_LOCATIONS = [
   {
     kind: "topic",
-    isAt: ([top, map]: readonly Segment[]) => top === "topics" && map === "items",
-    owned: ownedTopicKey,
+    isAt: ([top, map]: readonly SettingPathSegment[]) => top === "topics" && map === "items",
+    owned: managedTopicKeyReason,
   },
-  { kind: "broker", isAt: ([top]: readonly Segment[]) => top === "kafka", owned: ownedBrokerKey },
+  { kind: "broker", isAt: ([top]: readonly SettingPathSegment[]) => top === "kafka", owned: managedBrokerKeyReason },
 ] as const;
 const DEPTH = { topic: 4, broker: 2 } as const;
 
-/** What to do with a property of applications: nothing reads it where brokers or topics are configured. */
-export function ofClients(key: string): string | undefined {
-  const clients = clientsOf(key);
+/** Returns the advice for a producer or consumer property, which has no effect in a broker or topic config. */
+export function remedyForClientProperty(key: string): string | undefined {
+  const clients = clientsSupportingKey(key);
   if (clients.length === 0) return undefined;
   const [whose, where] = [clients.map((client) => `a ${client}'s`), clients.map((client) => `clients.${client}`)];
   return `it is ${whose.join(" and ")}: move it to ${where.join(" or ")}, which recommends it to applications`;
 }
 
 /**
- * Kafka's property behind a name that is spelled in another way: `logSegmentBytes`, `log-segment-bytes`, and `KAFKA_LOG_SEGMENT_BYTES` as
- * images take it from the environment.
+ * Returns the Kafka property for a different spelling of its name, such as `logSegmentBytes`, `log-segment-bytes` or
+ * the environment variable `KAFKA_LOG_SEGMENT_BYTES`.
  */
-export function respelled(kind: "topic" | "broker", key: string): string | undefined {
+export function toKafkaPropertyName(kind: "topic" | "broker", key: string): string | undefined {
   const words = key.replace(/^KAFKA_(?:CFG_)?/, "").replaceAll(/([a-z0-9])([A-Z])/g, "$1.$2");
   const property = words.toLowerCase().replaceAll(/[_-]/g, ".");
-  return property !== key && property.includes(".") && linesOf(kind, property).length > 0 ? property : undefined;
+  return property !== key && property.includes(".") && versionsSupportingKey(kind, property).length > 0
+    ? property
+    : undefined;
 }
 
-/** What to do about an unknown key that is known elsewhere; `undefined` for any other. */
-export function misplacedKey(path: readonly Segment[], value: unknown): string | undefined {
-  return foreignKey(path) ?? ofKafka(path) ?? unsplit(path, value);
+/** Returns the advice for an unknown key that is valid somewhere else, or `undefined` for any other key. */
+export function remedyForMisplacedKey(path: readonly SettingPathSegment[], value: unknown): string | undefined {
+  return remedyForOtherToolsKey(path) ?? remedyForKafkaProperty(path) ?? remedyForUnsplitKey(path, value);
 }
 
-/** A path written as one key, as `pulumi config set` does without --path, and a key without a blank after its colon. */
-function unsplit(path: readonly Segment[], value: unknown): string | undefined {
-  const [above, key] = [path.slice(0, -1).map(String), String(path.at(-1))];
-  const [, name = "", said = ""] = /^([\w-]+):(\S+)$/.exec(key) ?? [];
-  if (value === null && keysAt(above).includes(name))
-    return `put a blank after the colon: ${name}: ${shownText(name, said)}`;
-  const whole = key.includes(".") ? parseSetPath([...above, key].join("."), {}) : [];
-  if (whole.length > path.length && isSetting(whole))
-    return `write each name on a line of its own, as in ${inYaml(withValue({}, whole.slice(above.length), value))}, or set it by pulumi config set --path`;
-  const isOfBrokers = above.length === 0 && keysAt(["kafka"]).includes(key);
-  return isOfBrokers ? "move it under kafka, further to the right" : undefined;
+/**
+ * Handles a path that is written as one key, as `pulumi config set` does without --path, and a key without a space
+ * after its colon.
+ */
+function remedyForUnsplitKey(path: readonly SettingPathSegment[], value: unknown): string | undefined {
+  const [parentPath, key] = [path.slice(0, -1).map(String), String(path.at(-1))];
+  const [, name = "", valueText = ""] = /^([\w-]+):(\S+)$/.exec(key) ?? [];
+  if (value === null && settingKeysAt(parentPath).includes(name))
+    return `put a blank after the colon: ${name}: ${redactPropertyValue(name, valueText)}`;
+  const splitPath = key.includes(".") ? parseSetFlagPath([...parentPath, key].join("."), {}) : [];
+  if (splitPath.length > path.length && isSettingPath(splitPath))
+    return `write each name on a line of its own, as in ${formatInlineYaml(withValueAtPath({}, splitPath.slice(parentPath.length), value))}, or set it by pulumi config set --path`;
+  const isKafkaSetting = parentPath.length === 0 && settingKeysAt(["kafka"]).includes(key);
+  return isKafkaSetting ? "move it under kafka, further to the right" : undefined;
 }
 
-function ofKafka(path: readonly Segment[]): string | undefined {
-  const stated = String(path.at(-1));
-  const place = OF_KAFKA.find(({ kind, isAt }) => path.length === DEPTH[kind] && isAt(path));
-  if (place === undefined) return undefined;
-  const key = respelled(place.kind, stated) ?? stated;
-  // As Kubernetes, Strimzi and Terraform have it.
-  if (place.kind === "topic" && key === "replicas") return "did you mean replicationFactor?";
-  const [why, instead] = place.owned(key)?.split("; ") ?? [];
+function remedyForKafkaProperty(path: readonly SettingPathSegment[]): string | undefined {
+  const writtenKey = String(path.at(-1));
+  const location = KAFKA_PROPERTY_LOCATIONS.find(({ kind, isAt }) => path.length === DEPTH[kind] && isAt(path));
+  if (location === undefined) return undefined;
+  const key = toKafkaPropertyName(location.kind, writtenKey) ?? writtenKey;
+  // Kubernetes, Strimzi and Terraform use this name.
+  if (location.kind === "topic" && key === "replicas") return "did you mean replicationFactor?";
+  const [why, instead] = location.owned(key)?.split("; ") ?? [];
   if (why !== undefined) return instead ?? `take it out: ${why}`;
-  if (linesOf(place.kind, key).length === 0) return ofClients(key);
-  const config = formatPath([...path.slice(0, -1), "config"]);
-  return key === stated ? `move it under ${config}` : `write it as ${key} under ${config}`;
+  if (versionsSupportingKey(location.kind, key).length === 0) return remedyForClientProperty(key);
+  const config = formatSettingPath([...path.slice(0, -1), "config"]);
+  return key === writtenKey ? `move it under ${config}` : `write it as ${key} under ${config}`;
 }

@@ -1,81 +1,87 @@
-/** Additions to pods, against the pods that the stack has without them. */
+/** Rules that check the additions to pods against the pods that the stack has without them. */
 
-import { missingVolumes, notAdmitted, takenPlaces } from "../../../components/additions/conflicts.ts";
-import { type Workload, workloadOf } from "../../../components/additions/objects.ts";
+import {
+  findAdditionConflicts,
+  findMountsWithoutVolume,
+  findPodSecurityViolations,
+} from "../../../components/additions/conflicts.ts";
+import { type PodWorkload, toPodWorkload } from "../../../components/additions/objects.ts";
 import type { PodAdditions } from "../../../components/additions/settings.ts";
-import { ERROR, type Rule } from "../../../components/rule.ts";
+import { ALWAYS_ERROR, type SettingsRule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
-import { kubernetesObjects } from "../../../components/shared/objects.ts";
-import { formatPath } from "../../../components/shared/settings/path.ts";
-import type { Finding } from "../../../components/shared/settings/problem.ts";
+import { memoize } from "../../../components/shared/memoize.ts";
+import { listKubernetesObjects } from "../../../components/shared/objects.ts";
+import { formatSettingPath } from "../../../components/shared/settings/path.ts";
+import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
-import { nearest } from "../../../kafka/values/nearest.ts";
-import { objectsOf } from "../../contents.ts";
-import { onceEach } from "../../onceEach.ts";
+import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { componentSpecsForSettings } from "../../contents.ts";
 
-const workloadsByApp = onceEach((settings: Settings) => {
-  const workloads = kubernetesObjects(objectsOf({ ...settings, additions: {} })).flatMap(
-    (one) => workloadOf(one) ?? [],
+const workloadsByApp = memoize((settings: Settings) => {
+  const workloads = listKubernetesObjects(componentSpecsForSettings({ ...settings, additions: {} })).flatMap(
+    (object) => toPodWorkload(object) ?? [],
   );
   return groupBy(workloads, ({ app }) => app);
 });
 
-/** A check of the additions of each app that the stack has. */
-const eachApp =
-  (check: (app: string, own: PodAdditions, workloads: readonly Workload[]) => Finding[]): Rule["check"] =>
+/** Builds a rule check that runs `check` on the additions of each app in the stack. */
+const forEachApp =
+  (
+    check: (app: string, podAdditions: PodAdditions, workloads: readonly PodWorkload[]) => RuleFinding[],
+  ): SettingsRule["check"] =>
   (settings) =>
-    Object.entries(settings.additions).flatMap(([app, own]) => {
+    Object.entries(settings.additions).flatMap(([app, podAdditions]) => {
       const workloads = workloadsByApp(settings).get(app);
-      return workloads ? check(app, own, workloads) : [];
+      return workloads ? check(app, podAdditions, workloads) : [];
     });
 
-export const ADDITION_RULES: readonly Rule[] = [
+export const POD_ADDITION_RULES: readonly SettingsRule[] = [
   {
     id: "addition-without-pods",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary: "Additions name the label `app` of pods that the stack has: others would be added to nothing.",
     check: (settings) =>
       Object.keys(settings.additions).flatMap((app) => {
         const apps = [...workloadsByApp(settings).keys()].sort();
-        // Settings that no objects can be made of are refused by another rule.
+        // Another rule refuses settings from which no objects can be generated.
         if (apps.length === 0 || apps.includes(app)) return [];
-        const [meant] = nearest(app, apps);
+        const [closest] = suggestSimilarWords(app, apps);
         return [
           {
-            path: formatPath(["additions", app]),
+            path: formatSettingPath(["additions", app]),
             found: JSON.stringify(app),
             expected: `the label app of some of the stack's pods: ${apps.join(", ")}`,
-            remedy: meant === undefined ? "take it out, or enable its component" : `did you mean ${meant}?`,
+            remedy: closest === undefined ? "take it out, or enable its component" : `did you mean ${closest}?`,
           },
         ];
       }),
   },
   {
     id: "addition-taken",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "Additions replace no label, annotation, variable, volume, mount, container or port of the platform, nor a variable of its start scripts.",
-    check: eachApp(takenPlaces),
+    check: forEachApp(findAdditionConflicts),
   },
   {
     id: "addition-volume-missing",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "An added mount names a volume that the pods have: Kubernetes rejects them otherwise.",
-    check: eachApp(missingVolumes),
+    check: forEachApp(findMountsWithoutVolume),
   },
   {
     id: "addition-container-in-job",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "No container is added to the pods of Jobs: a Job ends only when all of its containers have.",
-    check: eachApp((app, { containers = [] }, workloads) =>
+    check: forEachApp((app, { containers = [] }, workloads) =>
       containers.length > 0 && workloads.every(({ isJob }) => isJob)
         ? [
             {
-              path: formatPath(["additions", app, "containers"]),
+              path: formatSettingPath(["additions", app, "containers"]),
               found: containers.map(({ name }) => name).join(", "),
               expected: "none, as these pods belong to Jobs, which would never end",
               remedy: "take them out",
@@ -86,13 +92,15 @@ export const ADDITION_RULES: readonly Rule[] = [
   },
   {
     id: "addition-not-admitted",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary:
       "Added volumes and containers meet the namespace's Pod Security Standard: otherwise a node stops for its restart and gets no new pod.",
     check: ({ additions, namespace: { podSecurity } }) =>
       podSecurity === "privileged"
         ? []
-        : Object.entries(additions).flatMap(([app, own]) => notAdmitted(app, own, podSecurity)),
+        : Object.entries(additions).flatMap(([app, podAdditions]) =>
+            findPodSecurityViolations(app, podAdditions, podSecurity),
+          ),
   },
 ];

@@ -1,31 +1,46 @@
-/** Overrides: a stack may name a rule that it breaks on purpose, with a reason and the date on which that ends. */
+/**
+ * Handles `allowUnsafe`, in which a stack lists the rules that it breaks on purpose, each with a reason and an expiry
+ * date.
+ */
 
-import type { Rule } from "../../../components/rule.ts";
+import type { SettingsRule } from "../../../components/rule.ts";
 import type { ParsedSettings } from "../../../components/schema.ts";
-import type { Problem } from "../../../components/shared/settings/problem.ts";
+import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import type { DeepReadonly } from "../../../components/shared/settings/section.ts";
-import { nearest } from "../../../kafka/values/nearest.ts";
+import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 
 type Override = ParsedSettings["allowUnsafe"][number];
 
-/** What an override has to know of a rule. */
-export interface Overridable extends Pick<Rule, "id" | "overridable"> {
-  /** Whether an override of it must end: it lets one change pass, not a state. */
+/** The fields of a rule that are needed to validate an override. */
+export interface OverridableRule extends Pick<SettingsRule, "id" | "overridable"> {
+  /**
+   * Whether an override of the rule must have an expiry date, because it permits a single change and not a lasting
+   * state.
+   */
   readonly expires?: boolean;
 }
 
-/** Problems of the overrides themselves: no such rule, one that cannot be overridden, no end, or an end that has passed. */
-export function overrideProblems(
+/**
+ * Reports overrides whose rule does not exist or cannot be overridden, and overrides whose expiry date is missing or
+ * has passed.
+ */
+export function findInvalidOverrides(
   overrides: readonly Override[],
-  rules: readonly Overridable[],
+  rules: readonly OverridableRule[],
   today: string,
-): Problem[] {
-  return overrides.flatMap((override, index) => judge(override, index, rules, today) ?? []);
+): SettingsProblem[] {
+  return overrides.flatMap((override, index) => validateOverride(override, index, rules, today) ?? []);
 }
 
-/** Problems under overrides that have none themselves: what one names stays visible as a warning with its reason. */
-export function overridden(problems: readonly Problem[], overrides: readonly DeepReadonly<Override>[]): Problem[] {
-  return problems.flatMap((problem): Problem[] => {
+/**
+ * Applies valid overrides to the problems. An overridden error becomes a warning that shows the reason, and an
+ * overridden warning is dropped.
+ */
+export function applyRuleOverrides(
+  problems: readonly SettingsProblem[],
+  overrides: readonly DeepReadonly<Override>[],
+): SettingsProblem[] {
+  return problems.flatMap((problem): SettingsProblem[] => {
     const override = overrides.find(({ rule }) => rule === problem.rule);
     if (!override) return [problem];
     const until = override.until === undefined ? "" : ` until ${override.until}`;
@@ -34,17 +49,17 @@ export function overridden(problems: readonly Problem[], overrides: readonly Dee
   });
 }
 
-function judge(
+function validateOverride(
   { rule: id, until }: Override,
   index: number,
-  rules: readonly Overridable[],
+  rules: readonly OverridableRule[],
   today: string,
-): Problem | undefined {
+): SettingsProblem | undefined {
   const path = `allowUnsafe[${index}]`;
-  const rule = rules.find((known) => known.id === id);
+  const rule = rules.find((candidate) => candidate.id === id);
   if (!rule) {
-    const overridable = rules.filter((known) => known.overridable).map((known) => known.id);
-    const [guess] = nearest(id, overridable);
+    const overridable = rules.filter((candidate) => candidate.overridable).map((candidate) => candidate.id);
+    const [guess] = suggestSimilarWords(id, overridable);
     return {
       rule: "allow-unsafe-unknown",
       severity: "error",

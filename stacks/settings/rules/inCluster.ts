@@ -1,9 +1,12 @@
-/** Rules that the running cluster is asked about, by a Job in front of a change; `allowUnsafe` names them like all others. */
+/**
+ * Rules that a Job checks against the running cluster before a change. They can be listed in `allowUnsafe` like any
+ * other rule.
+ */
 
-import type { Rule } from "../../../components/rule.ts";
-import type { Overridable } from "./allowUnsafe.ts";
+import type { SettingsRule } from "../../../components/rule.ts";
+import type { OverridableRule } from "./allowUnsafe.ts";
 
-export const PREFLIGHT: Overridable & Pick<Rule, "summary"> = {
+export const PREFLIGHT_RULE: OverridableRule & Pick<SettingsRule, "summary"> = {
   id: "preflight",
   overridable: true,
   expires: true,
@@ -11,4 +14,4 @@ export const PREFLIGHT: Overridable & Pick<Rule, "summary"> = {
     "Before nodes restart, the quorum keeps its majority without one controller, all replicas are in sync and no partition is being reassigned: otherwise a rolling restart could stop writes or lose records.",
 };
 
-export const IN_CLUSTER_RULES = [PREFLIGHT] as const;
+export const IN_CLUSTER_RULES = [PREFLIGHT_RULE] as const;

@@ -1,30 +1,38 @@
-/** Numbers that a setting takes, and that nobody means: a unit is missing, or stands for another one. */
+/**
+ * Rules for numbers that are valid but almost certainly unintended, because a unit is missing or was confused with
+ * another.
+ */
 
-import { ERROR, type Rule, topicPath, WARNING } from "../../../components/rule.ts";
-import { formatPath, leaves } from "../../../components/shared/settings/path.ts";
-import { keptTooShort, RETENTION_CHECK, tooFewBytes, withoutUnit } from "../../../kafka/values/magnitudes.ts";
-import { cpuCores } from "../../../kafka/values/units.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule, topicSettingPath } from "../../../components/rule.ts";
+import { formatSettingPath, listLeafValues } from "../../../components/shared/settings/path.ts";
+import {
+  findMissingUnitProblem,
+  findShortRetentionProblem,
+  findTinyRecordLimitProblem,
+  RETENTION_CHECK_INTERVAL_MS,
+} from "../../../kafka/values/implausibleValues.ts";
+import { parseCpuCores } from "../../../kafka/values/units.ts";
 
-/** The machines that Kubernetes runs on have fewer by far. */
-const MOST_CORES = 200;
-const IN_BYTES = new Set(["retentionBytes", "throttle", "producerRate", "consumerRate"]);
+/** Kubernetes nodes typically have far fewer cores than this. */
+const MAX_CORES = 200;
+const BYTE_SETTINGS = new Set(["retentionBytes", "throttle", "producerRate", "consumerRate"]);
 
-export const MAGNITUDE_RULES: readonly Rule[] = [
+export const UNIT_MISTAKE_RULES: readonly SettingsRule[] = [
   {
     id: "cores-over-node",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: true,
     summary: "A pod requests no more cores than a node has: a number without m counts whole cores.",
     check: (settings) =>
-      leaves(settings).flatMap(([path, value]) => {
-        const cores = path.slice(-2).join(".") === "requests.cpu" ? (cpuCores(String(value)) ?? 0) : 0;
-        if (cores <= MOST_CORES) return [];
-        const name = formatPath(path);
+      listLeafValues(settings).flatMap(([path, value]) => {
+        const cores = path.slice(-2).join(".") === "requests.cpu" ? (parseCpuCores(String(value)) ?? 0) : 0;
+        if (cores <= MAX_CORES) return [];
+        const name = formatSettingPath(path);
         return [
           {
             path: name,
             found: String(value),
-            expected: `at most ${MOST_CORES} cores`,
+            expected: `at most ${MAX_CORES} cores`,
             remedy: `set ${name}=${cores}m`,
           },
         ];
@@ -32,21 +40,25 @@ export const MAGNITUDE_RULES: readonly Rule[] = [
   },
   {
     id: "bytes-without-unit",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Size limits and rates have a unit: a small bare number is of bytes, and keeps or lets through next to nothing.",
     check: (_, { parsed: { kafka, topics, users, connect, mirrorMaker } }) =>
-      leaves({ kafka, topics, users, connect, mirrorMaker }).flatMap(([path, value]) => {
+      listLeafValues({ kafka, topics, users, connect, mirrorMaker }).flatMap(([path, value]) => {
         const key = path.at(-1) ?? "";
         const isProperty = path.at(-2) === "config" && typeof value === "string";
-        const said = isProperty ? tooFewBytes(key, value) : IN_BYTES.has(key) ? withoutUnit(value) : undefined;
-        return said === undefined ? [] : [{ path: formatPath(path), ...said }];
+        const finding = isProperty
+          ? findTinyRecordLimitProblem(key, value)
+          : BYTE_SETTINGS.has(key)
+            ? findMissingUnitProblem(value)
+            : undefined;
+        return finding === undefined ? [] : [{ path: formatSettingPath(path), ...finding }];
       }),
   },
   {
     id: "percent-as-ratio",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "`kafka.rebalance.within` is a percentage. Cruise Control's balance threshold of 1.1 corresponds to `within: 10`.",
@@ -66,18 +78,18 @@ export const MAGNITUDE_RULES: readonly Rule[] = [
   },
   {
     id: "retention-under-check",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Records are kept for 5 minutes at least, as brokers look for old ones that often; 1m is a minute, and no month.",
     check: ({ kafka: { config } }, { parsed: { kafka, topics } }) => {
-      const often = Number(config["log.retention.check.interval.ms"] ?? RETENTION_CHECK);
-      const stated = Object.entries(topics.items).map(
-        ([name, topic]) => [topicPath(name, "retention"), topic.retention] as const,
+      const checkIntervalMs = Number(config["log.retention.check.interval.ms"] ?? RETENTION_CHECK_INTERVAL_MS);
+      const topicRetentions = Object.entries(topics.items).map(
+        ([name, topic]) => [topicSettingPath(name, "retention"), topic.retention] as const,
       );
-      return [["kafka.retention", kafka.retention] as const, ...stated].flatMap(([path, time = -1]) => {
-        const said = keptTooShort(time, path, often);
-        return said === undefined ? [] : [{ path, ...said }];
+      return [["kafka.retention", kafka.retention] as const, ...topicRetentions].flatMap(([path, time = -1]) => {
+        const finding = findShortRetentionProblem(time, path, checkIntervalMs);
+        return finding === undefined ? [] : [{ path, ...finding }];
       });
     },
   },

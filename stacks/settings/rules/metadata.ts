@@ -1,25 +1,28 @@
-/** Small texts that Kubernetes reads: labels, cron schedules, keys of ConfigMaps. */
+/** Rules for the short strings that Kubernetes parses: labels, cron schedules and ConfigMap keys. */
 
-import { ERROR, type Rule } from "../../../components/rule.ts";
+import { ALWAYS_ERROR, type SettingsRule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
-import { formatPath } from "../../../components/shared/settings/path.ts";
-import { SUBDOMAIN } from "../../../components/shared/settings/values.ts";
-import { show } from "../../../kafka/values/plainSecrets.ts";
-import { isSchedule } from "../../../kafka/values/schedule.ts";
+import { formatSettingPath } from "../../../components/shared/settings/path.ts";
+import { DNS_SUBDOMAIN_PATTERN } from "../../../components/shared/settings/values.ts";
+import { formatRedacted } from "../../../kafka/values/redaction.ts";
+import { isValidCronSchedule } from "../../../kafka/values/schedule.ts";
 
 const KEY_NAME = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 const LABEL_VALUE = /^(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/;
 const CONFIGMAP_KEY = /^[-._a-zA-Z0-9]{1,253}$/;
 
-/** Keys of labels, annotations and taints alike: a name, after a domain and a slash where it is somebody's own. */
-function isKey(key: string): boolean {
+/**
+ * Whether a key is valid for a label, annotation or taint. It must be a name, optionally prefixed with a domain and a
+ * slash.
+ */
+function isQualifiedName(key: string): boolean {
   const [name = "", domain, ...rest] = key.split("/").toReversed();
-  const isDomain = domain === undefined || (SUBDOMAIN.test(domain) && domain.length <= 253);
+  const isDomain = domain === undefined || (DNS_SUBDOMAIN_PATTERN.test(domain) && domain.length <= 253);
   return KEY_NAME.test(name) && isDomain && rest.length === 0;
 }
 
 type Toleration = Settings["scheduling"]["tolerations"][number];
-const TOLERATION_FORMS: readonly {
+const TOLERATION_CHECKS: readonly {
   readonly broken: (toleration: Toleration) => boolean;
   readonly expected: string;
   readonly remedy: string;
@@ -40,7 +43,7 @@ const TOLERATION_FORMS: readonly {
     remedy: "set effect to NoExecute, or take tolerationSeconds out",
   },
   {
-    broken: ({ key = "", value = "" }) => (key !== "" && !isKey(key)) || !LABEL_VALUE.test(value),
+    broken: ({ key = "", value = "" }) => (key !== "" && !isQualifiedName(key)) || !LABEL_VALUE.test(value),
     expected: "key and value of a taint, spelt as those of a label",
     remedy: "copy them from the node's taint",
   },
@@ -62,24 +65,27 @@ function labelMaps({
       path: ["clients", "namespaces", name, "labels"],
       map: client.labels ?? {},
     })),
-    ...Object.entries(additions).map(([app, own]) => ({ path: ["additions", app, "labels"], map: own.labels ?? {} })),
+    ...Object.entries(additions).map(([app, podAdditions]) => ({
+      path: ["additions", app, "labels"],
+      map: podAdditions.labels ?? {},
+    })),
   ];
 }
 
-export const METADATA_RULES: readonly Rule[] = [
+export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
   {
     id: "label-invalid",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "Labels are such as Kubernetes accepts: 63 characters of letters, digits, - _ . with a letter or digit at both ends.",
     check: (settings) =>
       labelMaps(settings).flatMap(({ path, map }) =>
         Object.entries(map)
-          .filter(([key, value]) => !isKey(key) || !LABEL_VALUE.test(value))
+          .filter(([key, value]) => !isQualifiedName(key) || !LABEL_VALUE.test(value))
           .map(([key, value]) => ({
-            path: formatPath([...path, key]),
-            found: show(value, key),
+            path: formatSettingPath([...path, key]),
+            found: formatRedacted(value, key),
             expected: "a label of at most 63 letters, digits, - _ . with a letter or digit at both ends",
             remedy: "shorten or respell it",
           })),
@@ -87,18 +93,18 @@ export const METADATA_RULES: readonly Rule[] = [
   },
   {
     id: "annotation-invalid",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Annotation keys have a form that Kubernetes accepts.",
     check: ({ externalAccess, additions }) =>
       [
         [["externalAccess"], externalAccess] as const,
-        ...Object.entries(additions).map(([app, own]) => [["additions", app], own] as const),
-      ].flatMap(([above, { annotations = {} }]) =>
+        ...Object.entries(additions).map(([app, podAdditions]) => [["additions", app], podAdditions] as const),
+      ].flatMap(([parentPath, { annotations = {} }]) =>
         Object.keys(annotations)
-          .filter((key) => !isKey(key.toLowerCase()))
+          .filter((key) => !isQualifiedName(key.toLowerCase()))
           .map((key) => ({
-            path: formatPath([...above, "annotations", key]),
+            path: formatSettingPath([...parentPath, "annotations", key]),
             found: JSON.stringify(key),
             expected: 'a key such as "external-dns.kubernetes.io/hostname"',
             remedy: "respell the key",
@@ -107,14 +113,14 @@ export const METADATA_RULES: readonly Rule[] = [
   },
   {
     id: "toleration-invalid",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A toleration has a key, or tolerates all taints by operator Exists: Kubernetes rejects pods with others.",
     check: ({ scheduling: { tolerations } }) =>
       tolerations.flatMap((toleration, index) =>
-        TOLERATION_FORMS.filter(({ broken }) => broken(toleration)).map(({ expected, remedy }) => ({
-          path: formatPath(["scheduling", "tolerations", index]),
-          found: show(toleration),
+        TOLERATION_CHECKS.filter(({ broken }) => broken(toleration)).map(({ expected, remedy }) => ({
+          path: formatSettingPath(["scheduling", "tolerations", index]),
+          found: formatRedacted(toleration),
           expected,
           remedy,
         })),
@@ -122,7 +128,7 @@ export const METADATA_RULES: readonly Rule[] = [
   },
   {
     id: "schedule-invalid",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "A cron schedule is one that Kubernetes reads: five fields, each within its range, or a word such as @daily.",
@@ -133,7 +139,7 @@ export const METADATA_RULES: readonly Rule[] = [
         { path: "backup.schedule", schedule: backup.schedule, orNone: "" },
         { path: "backup.drill.schedule", schedule: backup.drill.schedule, orNone: "" },
       ].flatMap(({ path, schedule, orNone }) => {
-        if (schedule === null || isSchedule(schedule)) return [];
+        if (schedule === null || isValidCronSchedule(schedule)) return [];
         const form = 'five fields such as "23 * * * *" (minute hour day month weekday, Sunday being 0), "@daily"';
         const remedy = "write the schedule in that form";
         return [{ path, found: JSON.stringify(schedule), expected: `${form}${orNone}`, remedy }];
@@ -141,7 +147,7 @@ export const METADATA_RULES: readonly Rule[] = [
   },
   {
     id: "client-env-invalid",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Additional keys of a client namespace's ConfigMap are valid ConfigMap keys.",
     check: ({ clients }) =>
@@ -149,7 +155,7 @@ export const METADATA_RULES: readonly Rule[] = [
         Object.keys(env)
           .filter((key) => !CONFIGMAP_KEY.test(key))
           .map((key) => ({
-            path: formatPath(["clients", "namespaces", name, "env", key]),
+            path: formatSettingPath(["clients", "namespaces", name, "env", key]),
             found: JSON.stringify(key),
             expected: "letters, digits, - _ .",
             remedy: "respell the key",

@@ -1,43 +1,47 @@
-/** Lists of names and of patterns: a star or a blank in one is taken as it stands, and fits nothing that was meant. */
+/**
+ * Rules for lists of names and patterns. A star or a space in an entry is taken literally, so the entry does not match
+ * what the user intended.
+ */
 
-import { type Rule, userPath, WARNING } from "../../../components/rule.ts";
+import { ALWAYS_WARNING, type SettingsRule, userSettingPath } from "../../../components/rule.ts";
 import type { ParsedSettings } from "../../../components/schema.ts";
 import type { Settings } from "../../../components/settings.ts";
-import { formatPath } from "../../../components/shared/settings/path.ts";
-import type { Finding } from "../../../components/shared/settings/problem.ts";
-import { meantPattern, starredBeginning } from "../../../kafka/values/wildcards.ts";
+import { formatSettingPath } from "../../../components/shared/settings/path.ts";
+import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
+import { prefixFromGlob, regexFromGlob } from "../../../kafka/values/wildcards.ts";
 
-type Remedy = (beginning: string) => string;
+type Remedy = (prefix: string) => string;
 
-/** What is wrong with a name. @param remedy what to write for all names that begin alike */
-function ofName(path: string, name: string, remedy: Remedy): Finding[] {
+/**
+ * Reports a star or surrounding spaces in a name.
+ * @param remedy returns the advice for matching all names with a prefix
+ */
+function nameFindings(path: string, name: string, remedy: Remedy): RuleFinding[] {
   const found = JSON.stringify(name);
   if (/[^*]/.test(name) && name.includes("*")) {
-    const beginning = starredBeginning(name);
+    const prefix = prefixFromGlob(name);
     const expected = 'whole names: Kafka takes the "*" for a part of this one';
-    return [
-      { path, found, expected, remedy: beginning === undefined ? "write an entry for each name" : remedy(beginning) },
-    ];
+    return [{ path, found, expected, remedy: prefix === undefined ? "write an entry for each name" : remedy(prefix) }];
   }
   return name === name.trim()
     ? []
     : [{ path, found, expected: "a name without outer blanks", remedy: `write ${name.trim()}` }];
 }
 
-/** Lists of a role, with the ones beside them that hold beginnings. */
-const BESIDE = { groups: "groupPrefixes", transactionalIds: "transactionalIdPrefixes" } as const;
+/** The key of the prefix list that corresponds to each name list of a role. */
+const PREFIX_LIST_KEYS = { groups: "groupPrefixes", transactionalIds: "transactionalIdPrefixes" } as const;
 
-const ofUsers = ({ users }: ParsedSettings): Finding[] =>
+const userFindings = ({ users }: ParsedSettings): RuleFinding[] =>
   Object.entries(users.items)
     .filter(([, { state }]) => state !== "absent")
     .flatMap(([user, { roles = [], acls = [] }]) => [
       ...roles.flatMap((role, index) =>
         (["groups", "transactionalIds"] as const).flatMap((key) =>
           (role[key] ?? []).flatMap((name) =>
-            ofName(
-              userPath(user, "roles", index, key),
+            nameFindings(
+              userSettingPath(user, "roles", index, key),
               name,
-              (beginning) => `take it out, and write ${BESIDE[key]}: [${beginning}] beside it`,
+              (prefix) => `take it out, and write ${PREFIX_LIST_KEYS[key]}: [${prefix}] beside it`,
             ),
           ),
         ),
@@ -45,50 +49,56 @@ const ofUsers = ({ users }: ParsedSettings): Finding[] =>
       ...acls.flatMap(({ resource, name = "", pattern = "literal" }, index) =>
         resource === "cluster" || pattern !== "literal"
           ? []
-          : ofName(
-              userPath(user, "acls", index, "name"),
+          : nameFindings(
+              userSettingPath(user, "acls", index, "name"),
               name,
-              (beginning) => `write name: ${beginning}, and pattern: prefixed beside it`,
+              (prefix) => `write name: ${prefix}, and pattern: prefixed beside it`,
             ),
       ),
     ]);
 
-/** @param isTrimmed whether Kafka leaves outer blanks out, as it does in lists of its own */
-function ofPatterns(path: readonly string[], patterns: readonly string[] | undefined, isTrimmed: boolean): Finding[] {
+/** @param isTrimmed whether Kafka trims surrounding spaces, as it does in its own lists */
+function patternFindings(
+  path: readonly string[],
+  patterns: readonly string[] | undefined,
+  isTrimmed: boolean,
+): RuleFinding[] {
   return (patterns ?? []).flatMap((pattern, index) => {
-    const at = { path: formatPath([...path, index]), found: JSON.stringify(pattern) };
-    const meant = meantPattern(pattern)?.trim();
-    if (meant !== undefined) {
+    const location = { path: formatSettingPath([...path, index]), found: JSON.stringify(pattern) };
+    const intended = regexFromGlob(pattern)?.trim();
+    if (intended !== undefined) {
       const expected = 'a regular expression, in which "*" repeats the letter before it';
-      return [{ ...at, expected, remedy: `write ${JSON.stringify(meant)}` }];
+      return [{ ...location, expected, remedy: `write ${JSON.stringify(intended)}` }];
     }
     if (isTrimmed || pattern === pattern.trim()) return [];
-    return [{ ...at, expected: "a pattern without outer blanks", remedy: `write ${JSON.stringify(pattern.trim())}` }];
+    return [
+      { ...location, expected: "a pattern without outer blanks", remedy: `write ${JSON.stringify(pattern.trim())}` },
+    ];
   });
 }
 
-function patternLists({ mirrorMaker, monitoring }: Settings): Finding[] {
-  const copies = [
+function patternListFindings({ mirrorMaker, monitoring }: Settings): RuleFinding[] {
+  const mirrorSections = [
     { path: ["mirrorMaker"], of: mirrorMaker },
     ...Object.entries(mirrorMaker.clusters).map(([alias, of]) => ({ path: ["mirrorMaker", "clusters", alias], of })),
   ];
   return [
-    ...(mirrorMaker.enabled ? copies : []).flatMap(({ path, of }) =>
-      (["topics", "groups"] as const).flatMap((key) => ofPatterns([...path, key], of[key], true)),
+    ...(mirrorMaker.enabled ? mirrorSections : []).flatMap(({ path, of }) =>
+      (["topics", "groups"] as const).flatMap((key) => patternFindings([...path, key], of[key], true)),
     ),
     ...(monitoring.enabled
-      ? ofPatterns(["monitoring", "exporter", "groupExclude"], monitoring.exporter.groupExclude, false)
+      ? patternFindings(["monitoring", "exporter", "groupExclude"], monitoring.exporter.groupExclude, false)
       : []),
   ];
 }
 
-export const NAME_LIST_RULES: readonly Rule[] = [
+export const NAME_LIST_RULES: readonly SettingsRule[] = [
   {
     id: "name-with-star",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Lists of names have no star or outer blank, and patterns are regular expressions: `jobs-*` would fit no group but one of that very name.",
-    check: (settings, { parsed }) => [...ofUsers(parsed), ...patternLists(settings)],
+    check: (settings, { parsed }) => [...userFindings(parsed), ...patternListFindings(settings)],
   },
 ];

@@ -1,16 +1,16 @@
-/** What a stack with `profile: production` must not, or should not, do. */
+/** Rules for what a stack with `profile: production` must not or should not do. */
 
-import { PRODUCTION_ERROR, PRODUCTION_WARNING, type Rule } from "../../../components/rule.ts";
-import { openModes } from "../../../kafka/security/modes.ts";
-import { humanDuration } from "../../../kafka/values/units.ts";
+import { PRODUCTION_ONLY_ERROR, PRODUCTION_ONLY_WARNING, type SettingsRule } from "../../../components/rule.ts";
+import { enabledSecurityModes } from "../../../kafka/security/modes.ts";
+import { formatDuration } from "../../../kafka/values/units.ts";
 
-/** Moving the leaders of a busy broker away takes minutes; a killed one recovers its logs instead. */
-const SHORTEST_GRACE_MS = 300_000;
+/** Moving the leaders off a busy broker takes minutes. A broker that is killed before then has to recover its logs. */
+const MIN_GRACE_MS = 300_000;
 
-export const PRODUCTION_RULES: readonly Rule[] = [
+export const PRODUCTION_RULES: readonly SettingsRule[] = [
   {
     id: "prod-auto-create",
-    severity: PRODUCTION_ERROR,
+    severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary: "In production brokers don't create topics automatically: a misspelt name would become a topic.",
     check: ({ kafka: { autoCreateTopics } }) =>
@@ -27,17 +27,17 @@ export const PRODUCTION_RULES: readonly Rule[] = [
   },
   {
     id: "prod-plaintext",
-    severity: PRODUCTION_WARNING,
+    severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary: "In production connections are authenticated and encrypted.",
     check: (settings) => {
       const { mode } = settings.security;
-      const open = openModes(settings).filter((one) => one !== "scram-tls");
-      return open.length > 0
+      const weakModes = enabledSecurityModes(settings).filter((openMode) => openMode !== "scram-tls");
+      return weakModes.length > 0
         ? [
             {
               path: mode === "scram-tls" ? "security.alongside" : "security.mode",
-              found: open.join(" and "),
+              found: weakModes.join(" and "),
               expected: "scram-tls",
               remedy:
                 "bring scram-tls in by security.alongside; until then keep the pods behind security.networkPolicies",
@@ -48,7 +48,7 @@ export const PRODUCTION_RULES: readonly Rule[] = [
   },
   {
     id: "prod-without-zones",
-    severity: PRODUCTION_WARNING,
+    severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary:
       "In production brokers have zones: replicas in the same zone are lost together, and existing replicas aren't moved later.",
@@ -67,7 +67,7 @@ export const PRODUCTION_RULES: readonly Rule[] = [
   },
   {
     id: "prod-unprotected",
-    severity: PRODUCTION_WARNING,
+    severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary: "In production what holds data is protected from deletion.",
     check: ({ deletionProtection }) =>
@@ -84,7 +84,7 @@ export const PRODUCTION_RULES: readonly Rule[] = [
   },
   {
     id: "prod-shared-hosts",
-    severity: PRODUCTION_WARNING,
+    severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary: "In production no two brokers share a host: its failure would take two replicas at once.",
     check: ({ scheduling: { antiAffinity }, kafka: { replicas } }) =>
@@ -101,16 +101,16 @@ export const PRODUCTION_RULES: readonly Rule[] = [
   },
   {
     id: "prod-short-grace",
-    severity: PRODUCTION_WARNING,
+    severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary: "In production a broker gets 300 s to stop: a killed one has to recover its log.",
     check: ({ kafka: { terminationGrace } }) =>
-      terminationGrace >= SHORTEST_GRACE_MS
+      terminationGrace >= MIN_GRACE_MS
         ? []
         : [
             {
               path: "kafka.terminationGrace",
-              found: humanDuration(terminationGrace),
+              found: formatDuration(terminationGrace),
               expected: "at least 300s",
               remedy: "set kafka.terminationGrace=300s",
             },

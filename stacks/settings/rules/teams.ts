@@ -1,21 +1,24 @@
-/** Teams, as the platform's owner declares them: no name and no namespace is for two. What teams ask for is judged by kafka/teams/. */
-import { partTopics } from "../../../components/parts.ts";
-import { ERROR, type Rule, WARNING } from "../../../components/rule.ts";
+/**
+ * Rules for the teams that the platform's owner declares. No name or namespace may belong to two teams. The teams' own
+ * requests are validated in components/teams/request/.
+ */
+import { enabledComponentTopics } from "../../../components/optionalComponents.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
-import { formatPath } from "../../../components/shared/settings/path.ts";
-import type { Finding } from "../../../components/shared/settings/problem.ts";
-import { LIMIT_RULES, limitProblems } from "../../../components/teams/request/limits.ts";
-import { type Clash, clashes } from "../../../components/teams/request/owner.ts";
-import { ALL } from "../../../components/teams/request/rule.ts";
-import { namespacesRemedy } from "../../../components/users/secretNamespaces.ts";
-import { ownedTopicKey } from "../../../kafka/ownedKeys.ts";
-import { logsIn } from "../../../kafka/security/modes.ts";
+import { formatSettingPath } from "../../../components/shared/settings/path.ts";
+import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
+import { TEAM_LIMIT_RULES, teamLimitProblems } from "../../../components/teams/request/limits.ts";
+import { findTeamConflicts, type TeamOwnershipConflict } from "../../../components/teams/request/owner.ts";
+import { ALL_TEAMS } from "../../../components/teams/request/rule.ts";
+import { userNamespacesRemedy } from "../../../components/users/secretNamespaces.ts";
+import { managedTopicKeyReason } from "../../../kafka/managedKeys.ts";
+import { usesSasl } from "../../../kafka/security/modes.ts";
 
-const teamsOf = ({ teams }: Settings) => Object.values(teams?.items ?? {});
-const teamPath = (name: string, ...rest: string[]): string => formatPath(["teams", "items", name, ...rest]);
+const listTeams = ({ teams }: Settings) => Object.values(teams?.items ?? {});
+const teamPath = (name: string, ...rest: string[]): string => formatSettingPath(["teams", "items", name, ...rest]);
 
-const clashFindings = (settings: Settings, kinds: readonly Clash["kind"][]): Finding[] =>
-  clashes(teamsOf(settings))
+const clashFindings = (settings: Settings, kinds: readonly TeamOwnershipConflict["kind"][]): RuleFinding[] =>
+  findTeamConflicts(listTeams(settings))
     .filter(({ kind }) => kinds.includes(kind))
     .map(({ kind, team, value, other, otherValue }) => ({
       path: teamPath(team, kind),
@@ -24,21 +27,21 @@ const clashFindings = (settings: Settings, kinds: readonly Clash["kind"][]): Fin
       remedy: `take it out of one of the two, or state other ${kind} for it`,
     }));
 
-/** What takes teams over their limits, as far as the last `up` did not have it already. */
-const limitRule = (id: keyof typeof LIMIT_RULES): Rule => ({
+/** Builds a rule that reports what takes a team over its limits, unless the previous deployment already had it. */
+const limitRule = (id: keyof typeof TEAM_LIMIT_RULES): SettingsRule => ({
   id,
-  severity: ERROR,
+  severity: ALWAYS_ERROR,
   overridable: true,
-  summary: LIMIT_RULES[id],
+  summary: TEAM_LIMIT_RULES[id],
   check: (settings, { running }) =>
-    teamsOf(settings).flatMap((team) => {
-      const own = ({ topics }: Settings) => topics.items.filter(({ name }) => Object.hasOwn(team.topics, name));
+    listTeams(settings).flatMap((team) => {
+      const teamTopics = ({ topics }: Settings) => topics.items.filter(({ name }) => Object.hasOwn(team.topics, name));
       const applied = running();
       const defaults = { retentionBytes: settings.kafka.retentionBytes, contact: settings.teams?.contact ?? null };
-      return limitProblems(team, own(settings), applied ? own(applied) : [], defaults)
+      return teamLimitProblems(team, teamTopics(settings), applied ? teamTopics(applied) : [], defaults)
         .filter(({ rule }) => rule === id)
         .map(({ at: [map = "", ...rest], severity, found, expected, remedy }) => ({
-          path: formatPath([map, "items", ...rest]),
+          path: formatSettingPath([map, "items", ...rest]),
           found,
           expected,
           remedy,
@@ -47,15 +50,15 @@ const limitRule = (id: keyof typeof LIMIT_RULES): Rule => ({
     }),
 });
 
-export const TEAM_RULES: readonly Rule[] = [
+export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
   {
     id: "team-name-invalid",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A team's name is a DNS label, and not `all`: it begins the names of its users, and names its namespace.",
     check: (settings) =>
-      teamsOf(settings)
-        .filter(({ name }) => name === ALL || !/^[a-z0-9](?:[-a-z0-9]{0,39}[a-z0-9])?$/.test(name))
+      listTeams(settings)
+        .filter(({ name }) => name === ALL_TEAMS || !/^[a-z0-9](?:[-a-z0-9]{0,39}[a-z0-9])?$/.test(name))
         .map(({ name }) => ({
           path: teamPath(name),
           found: JSON.stringify(name),
@@ -65,30 +68,32 @@ export const TEAM_RULES: readonly Rule[] = [
   },
   {
     id: "team-prefix-overlap",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary:
       "No name belongs to two teams, nor to a team and the platform; `.` and `_` count as the same, as in Kafka's metrics.",
     check: (settings) => [
       ...clashFindings(settings, ["prefixes", "names"]),
-      ...teamsOf(settings).flatMap(({ name, prefixes }) =>
+      ...listTeams(settings).flatMap(({ name, prefixes }) =>
         prefixes.flatMap((prefix) => {
-          const own = partTopics(settings).find((topic) => topic.name.startsWith(prefix));
+          const platformTopic = enabledComponentTopics(settings).find((topic) => topic.name.startsWith(prefix));
           const path = teamPath(name, "prefixes");
-          const found = `${prefix}, beside the platform's topic ${own?.name ?? ""}`;
-          return own ? [{ path, found, expected: "another beginning", remedy: `state one such as team-${name}.` }] : [];
+          const found = `${prefix}, beside the platform's topic ${platformTopic?.name ?? ""}`;
+          return platformTopic
+            ? [{ path, found, expected: "another beginning", remedy: `state one such as team-${name}.` }]
+            : [];
         }),
       ),
     ],
   },
   {
     id: "team-namespace-twice",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A namespace belongs to one team, and never the platform's own: its logins are there.",
     check: (settings) => [
       ...clashFindings(settings, ["namespaces"]),
-      ...teamsOf(settings)
+      ...listTeams(settings)
         .filter(({ namespaces }) => namespaces.includes(settings.namespace.name))
         .map(({ name }) => ({
           path: teamPath(name, "namespaces"),
@@ -100,13 +105,13 @@ export const TEAM_RULES: readonly Rule[] = [
   },
   {
     id: "team-config-owned",
-    severity: ERROR,
+    severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Teams are allowed topic configs that the platform doesn't set itself.",
     check: (settings) =>
-      teamsOf(settings).flatMap(({ name, configs }) =>
+      listTeams(settings).flatMap(({ name, configs }) =>
         configs.flatMap((key) => {
-          const reason = ownedTopicKey(key);
+          const reason = managedTopicKeyReason(key);
           const path = teamPath(name, "configs");
           return reason === undefined
             ? []
@@ -118,37 +123,37 @@ export const TEAM_RULES: readonly Rule[] = [
   limitRule("team-topic-unbounded"),
   {
     id: "teams-without-login",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Teams need a security mode with authentication, and topics that are declared; else everybody may do everything.",
     check: (settings) => {
-      const found = !logsIn(settings)
+      const found = !usesSasl(settings)
         ? "teams with security.mode plaintext"
         : settings.kafka.autoCreateTopics
           ? "teams with kafka.autoCreateTopics"
           : undefined;
       if (found === undefined || settings.teams === undefined) return [];
-      const remedy = logsIn(settings) ? "set kafka.autoCreateTopics=false" : "set security.mode=scram";
+      const remedy = usesSasl(settings) ? "set kafka.autoCreateTopics=false" : "set security.mode=scram";
       return [{ path: "teams.items", found, expected: "logins, and topics that are declared", remedy }];
     },
   },
   {
     id: "team-gets-login",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "A user of the stack file states its namespaces where a team's is among the client namespaces: else the team gets its password.",
     check: (settings, { parsed }) =>
-      teamsOf(settings).flatMap((team) => {
+      listTeams(settings).flatMap((team) => {
         const shared = team.namespaces.find((namespace) => Object.hasOwn(parsed.clients.namespaces, namespace));
         const users = Object.entries(parsed.users.items).filter(([, user]) => user.namespaces === undefined);
         if (shared === undefined) return [];
         return users.map(([user]) => ({
-          path: formatPath(["users", "items", user, "namespaces"]),
+          path: formatSettingPath(["users", "items", user, "namespaces"]),
           found: `all client namespaces, and so ${shared} of team ${team.name}`,
           expected: "the namespaces of its applications",
-          remedy: namespacesRemedy(settings, user),
+          remedy: userNamespacesRemedy(settings, user),
         }));
       }),
   },

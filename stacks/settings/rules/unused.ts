@@ -1,43 +1,48 @@
-/** Settings of a part that is off: whoever wrote them takes it for one that runs, such as backups. */
+/**
+ * Rules for the settings of a disabled component. Whoever wrote them probably believes that the component runs, which
+ * is dangerous for backups, for example.
+ */
 
-import { presentUsers, type Rule, userPath, WARNING } from "../../../components/rule.ts";
-import { isTree } from "../../../components/shared/settings/path.ts";
-import { keysAt } from "../schemaKeys.ts";
+import { ALWAYS_WARNING, listPresentUsers, type SettingsRule, userSettingPath } from "../../../components/rule.ts";
+import { isJsonObject } from "../../../components/shared/settings/path.ts";
+import { settingKeysAt } from "../schemaKeys.ts";
 
-const OF_PODS = new Set(["replicas", "heap", "jvmOptions", "resources", "storage"]);
+const POD_SETTING_KEYS = new Set(["replicas", "heap", "jvmOptions", "resources", "storage"]);
 
-export const UNUSED_RULES: readonly Rule[] = [
+export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
   {
     id: "part-not-enabled",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "A part with settings of its own in the stack file is enabled there, or switched off by enabled: false.",
     check: (settings, { own }) =>
-      Object.entries(settings).flatMap(([part, resolved]: [string, unknown]) => {
-        const isOff = isTree(resolved) && resolved["enabled"] === false && keysAt([part]).includes("enabled");
-        const said = own([part]);
-        const keys = isTree(said) ? Object.keys(said) : [];
-        // Zones have a rule of their own.
-        if (!isOff || keys.length === 0 || keys.includes("enabled") || part === "rackAwareness") return [];
+      Object.entries(settings).flatMap(([component, resolved]: [string, unknown]) => {
+        const isOff =
+          isJsonObject(resolved) && resolved["enabled"] === false && settingKeysAt([component]).includes("enabled");
+        const written = own([component]);
+        const keys = isJsonObject(written) ? Object.keys(written) : [];
+        // Rack awareness has its own rule.
+        if (!isOff || keys.length === 0 || keys.includes("enabled") || component === "rackAwareness") return [];
         return [
           {
-            path: `${part}.enabled`,
-            found: `false by default, beside ${part}.${keys.join(`, ${part}.`)}`,
+            path: `${component}.enabled`,
+            found: `false by default, beside ${component}.${keys.join(`, ${component}.`)}`,
             expected: "true, as nothing reads these before",
-            remedy: `set ${part}.enabled=true, or false to keep them for later`,
+            remedy: `set ${component}.enabled=true, or false to keep them for later`,
           },
         ];
       }),
   },
   {
     id: "ensemble-not-used",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "A stack file with settings of ZooKeeper also sets coordination.mode: the default, kraft, ignores them.",
     check: ({ coordination }, { own }) => {
-      const said = own(["zookeeper"]);
-      const isMeant = isTree(said) && Object.keys(said).length > 0 && own(["coordination", "mode"]) === undefined;
-      if (!isMeant || coordination.mode === "zookeeper") return [];
+      const written = own(["zookeeper"]);
+      const expectsZooKeeper =
+        isJsonObject(written) && Object.keys(written).length > 0 && own(["coordination", "mode"]) === undefined;
+      if (!expectsZooKeeper || coordination.mode === "zookeeper") return [];
       return [
         {
           path: "coordination.mode",
@@ -50,13 +55,13 @@ export const UNUSED_RULES: readonly Rule[] = [
   },
   {
     id: "controllers-not-used",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary:
       "Settings of the controllers' pods need `controllers.mode: dedicated`: combined nodes use those of the brokers.",
     check: ({ coordination, controllers: { mode } }, { own }) => {
-      const said = own(["controllers"]);
-      const keys = isTree(said) ? Object.keys(said).filter((key) => OF_PODS.has(key)) : [];
+      const written = own(["controllers"]);
+      const keys = isJsonObject(written) ? Object.keys(written).filter((key) => POD_SETTING_KEYS.has(key)) : [];
       if (coordination.mode !== "kraft" || mode !== "combined" || keys.length === 0) return [];
       return [
         {
@@ -70,14 +75,14 @@ export const UNUSED_RULES: readonly Rule[] = [
   },
   {
     id: "user-without-rights",
-    severity: WARNING,
+    severity: ALWAYS_WARNING,
     overridable: true,
     summary: "A user has a role or an ACL: without any it can authenticate, and every request is denied.",
     check: (settings) =>
-      presentUsers(settings)
+      listPresentUsers(settings)
         .filter(({ user }) => user.team === undefined && user.grants.length === 0 && user.acls.length === 0)
         .map(({ name }) => ({
-          path: userPath(name, "roles"),
+          path: userSettingPath(name, "roles"),
           found: "none",
           expected: "what it may do, as the brokers refuse all else",
           remedy: "write roles, such as [{ role: consumer, topics: [orders] }]",

@@ -1,21 +1,24 @@
-/** Finds what teams have typed: `<team>.yaml` in their folder, and `<team>.<stack>.yaml` for one stack alone. */
+/**
+ * Finds the teams' files in the teams folder. `<team>.yaml` applies to all stacks, and `<team>.<stack>.yaml` to one
+ * stack.
+ */
 import { existsSync, lstatSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { decodeYaml } from "../files/engineYaml.ts";
-import { rootFolder } from "../files/rootFolder.ts";
+import { decodeYamlBytes } from "../files/engineYaml.ts";
+import { resolveProjectRoot } from "../files/rootFolder.ts";
 
 export interface TeamFile {
-  /** As messages name it, such as `teams/shop.yaml`. */
+  /** The path as messages show it, such as `teams/shop.yaml`. */
   readonly path: string;
   readonly team: string;
-  /** Whether it is for this stack alone, and so lies over the other. */
+  /** Whether the file is specific to this stack, and therefore overrides the team's general file. */
   readonly ofStack: boolean;
   readonly text: string;
-  /** The stack that it is for, where there is none of that name. */
-  readonly noStack?: string;
-  /** It lies in a folder below, where nobody reads it. */
-  readonly inFolder?: true;
-  /** Why there is no text. */
+  /** The name of the stack that the file is for, if no such stack exists. */
+  readonly unknownStack?: string;
+  /** Set if the file is in a subfolder, where it is not read. */
+  readonly isInSubfolder?: true;
+  /** The reason why the file could not be read. */
   readonly unreadable?: {
     readonly line: number;
     readonly found: string;
@@ -24,34 +27,36 @@ export interface TeamFile {
   };
 }
 
-/** A team has no dot in its name, a stack may. */
-const NAME = /^([^.]+)(?:\.(.+))?\.ya?ml$/;
+/** A team's name cannot contain a dot, but a stack's name can. */
+const FILE_NAME = /^([^.]+)(?:\.(.+))?\.ya?ml$/;
 
-/** Reads the files of a folder, which `teams.folder` names. */
-export type TeamFiles = (folder: string) => readonly TeamFile[];
+/** Reads the team files in the folder that `teams.folder` specifies. */
+export type TeamFileReader = (folder: string) => readonly TeamFile[];
 
 /**
- * @param dir folder of Pulumi.yaml
- * @param stack its name; that of `organization/project/prod` is prod
+ * Creates the reader for one stack's team files.
+ * @param dir the folder of Pulumi.yaml
+ * @param stack the stack's name. Only the last part of `organization/project/prod` is used.
  */
-export const teamFilesOf = (dir: string, stack: string): TeamFiles => {
-  const root = rootFolder(dir);
+export const createTeamFileReader = (dir: string, stack: string): TeamFileReader => {
+  const root = resolveProjectRoot(dir);
   const isStack = (name: string) => existsSync(join(root, `Pulumi.${name}.yaml`));
-  return (folder) => read(resolve(root, folder), folder, basename(stack), isStack);
+  return (folder) => readTeamFiles(resolve(root, folder), folder, basename(stack), isStack);
 };
 
-function read(dir: string, folder: string, stack: string, isStack: (name: string) => boolean): TeamFile[] {
-  return names(dir).flatMap((name): TeamFile[] => {
-    const [, team, ofStack] = NAME.exec(name) ?? [];
-    if (team === undefined) return below(join(dir, name), `${folder}/${name}`, name);
+function readTeamFiles(dir: string, folder: string, stack: string, isStack: (name: string) => boolean): TeamFile[] {
+  return listFolder(dir).flatMap((name): TeamFile[] => {
+    const [, team, ofStack] = FILE_NAME.exec(name) ?? [];
+    if (team === undefined) return filesInSubfolder(join(dir, name), `${folder}/${name}`, name);
     if (ofStack !== undefined && ofStack !== stack) {
-      // Where this stack's own file lies elsewhere, so may those of others.
+      // If this stack's own file is somewhere else, the files of other stacks may be too, so a missing file proves
+      // nothing.
       const isStray = isStack(stack) && !isStack(ofStack);
-      return isStray ? [{ path: `${folder}/${name}`, team, ofStack: true, text: "", noStack: ofStack }] : [];
+      return isStray ? [{ path: `${folder}/${name}`, team, ofStack: true, text: "", unknownStack: ofStack }] : [];
     }
     const file = { path: `${folder}/${name}`, team, ofStack: ofStack !== undefined };
     const path = join(dir, name);
-    // A link could show any file of the machine that reads it.
+    // Reject symbolic links, because a link could expose any file on the machine that reads it.
     if (!lstatSync(path).isFile()) {
       const unreadable = {
         line: 1,
@@ -61,19 +66,22 @@ function read(dir: string, folder: string, stack: string, isStack: (name: string
       };
       return [{ ...file, text: "", unreadable }];
     }
-    return [{ ...file, ...decodeYaml(readFileSync(path)) }];
+    return [{ ...file, ...decodeYamlBytes(readFileSync(path)) }];
   });
 }
 
-/** Files of a folder that somebody made for a team: each has one file. */
-const below = (dir: string, path: string, team: string): TeamFile[] =>
+/**
+ * Lists the files in a subfolder that somebody created for a team, so that they can be reported. A team must use a
+ * single file.
+ */
+const filesInSubfolder = (dir: string, path: string, team: string): TeamFile[] =>
   team.startsWith(".") || !lstatSync(dir).isDirectory()
     ? []
-    : names(dir)
-        .filter((name) => NAME.test(name))
-        .map((name) => ({ path: `${path}/${name}`, team, ofStack: false, text: "", inFolder: true }));
+    : listFolder(dir)
+        .filter((name) => FILE_NAME.test(name))
+        .map((name) => ({ path: `${path}/${name}`, team, ofStack: false, text: "", isInSubfolder: true }));
 
-function names(folder: string): string[] {
+function listFolder(folder: string): string[] {
   try {
     return readdirSync(folder).sort();
   } catch (error) {

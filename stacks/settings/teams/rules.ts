@@ -1,52 +1,57 @@
-/** What a team's own CI judges its text by, from the settings of a stack. */
+/** Derives from a stack's settings the rules against which a team's own CI checks the team's file. */
 
 import type { SettingsInput } from "../../../components/schema.ts";
 import type { Settings } from "../../../components/settings.ts";
-import { declared } from "../../../components/teams/request/owner.ts";
+import { pickTeamFields } from "../../../components/teams/request/owner.ts";
 import type { SharedTopic } from "../../../components/teams/request/rule.ts";
-import { rulesFor, type TeamRules } from "../../../components/teams/request/rulesFile.ts";
-import { layersOf } from "../layers.ts";
-import { parseLayers } from "../parse.ts";
-import { resolve } from "../resolve.ts";
-import type { TeamFiles } from "./files.ts";
-import { teamLayers } from "./layers.ts";
+import { buildTeamRulesFile, type TeamRulesFile } from "../../../components/teams/request/rulesFile.ts";
+import { buildSettingsLayers } from "../layers.ts";
+import { parseSettingsLayers } from "../parse.ts";
+import { resolveSettings } from "../resolve.ts";
+import type { TeamFileReader } from "./files.ts";
+import { buildTeamLayers } from "./layers.ts";
 
-/** The settings without what teams' files have wrong. No rule of the stack is checked: nothing may be deployed of them. */
-export function withoutMistakesOfTeams(stackFile: SettingsInput, read: TeamFiles): Settings {
-  const own = parseLayers(layersOf(stackFile));
-  const { layers, declared: ofTeams } = teamLayers(own.parsed, read(own.parsed.teams.folder));
-  return resolve(parseLayers([...own.layers, ...layers]).parsed, ofTeams);
+/**
+ * Resolves the settings without the invalid parts of the teams' files. No settings rule is run, so the result must
+ * never be deployed.
+ */
+export function resolveIgnoringTeamErrors(stackFile: SettingsInput, read: TeamFileReader): Settings {
+  const base = parseSettingsLayers(buildSettingsLayers(stackFile));
+  const { layers, declared: teamDeclarations } = buildTeamLayers(base.parsed, read(base.parsed.teams.folder));
+  return resolveSettings(parseSettingsLayers([...base.layers, ...layers]).parsed, teamDeclarations);
 }
 
-/** @throws Error that names the stack's teams, where this is none of them */
-export function teamRules({ teams, topics, users, kafka, security }: Settings, name: string): TeamRules {
-  const all = Object.values(teams?.items ?? {});
-  const team = all.find((one) => one.name === name);
+/** @throws Error that lists the stack's teams if none has this name */
+export function buildTeamRules({ teams, topics, users, kafka, security }: Settings, name: string): TeamRulesFile {
+  const allTeams = Object.values(teams?.items ?? {});
+  const team = allTeams.find((candidate) => candidate.name === name);
   if (team === undefined) {
-    const known = all.map((one) => one.name).join(", ");
+    const known = allTeams.map((candidate) => candidate.name).join(", ");
     throw new Error(`found no team ${name}, expected one of ${known === "" ? "teams.items, which is empty" : known}`);
   }
-  const ofOthers = Object.entries(users.items).filter(([, user]) => user.team !== undefined);
+  const teamUsers = Object.entries(users.items).filter(([, user]) => user.team !== undefined);
   const usedBy = (topic: string, owner: string): string[] =>
-    ofOthers.flatMap(([user, { team: of, grants }]) =>
-      of !== owner && grants.some((grant) => [...grant.topics, ...grant.outputs].includes(topic)) ? [user] : [],
+    teamUsers.flatMap(([user, { team: userTeam, grants }]) =>
+      userTeam !== owner && grants.some((grant) => [...grant.topics, ...grant.outputs].includes(topic)) ? [user] : [],
     );
   const shared = new Map(
-    all.flatMap((one) =>
-      Object.entries(one.topics).map(([topic, { readers = [], writers = [] }]): [string, SharedTopic] => [
+    allTeams.flatMap((candidate) =>
+      Object.entries(candidate.topics).map(([topic, { readers = [], writers = [] }]): [string, SharedTopic] => [
         topic,
-        { team: one.name, readers, writers, usedBy: usedBy(topic, one.name) },
+        { team: candidate.name, readers, writers, usedBy: usedBy(topic, candidate.name) },
       ]),
     ),
   );
   const contact = teams?.contact ?? null;
-  const around = {
-    teams: all.map(declared),
+  const context = {
+    teams: allTeams.map(pickTeamFields),
     topics: shared,
     platform: {
       contact,
       topics: new Set(topics.items.flatMap((topic) => (shared.has(topic.name) ? [] : [topic.name]))),
-      users: new Set(Object.entries(users.items).flatMap(([user, { team: of }]) => (of === undefined ? [user] : []))),
+      users: new Set(
+        Object.entries(users.items).flatMap(([user, { team: userTeam }]) => (userTeam === undefined ? [user] : [])),
+      ),
       acceptsTokens: security.tokens?.client !== undefined,
     },
   };
@@ -54,5 +59,5 @@ export function teamRules({ teams, topics, users, kafka, security }: Settings, n
   const applied = topics.items
     .filter((topic) => Object.hasOwn(team.topics, topic.name))
     .map(({ name: topic, partitions: count, config, state }) => ({ name: topic, partitions: count, config, state }));
-  return rulesFor(name, around, { partitions, retention, retentionBytes, contact }, applied);
+  return buildTeamRulesFile(name, context, { partitions, retention, retentionBytes, contact }, applied);
 }

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
-import { CHECKS } from "../../../components/verify/job/checks.ts";
-import { readBrokers } from "../../../deploy/import/brokers.ts";
-import { stackFileOf } from "../../../deploy/import/stackFile.ts";
-import { zone } from "../../../local/layout.ts";
+import { VERIFY_CHECKS } from "../../../components/verify/job/checks.ts";
+import { readClusterFromBrokers } from "../../../deploy/import/brokers.ts";
+import { generateImportedStackFile } from "../../../deploy/import/stackFile.ts";
+import { EMBEDDED_NODE_ZONE } from "../../../local/layout.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import {
   brokerSettings,
@@ -14,14 +14,14 @@ import {
   topicNames,
   untilInSync,
   withAdmin,
-} from "../../support/kafkaFacts.ts";
-import { PLAINTEXT } from "../../support/platforms.ts";
-import { selfMonitorTopics, TOPICS } from "../../support/selfMonitor.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
+} from "../../support/clients/kafkaAdmin.ts";
+import { PLAINTEXT_PLATFORM } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
+import { SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../../support/settings/selfMonitor.ts";
 
 describe("three brokers: SelfMonitor's staging case", function () {
   this.timeout(900_000);
-  const platform = usePlatform(PLAINTEXT);
+  const platform = usePlatform(PLAINTEXT_PLATFORM);
 
   it("R-BRK-01 R-CRD-28 three brokers and three dedicated controllers are Ready", async () => {
     const names = async (app: string) =>
@@ -50,13 +50,15 @@ describe("three brokers: SelfMonitor's staging case", function () {
   });
 
   it("R-TOP-03 R-TOP-05 the 11 topics exist with exactly their configs, three replicas each, and no other", async () => {
-    assert.deepEqual(await topicNames(platform().client), TOPICS.toSorted());
-    assert.deepEqual(await topicFacts(platform().client, TOPICS), selfMonitorTopics(3));
-    await untilInSync(platform().client, TOPICS);
+    assert.deepEqual(await topicNames(platform().client), SELFMONITOR_TOPIC_NAMES.toSorted());
+    assert.deepEqual(await topicFacts(platform().client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
+    await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
   });
 
   it("an import of the running cluster gives a stack file with the same topics", async () => {
-    const { text, errors } = stackFileOf(await readBrokers(platform().client.brokers.map(String), undefined));
+    const { text, errors } = generateImportedStackFile(
+      await readClusterFromBrokers(platform().client.brokers.map(String), undefined),
+    );
     assert.deepEqual(errors, []);
     const { config } = parse(text) as { config: Record<string, unknown> };
     const input = Object.fromEntries(
@@ -70,7 +72,7 @@ describe("three brokers: SelfMonitor's staging case", function () {
       assert.deepEqual([partitions, replicationFactor], [count, 3], name);
       for (const [key, value] of Object.entries(set ?? {})) assert.equal(own[key], value, `${name} ${key}`);
     }
-    assert.deepEqual(topics.items.map(({ name }) => name).sort(), TOPICS.toSorted());
+    assert.deepEqual(topics.items.map(({ name }) => name).sort(), SELFMONITOR_TOPIC_NAMES.toSorted());
   });
 
   it("R-BRK-09 R-BRK-25 the running brokers replicate three times, with two in sync, transactions and offsets too", async () => {
@@ -94,7 +96,7 @@ describe("three brokers: SelfMonitor's staging case", function () {
     const { succeeded, log } = await platform().pods.jobLog("kafka-verify");
     assert.ok(succeeded, log);
     const ids = ["R-VAL-02", "R-VAL-03", "R-VAL-06", "R-VAL-07", "R-VAL-08", "R-VAL-12", "R-VAL-13", "R-VAL-15"];
-    for (const { title } of CHECKS.filter((check) => ids.includes(check.id))) {
+    for (const { title } of VERIFY_CHECKS.filter((check) => ids.includes(check.id))) {
       assert.match(log, new RegExp(`^ok +${title}: `, "m"));
     }
     assert.match(log, /^verify: \d+ ok, 0 failed/m);
@@ -128,6 +130,6 @@ describe("three brokers: SelfMonitor's staging case", function () {
       const { brokers } = await admin.metadata({ topics: [], forceUpdate: true });
       return [...brokers.values()].map(({ rack }) => rack);
     });
-    assert.deepEqual(racks, [zone, zone, zone]);
+    assert.deepEqual(racks, [EMBEDDED_NODE_ZONE, EMBEDDED_NODE_ZONE, EMBEDDED_NODE_ZONE]);
   });
 });

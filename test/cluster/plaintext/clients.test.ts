@@ -1,33 +1,33 @@
 /** Clients of three brokers in plaintext: in their pods, beside them, in a namespace of their own and outside. */
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
-import { observe } from "../../../components/monitoring/exporter/observe.ts";
-import { benchmarkRun, runBenchmark } from "../../../deploy/commands/benchmarkRun.ts";
-import { openCluster } from "../../../kafka/client/connection.ts";
-import { defaultImage, defaultVersion } from "../../../kafka/versions.ts";
+import { pollClusterMetrics } from "../../../components/monitoring/job/observe.ts";
+import { planBenchmarkJob, runBenchmarkJob } from "../../../deploy/commands/benchmarkRun.ts";
+import { createKafkaClusterClient } from "../../../kafka/client/connection.ts";
+import { defaultKafkaImage, defaultKafkaVersion } from "../../../kafka/versions.ts";
 import { cacheFolder } from "../../../local/cache.ts";
-import { layout } from "../../../local/layout.ts";
-import { mergeTrees } from "../../../stacks/settings/merge.ts";
-import { balance } from "../../support/balancers.ts";
-import { useHosts } from "../../support/clusterDns.ts";
-import { assertUnharmed } from "../../support/judge.ts";
-import { withAdmin } from "../../support/kafkaFacts.ts";
-import { kafkaTool } from "../../support/kafkaTool.ts";
-import { scriptPod, until } from "../../support/kube.ts";
-import { startLoad } from "../../support/load.ts";
-import { OUTSIDE, PLAINTEXT } from "../../support/platforms.ts";
-import { itRunsRecipes, RECIPES } from "../../support/recipeCases.ts";
-import { TOPICS } from "../../support/selfMonitor.ts";
-import { load } from "../../support/settings.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
-import { SMALL } from "../../support/stackUnderTest.ts";
-import { resumeAfterCommit, runTransactions } from "../../support/transactions.ts";
+import { embeddedClusterPaths } from "../../../local/layout.ts";
+import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
+import { assertIntactDelivery } from "../../support/clients/deliveryCheck.ts";
+import { withAdmin } from "../../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../../support/clients/load.ts";
+import { resumeAfterCommit, runTransactions } from "../../support/clients/transactions.ts";
+import { useHosts } from "../../support/cluster/clusterDns.ts";
+import { kafkaTool } from "../../support/cluster/kafkaTool.ts";
+import { pollUntil, scriptPod } from "../../support/cluster/kube.ts";
+import { assignLoadBalancerAddresses } from "../../support/cluster/loadBalancers.ts";
+import { LOAD_BALANCER_DOMAIN, PLAINTEXT_PLATFORM } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
+import { SMALL_STACK_SETTINGS } from "../../support/engine/stackUnderTest.ts";
+import { itRunsRecipes, RECIPES } from "../../support/pages/recipeCases.ts";
+import { loadTestSettings } from "../../support/settings/load.ts";
+import { SELFMONITOR_TOPIC_NAMES } from "../../support/settings/selfMonitor.ts";
 
-const IMAGE = defaultImage("apache", defaultVersion("kraft"));
+const IMAGE = defaultKafkaImage("apache", defaultKafkaVersion("kraft"));
 
 describe("clients in plaintext", function () {
   this.timeout(900_000);
-  const platform = usePlatform(PLAINTEXT);
+  const platform = usePlatform(PLAINTEXT_PLATFORM);
 
   it("R-VAL-25 R-LIB-03 transactions: what is committed is read, what is aborted is not, offsets are committed by hand", async () => {
     // Twice, so that a partition holds two records to resume between.
@@ -65,14 +65,17 @@ describe("clients in plaintext", function () {
     const begin = "--add-config share.auto.offset.reset=earliest";
     // The image of these tests has no launcher for it.
     const consumer = "./kafka-run-class.sh org.apache.kafka.tools.consumer.ConsoleShareConsumer";
-    const cluster = openCluster({ brokers: client.brokers.map(String), security: { protocol: "PLAINTEXT" } });
+    const cluster = createKafkaClusterClient({
+      brokers: client.brokers.map(String),
+      security: { protocol: "PLAINTEXT" },
+    });
     await withAdmin(client, (admin) => admin.createTopics({ topics: [topic], partitions: 1, replicas: 3 }));
     try {
       await tool(`./kafka-configs.sh ${at} --alter --entity-type groups --entity-name ${group} ${begin}`);
       await tool(`seq 10 | ./kafka-console-producer.sh ${at} --topic ${topic}`);
       await tool(`${consumer} ${at} --topic ${topic} --group ${group} --max-messages 4 --timeout-ms 30000`);
-      await until("what is left of the queue", 60, async () => {
-        const found = (await observe(cluster)).groups.find(({ id }) => id === group);
+      await pollUntil("what is left of the queue", 60, async () => {
+        const found = (await pollClusterMetrics(cluster)).groups.find(({ id }) => id === group);
         return found?.members === 0 && found.committed.reduce((sum, { lag = 0 }) => sum + lag, 0) === 6;
       });
     } finally {
@@ -110,7 +113,7 @@ describe("clients in plaintext", function () {
     const pod = scriptPod(IMAGE, script, { environment: "kafka-client", files: "kafka-client" });
     const { succeeded, log } = await platform().runPod("application", pod, platform().clientNamespace);
     assert.ok(succeeded, log);
-    assert.match(log, new RegExp(`^${TOPICS.toSorted().join(",")}$`, "m"));
+    assert.match(log, new RegExp(`^${SELFMONITOR_TOPIC_NAMES.toSorted().join(",")}$`, "m"));
     assert.match(log, /Topic: ?user\.events.*PartitionCount: ?12/);
   });
 
@@ -118,9 +121,15 @@ describe("clients in plaintext", function () {
     const { client, stack } = platform();
     const { namespace } = stack;
     const own = { namespace: { name: namespace }, benchmark: { target: { messagesPerSecond: 50, p99: "30s" } } };
-    const { settings } = load(mergeTrees(mergeTrees(SMALL, PLAINTEXT.settings()), own));
-    const { kubeconfig } = layout(cacheFolder());
-    const { succeeded, log } = await runBenchmark({ kubeconfig }, settings, benchmarkRun(settings, { records: 500 }));
+    const { settings } = loadTestSettings(
+      deepMergeSettings(deepMergeSettings(SMALL_STACK_SETTINGS, PLAINTEXT_PLATFORM.settings()), own),
+    );
+    const { kubeconfig } = embeddedClusterPaths(cacheFolder());
+    const { succeeded, log } = await runBenchmarkJob(
+      { kubeconfig },
+      settings,
+      planBenchmarkJob(settings, { records: 500 }),
+    );
     assert.ok(succeeded, log);
     assert.match(log, /^met {2}snappy: /m);
     const { items } = await stack.kubeconfig.makeApiClient(BatchV1Api).listNamespacedJob({ namespace });
@@ -135,21 +144,24 @@ describe("clients in plaintext", function () {
   });
 
   it("R-LSN-07 R-LSN-08 clients outside reach each broker by its own load balancer, and only from where they may", async () => {
-    const addresses = await balance(platform().pods.core, platform().stack.namespace);
+    const addresses = await assignLoadBalancerAddresses(platform().pods.core, platform().stack.namespace);
     assert.deepEqual([...addresses.keys()].sort(), [
       ...["kafka-0-external", "kafka-1-external", "kafka-2-external", "kafka-external"],
     ]);
     const hosts = new Map(
-      [...addresses].map(([service, address]) => [`${service.replace(/-external$/, "")}.${OUTSIDE}`, address]),
+      [...addresses].map(([service, address]) => [
+        `${service.replace(/-external$/, "")}.${LOAD_BALANCER_DOMAIN}`,
+        address,
+      ]),
     );
     const restore = useHosts(hosts);
     try {
       // The advertised addresses are all that leads on from the first one: with one of them wrong a partition is out of reach.
-      const outside = { brokers: [`kafka.${OUTSIDE}:9094`] };
-      await until("the load balancers answer", 60, () => withAdmin(outside, (admin) => admin.listTopics()));
+      const outside = { brokers: [`kafka.${LOAD_BALANCER_DOMAIN}:9094`] };
+      await pollUntil("the load balancers answer", 60, () => withAdmin(outside, (admin) => admin.listTopics()));
       const load = await startLoad({ ...outside, topic: "document.events" });
       await load.more(300);
-      assertUnharmed(await load.stop(), 300);
+      assertIntactDelivery(await load.stop(), 300);
     } finally {
       restore();
     }

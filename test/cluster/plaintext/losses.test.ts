@@ -1,18 +1,18 @@
 /** What three brokers with their own quorum survive, with writes all along. */
 import assert from "node:assert/strict";
-import { assertUnharmed } from "../../support/judge.ts";
-import { untilInSync, withAdmin } from "../../support/kafkaFacts.ts";
-import { kafkaTool } from "../../support/kafkaTool.ts";
-import { isReady } from "../../support/kube.ts";
-import { startLoad } from "../../support/load.ts";
-import { PLAINTEXT } from "../../support/platforms.ts";
-import type { PlatformUnderTest } from "../../support/platformUnderTest.ts";
-import { TOPICS } from "../../support/selfMonitor.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
+import { assertIntactDelivery } from "../../support/clients/deliveryCheck.ts";
+import { untilInSync, withAdmin } from "../../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../../support/clients/load.ts";
+import { kafkaTool } from "../../support/cluster/kafkaTool.ts";
+import { isPodReady } from "../../support/cluster/kube.ts";
+import { PLAINTEXT_PLATFORM } from "../../support/cluster/platforms.ts";
+import type { PlatformUnderTest } from "../../support/cluster/platformUnderTest.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
+import { SELFMONITOR_TOPIC_NAMES } from "../../support/settings/selfMonitor.ts";
 
 describe("three brokers under load", function () {
   this.timeout(900_000);
-  const platform = usePlatform(PLAINTEXT);
+  const platform = usePlatform(PLAINTEXT_PLATFORM);
 
   it("R-BRK-26 with a broker lost and away, writes at acks=all go on and nothing acknowledged is lost", async () => {
     const load = await startLoad({ ...platform().client, topic: "user.events" });
@@ -23,9 +23,9 @@ describe("three brokers under load", function () {
     assert.equal((await platform().pods.list("kafka")).length, 2, "the broker came back too early to prove anything");
     await platform().pods.scale("kafka", 3);
     await platform().pods.untilReady("kafka", 3);
-    await untilInSync(platform().client, TOPICS);
+    await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
     const report = await load.stop();
-    assertUnharmed(report, 1800, "a broker lost and away, then back");
+    assertIntactDelivery(report, 1800, "a broker lost and away, then back");
     assert.ok(report.longestGapMs < 45_000, `a partition took no records for ${report.longestGapMs} ms`);
   });
 
@@ -35,8 +35,8 @@ describe("three brokers under load", function () {
     await platform().pods.killProcess("kafka-0");
     await load.more(1200, 120);
     await platform().pods.untilReady("kafka", 3);
-    await untilInSync(platform().client, TOPICS);
-    assertUnharmed(await load.stop(), 1800, "kill -9 of a broker");
+    await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
+    assertIntactDelivery(await load.stop(), 1800, "kill -9 of a broker");
   });
 
   it("R-CRD-12 the quorum's leader lost under load: another one takes over and nothing is lost", async () => {
@@ -49,7 +49,7 @@ describe("three brokers under load", function () {
     );
     await load.more(600, 120);
     assert.notEqual(await quorumLeader(platform()), before);
-    assertUnharmed(await load.stop(), 900, "the active controller killed");
+    assertIntactDelivery(await load.stop(), 900, "the active controller killed");
     await platform().pods.untilReady("kafka-controller", 3);
   });
 
@@ -63,7 +63,7 @@ describe("three brokers under load", function () {
       void platform()
         .pods.list("kafka")
         .then((pods) => {
-          fewest = Math.min(fewest, pods.filter(isReady).length);
+          fewest = Math.min(fewest, pods.filter(isPodReady).length);
         });
     }, 500);
     const larger = { kafka: { heap: "264m" } };
@@ -73,8 +73,8 @@ describe("three brokers under load", function () {
     const after = await uids();
     assert.equal(after.filter((uid) => before.includes(uid)).length, 0, "every broker was replaced");
     assert.equal(fewest, 2, "one broker at a time");
-    await untilInSync(platform().client, TOPICS);
-    assertUnharmed(await load.stop(), 900, "roll of three brokers by `up`");
+    await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
+    assertIntactDelivery(await load.stop(), 900, "roll of three brokers by `up`");
   });
 });
 

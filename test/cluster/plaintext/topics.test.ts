@@ -1,11 +1,11 @@
 /** Topics of a running platform: what others change of them is repaired, what the stack file changes is done or refused. */
 import assert from "node:assert/strict";
 import { ResourceFailedError } from "../../../deploy/index.ts";
-import { setTopicConfig, topicFacts, topicNames, untilInSync, withAdmin } from "../../support/kafkaFacts.ts";
-import { startLoad } from "../../support/load.ts";
-import { PLAINTEXT } from "../../support/platforms.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
-import { readTopic } from "../../support/topicReader.ts";
+import { setTopicConfig, topicFacts, topicNames, untilInSync, withAdmin } from "../../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../../support/clients/load.ts";
+import { readTopic } from "../../support/clients/topicReader.ts";
+import { PLAINTEXT_PLATFORM } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
 
 /** One topic changes its configs, one grows, one is new. */
 const EDIT = {
@@ -20,7 +20,7 @@ const EDIT = {
 
 describe("topics of a running platform", function () {
   this.timeout(900_000);
-  const platform = usePlatform(PLAINTEXT);
+  const platform = usePlatform(PLAINTEXT_PLATFORM);
 
   it("drift is repaired by the CronJob's own run; a topic that nobody declared is left alone and listed", async () => {
     const { client } = platform();

@@ -5,32 +5,32 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ConnectionOptions } from "node:tls";
-import { handshake as handshakeWith } from "../../support/handshakes.ts";
-import { clientCertificate, newAuthority } from "../../support/issuing.ts";
-import { assertUnharmed } from "../../support/judge.ts";
-import { topicFacts } from "../../support/kafkaFacts.ts";
-import { until } from "../../support/kube.ts";
-import { startLoad } from "../../support/load.ts";
-import { openConnection } from "../../support/openConnection.ts";
-import { SECURED } from "../../support/platforms.ts";
-import { PYTHON, pythonPackage, withClusterNames } from "../../support/programs.ts";
-import { answers, ask, TLS_ALERT } from "../../support/question.ts";
-import { renewCertificate } from "../../support/renewCertificate.ts";
-import { OF_TODAY, scan } from "../../support/scan.ts";
-import { selfMonitorTopics, TOPICS } from "../../support/selfMonitor.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
+import { assertIntactDelivery } from "../../support/clients/deliveryCheck.ts";
+import { topicFacts } from "../../support/clients/kafkaAdmin.ts";
+import { isKafkaAnswering, probeKafka, TLS_ALERT } from "../../support/clients/kafkaProbe.ts";
+import { startLoad } from "../../support/clients/load.ts";
+import { openConnection } from "../../support/clients/openConnection.ts";
+import { pollUntil } from "../../support/cluster/kube.ts";
+import { SECURED_PLATFORM } from "../../support/cluster/platforms.ts";
+import { renewCertificate } from "../../support/cluster/renewCertificate.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
+import { PYTHON, pythonPackage, withClusterNames } from "../../support/processes/programs.ts";
+import { clientCertificate, createTestCa } from "../../support/security/certificates.ts";
+import { tryHandshake } from "../../support/security/handshakes.ts";
+import { MODERN_TLS_SCAN, scanTls } from "../../support/security/tlsScan.ts";
+import { SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const HEADLESS = "kafka-headless";
 
 describe("three brokers whose every connection is encrypted", function () {
   this.timeout(900_000);
-  const platform = usePlatform(SECURED);
+  const platform = usePlatform(SECURED_PLATFORM);
   let ca = "";
   const admin = () => platform().login("kafka-admin", platform().stack.namespace);
   const address = async (pod: string) => (await platform().pods.get(pod)).status?.podIP ?? "";
   const handshake = (host: string, port: number, options: ConnectionOptions) =>
-    handshakeWith(host, port, { ca, ...options });
+    tryHandshake(host, port, { ca, ...options });
   const secret = async (name: string, namespace = platform().stack.namespace) => {
     const { data = {} } = await platform().pods.core.readNamespacedSecret({ name, namespace });
     return new Map(Object.entries(data).map(([key, value]) => [key, Buffer.from(value, "base64")]));
@@ -58,11 +58,11 @@ describe("three brokers whose every connection is encrypted", function () {
   });
 
   it("R-TLS-02 R-TLS-07 the platform's Jobs and a user connect by what their Secrets hold", async () => {
-    assert.deepEqual(await topicFacts(await admin(), TOPICS), selfMonitorTopics(3));
+    assert.deepEqual(await topicFacts(await admin(), SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     assert.equal((await platform().pods.jobLog("kafka-verify")).succeeded, true);
     const load = await startLoad({ ...(await platform().login("kafka-client-app")), topic: TOPIC });
     await load.more(300);
-    assertUnharmed(await load.stop(), 300, "TLS and SCRAM");
+    assertIntactDelivery(await load.stop(), 300, "TLS and SCRAM");
     assert.equal(platform().outputs["ca"], ca, "for clients that no Secret reaches");
   });
 
@@ -110,7 +110,7 @@ describe("three brokers whose every connection is encrypted", function () {
     const refused = async (port: number, options: ConnectionOptions) =>
       (await handshake(host, port, { servername, ...options })).refused;
     assert.match(
-      (await refused(9092, { ca: newAuthority("another authority").cert })) ?? "",
+      (await refused(9092, { ca: createTestCa("another authority").cert })) ?? "",
       /UNABLE_TO_VERIFY_LEAF_SIGNATURE|SELF_SIGNED_CERT_IN_CHAIN/,
     );
     assert.equal(await refused(9092, { servername: "kafka-1.elsewhere" }), "ERR_TLS_CERT_ALTNAME_INVALID");
@@ -125,10 +125,14 @@ describe("three brokers whose every connection is encrypted", function () {
     const node = clientCertificate(await authority(), "kafka-broker", -1, 1);
     for (const [port, shown] of [[9091, node] as const, [9092, {}] as const]) {
       // The same question is answered where it is encrypted; in plain text the server says at most that this is no TLS.
-      assert.equal(answers(await ask({ host, port, tls: { servername, ca, ...shown } })), true, `${port} encrypted`);
-      const said = await ask({ host, port });
+      assert.equal(
+        isKafkaAnswering(await probeKafka({ host, port, tls: { servername, ca, ...shown } })),
+        true,
+        `${port} encrypted`,
+      );
+      const said = await probeKafka({ host, port });
       assert.deepEqual(
-        [answers(said), said.length === 0 || said[0] === TLS_ALERT],
+        [isKafkaAnswering(said), said.length === 0 || said[0] === TLS_ALERT],
         [false, true],
         `${port} in plain text`,
       );
@@ -147,14 +151,14 @@ describe("three brokers whose every connection is encrypted", function () {
     const refused = /CERTIFICATE_(EXPIRED|UNKNOWN)|UNKNOWN_CA|BAD_CERTIFICATE|ECONNRESET/i;
     assert.match((await outcome(-3, -1)) ?? "", refused, "ended");
     assert.match((await outcome(1, 3)) ?? "", refused, "to come");
-    assert.match((await outcome(-1, 1, newAuthority("another authority"))) ?? "", refused, "of another authority");
+    assert.match((await outcome(-1, 1, createTestCa("another authority"))) ?? "", refused, "of another authority");
   });
 
   it("R-TLS-02 a scanner finds TLS 1.2 and 1.3 alone, with ciphers that keep past records secret", async () => {
     // Listeners for nodes alone take nobody without a certificate.
     const node = clientCertificate(await authority(), "kafka-broker", -1, 1);
     for (const { name, host, port } of await listeners())
-      assert.deepEqual(await scan(host, port, node), OF_TODAY, name);
+      assert.deepEqual(await scanTls(host, port, node), MODERN_TLS_SCAN, name);
   });
 
   it("R-USR-04 the examples of Node and of librdkafka connect by what a user's Secret holds", async () => {
@@ -199,7 +203,7 @@ describe("three brokers whose every connection is encrypted", function () {
     await renewCertificate(platform().stack, "kafka-certificate");
     await renewCertificate(platform().stack, "kafka-controller-certificate");
     let stale: string[] = [];
-    await until("every listener shows its new certificate", 240, async () => {
+    await pollUntil("every listener shows its new certificate", 240, async () => {
       const now = await serials();
       stale = [...now]
         .filter(([name, serial]) => serial === undefined || serial === before.get(name))
@@ -211,7 +215,7 @@ describe("three brokers whose every connection is encrypted", function () {
     await load.more(300);
     await connection.ask();
     await connection.close();
-    assertUnharmed(await load.stop(), 600, "certificates renewed");
+    assertIntactDelivery(await load.stop(), 600, "certificates renewed");
     assert.deepEqual(await restarts(), running);
   });
 

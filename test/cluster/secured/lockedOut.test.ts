@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin } from "@platformatic/kafka";
 import type { SettingsInput } from "../../../components/schema.ts";
-import { encode } from "../../../components/users/job/codes.ts";
-import { EVERYTHING } from "../../../components/users/job/observe.ts";
-import { startGroupReader } from "../../support/groupReader.ts";
-import { withAdmin } from "../../support/kafkaFacts.ts";
-import { until } from "../../support/kube.ts";
-import { loadRoles, startLoad } from "../../support/load.ts";
-import { SECURED } from "../../support/platforms.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
+import { encodeAcl } from "../../../components/users/job/codes.ts";
+import { MATCH_ALL_ACLS_FILTER } from "../../../components/users/job/observe.ts";
+import { startGroupReader } from "../../support/clients/groupReader.ts";
+import { withAdmin } from "../../support/clients/kafkaAdmin.ts";
+import { loadRoles, startLoad } from "../../support/clients/load.ts";
+import { pollUntil } from "../../support/cluster/kube.ts";
+import { SECURED_PLATFORM } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
 
 const TOPIC = "user.events";
 /** A minute on a machine that does nothing else; files of the engine's tier run beside this one. */
@@ -26,13 +26,13 @@ const users = (states: Readonly<Record<string, State>>): SettingsInput => ({
 
 describe("users who are locked out", function () {
   this.timeout(900_000);
-  const platform = usePlatform(SECURED);
+  const platform = usePlatform(SECURED_PLATFORM);
   const login = (user: string) => platform().login(`kafka-client-${user}`);
   const asAdmin = async <T>(work: (admin: Admin) => Promise<T>) =>
     withAdmin(await platform().login("kafka-admin", platform().stack.namespace), work);
   const pods = async () => (await platform().pods.list("kafka")).map(({ metadata }) => metadata?.uid);
   const denials = async (user: string) =>
-    (await asAdmin((admin) => admin.describeAcls({ filter: { ...EVERYTHING, principal: `User:${user}` } })))
+    (await asAdmin((admin) => admin.describeAcls({ filter: { ...MATCH_ALL_ACLS_FILTER, principal: `User:${user}` } })))
       .flatMap(({ acls, ...target }) => acls.map((acl) => `${target.resourceName} ${acl.host} ${acl.permissionType}`))
       .filter((line) => line.endsWith(" 2"))
       .sort();
@@ -44,7 +44,7 @@ describe("users who are locked out", function () {
     const load = await startLoad({ ...partner, topic: TOPIC });
     const reader = startGroupReader(partner, TOPIC, "load-partner");
     await load.more(300);
-    await until("the open consumer to read", 60, () => Promise.resolve(reader.delivered() > 300));
+    await pollUntil("the open consumer to read", 60, () => Promise.resolve(reader.delivered() > 300));
 
     const { userPlan = [] } = await platform().preview(users({ partner: "locked" }));
     assert.match(userPlan.join("\n"), /^partner: locked/);
@@ -86,7 +86,14 @@ describe("users who are locked out", function () {
     const listing = () => withAdmin(partner, (one) => one.listTopics());
     assert.deepEqual(await listing(), [TOPIC]);
     const entry = {
-      ...encode({ permission: "deny", operation: "All", resource: "topic", pattern: "literal", name: "*", host: "*" }),
+      ...encodeAcl({
+        permission: "deny",
+        operation: "All",
+        resource: "topic",
+        pattern: "literal",
+        name: "*",
+        host: "*",
+      }),
       principal: "User:partner",
     };
     await asAdmin((admin) => admin.createAcls({ creations: [entry] }));
@@ -96,6 +103,6 @@ describe("users who are locked out", function () {
       assert.deepEqual(await listing(), []);
     }
     await asAdmin((admin) => admin.deleteAcls({ filters: [entry] }));
-    await until("the topic to be seen again", 30, async () => (await listing()).includes(TOPIC));
+    await pollUntil("the topic to be seen again", 30, async () => (await listing()).includes(TOPIC));
   });
 });

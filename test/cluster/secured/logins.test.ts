@@ -1,16 +1,16 @@
 /** Brokers on real pods where everybody logs in: who gets in, what users may do, and how a password is replaced under load. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";
-import { net } from "../../../local/layout.ts";
-import { useHosts } from "../../support/clusterDns.ts";
-import { assertUnharmed } from "../../support/judge.ts";
-import { topicFacts, withAdmin } from "../../support/kafkaFacts.ts";
-import { startLoad } from "../../support/load.ts";
-import { NODE_PORT, NODES_OUTSIDE, SECURED, ZONES } from "../../support/platforms.ts";
-import { SecretSearch } from "../../support/secretSearch.ts";
-import { selfMonitorTopics, TOPICS } from "../../support/selfMonitor.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
-import { type Client, servedIn } from "../../support/topicReader.ts";
+import { EMBEDDED_NETWORK } from "../../../local/layout.ts";
+import { assertIntactDelivery } from "../../support/clients/deliveryCheck.ts";
+import { topicFacts, withAdmin } from "../../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../../support/clients/load.ts";
+import { fetchAsRack, type KafkaTestClient } from "../../support/clients/topicReader.ts";
+import { useHosts } from "../../support/cluster/clusterDns.ts";
+import { EXTERNAL_NODE_HOST, NODE_PORT, SECURED_PLATFORM, ZONES } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
+import { SecretSearch } from "../../support/security/secretSearch.ts";
+import { SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const app = (credential: { generation: number; keepPrevious?: boolean }): SettingsInput => ({
@@ -20,10 +20,11 @@ const SECRET = "kafka-client-app";
 
 describe("three brokers where everybody logs in", function () {
   this.timeout(900_000);
-  const platform = usePlatform(SECURED);
+  const platform = usePlatform(SECURED_PLATFORM);
   let search: SecretSearch;
   const admin = () => platform().login("kafka-admin", platform().stack.namespace);
-  const listing = (client: Client) => withAdmin({ ...client, retries: 0 } as Client, (one) => one.listTopics());
+  const listing = (client: KafkaTestClient) =>
+    withAdmin({ ...client, retries: 0 } as KafkaTestClient, (one) => one.listTopics());
   const uids = async () => (await platform().pods.list("kafka")).map(({ metadata }) => metadata?.uid);
 
   before(async () => {
@@ -33,7 +34,7 @@ describe("three brokers where everybody logs in", function () {
 
   it("R-LSN-02 R-USR-14 the platform's own Jobs log in: topics are as declared, the verification is green by its own login", async () => {
     await platform().pods.untilReady("kafka", 3);
-    assert.deepEqual(await topicFacts(await admin(), TOPICS), selfMonitorTopics(3));
+    assert.deepEqual(await topicFacts(await admin(), SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     assert.equal((await platform().pods.jobLog("kafka-verify")).succeeded, true);
     const jobs = await platform().pods.list("kafka-agent");
     const mounted = jobs
@@ -47,8 +48,8 @@ describe("three brokers where everybody logs in", function () {
     assert.ok((await listing(mine)).includes(TOPIC));
     const { sasl: known, ...endpoint } = mine;
     const sasl = (username: string | undefined, password: string | undefined) =>
-      ({ ...endpoint, sasl: { mechanism: "SCRAM-SHA-512", username, password } }) as Client;
-    const attempts: Record<string, Client> = {
+      ({ ...endpoint, sasl: { mechanism: "SCRAM-SHA-512", username, password } }) as KafkaTestClient;
+    const attempts: Record<string, KafkaTestClient> = {
       "no login": endpoint,
       "no password": sasl("app", ""),
       "a wrong password": sasl("app", "wrong"),
@@ -68,16 +69,16 @@ describe("three brokers where everybody logs in", function () {
   });
 
   it("R-LSN-08 R-USR-05 clients outside log in through the ports of the nodes, and reach every broker by its own", async () => {
-    const restore = useHosts(new Map([[NODES_OUTSIDE, net.node]]));
+    const restore = useHosts(new Map([[EXTERNAL_NODE_HOST, EMBEDDED_NETWORK.node]]));
     try {
       // One address to begin with: the others are what brokers advertise.
       const load = await startLoad({
         ...(await platform().login(SECRET)),
-        brokers: [`${NODES_OUTSIDE}:${NODE_PORT}`],
+        brokers: [`${EXTERNAL_NODE_HOST}:${NODE_PORT}`],
         topic: TOPIC,
       });
       await load.more(300);
-      assertUnharmed(await load.stop(), 300);
+      assertIntactDelivery(await load.stop(), 300);
     } finally {
       restore();
     }
@@ -86,7 +87,7 @@ describe("three brokers where everybody logs in", function () {
   it("R-BRK-17 a consumer reads from the replica in its own zone, whoever leads", async () => {
     const client = await platform().login(SECRET);
     for (const [broker, zone] of ZONES.entries()) {
-      const served = await servedIn(zone, client, TOPIC, 0);
+      const served = await fetchAsRack(zone, client, TOPIC, 0);
       assert.equal(served.broker, broker, `zone ${zone}, leader ${served.leader}`);
       assert.ok(served.records > 0);
     }
@@ -103,11 +104,11 @@ describe("three brokers where everybody logs in", function () {
     assert.deepEqual([old.sasl?.username, next.sasl?.username], ["app", "app.2"]);
     const nextLoad = await startLoad({ ...next, topic: TOPIC });
     await nextLoad.more(300);
-    assertUnharmed(await oldLoad.stop(), 600, "while the next password opens beside it");
+    assertIntactDelivery(await oldLoad.stop(), 600, "while the next password opens beside it");
     await platform().up(app({ generation: 2 }));
     platform().keep(app({ generation: 2 }));
     await nextLoad.more(300);
-    assertUnharmed(await nextLoad.stop(), 600, "while the former password is taken away");
+    assertIntactDelivery(await nextLoad.stop(), 600, "while the former password is taken away");
     await assert.rejects(listing(old));
     assert.deepEqual(await uids(), before);
   });

@@ -12,12 +12,12 @@ import {
   type V1ServiceAccount,
 } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
-import { withAdmin } from "../../support/kafkaFacts.ts";
-import { until } from "../../support/kube.ts";
-import { SECURED } from "../../support/platforms.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
-import { makeAccount, newToken } from "../../support/tokenPods.ts";
-import { type Client, readTopic } from "../../support/topicReader.ts";
+import { withAdmin } from "../../support/clients/kafkaAdmin.ts";
+import { type KafkaTestClient, readTopic } from "../../support/clients/topicReader.ts";
+import { pollUntil } from "../../support/cluster/kube.ts";
+import { SECURED_PLATFORM } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
+import { createServiceAccount, requestAccountToken } from "../../support/cluster/tokenPods.ts";
 
 const TEAMS = ["red", "blue"] as const;
 type Team = (typeof TEAMS)[number];
@@ -47,7 +47,7 @@ users:
 
 describe("teams that ask in their own namespaces", function () {
   this.timeout(900_000);
-  const platform = usePlatform(SECURED);
+  const platform = usePlatform(SECURED_PLATFORM);
   const clients = {} as Record<Team, CoreV1Api>;
   const namespaceOf = (team: Team) => `${platform().stack.namespace}-${team}`;
 
@@ -77,7 +77,7 @@ describe("teams that ask in their own namespaces", function () {
   };
   const answered = (team: Team, name: string, what: RegExp, seconds = 60) => {
     let last = "";
-    return until(`an answer to ${team}'s ${name}`, seconds, async () => {
+    return pollUntil(`an answer to ${team}'s ${name}`, seconds, async () => {
       last = await answer(team, name);
       return what.test(last) && last;
     }).catch(async (error: unknown) => {
@@ -87,7 +87,7 @@ describe("teams that ask in their own namespaces", function () {
       throw new Error(`${last}\n${log.slice(-4_000)}`, { cause: error });
     });
   };
-  const login = async (team: Team, user: string): Promise<Client> => {
+  const login = async (team: Team, user: string): Promise<KafkaTestClient> => {
     const place = { name: "kafka-logins", namespace: namespaceOf(team) };
     const { data = {} } = await clients[team].readNamespacedSecret(place);
     const text = (key: string) => Buffer.from(data[key] ?? "", "base64").toString();
@@ -103,12 +103,12 @@ describe("teams that ask in their own namespaces", function () {
     };
   };
   /** As a pod of red's ServiceAccount, without a password. */
-  const byToken = async (): Promise<Client> => {
+  const byToken = async (): Promise<KafkaTestClient> => {
     const { stack, pods } = platform();
-    const token = await newToken(pods.core, `${namespaceOf("red")}/worker`, `kafka.${stack.namespace}`);
+    const token = await requestAccountToken(pods.core, `${namespaceOf("red")}/worker`, `kafka.${stack.namespace}`);
     return { ...(await login("red", "app")), sasl: { mechanism: "OAUTHBEARER", token } };
   };
-  const write = async ({ brokers, ...access }: Client, topic: string, value: string): Promise<void> => {
+  const write = async ({ brokers, ...access }: KafkaTestClient, topic: string, value: string): Promise<void> => {
     const producer = new Producer({ clientId: "team", bootstrapBrokers: [...brokers], retries: 3, ...access });
     try {
       await producer.send({ messages: [{ topic, key: Buffer.from("k"), value: Buffer.from(value) }] });
@@ -116,7 +116,7 @@ describe("teams that ask in their own namespaces", function () {
       await producer.close();
     }
   };
-  const read = async (client: Client, topic: string) =>
+  const read = async (client: KafkaTestClient, topic: string) =>
     (await readTopic(client, topic, "read_uncommitted", 5)).map(({ value }) => value);
 
   before(async () => {
@@ -161,7 +161,7 @@ describe("teams that ask in their own namespaces", function () {
     assert.deepEqual([await read(red, "red.orders"), await read(blue, "blue.invoices")], [["of red"], ["of blue"]]);
     assert.deepEqual(await read(red, "blue.invoices"), ["of blue"], "which blue shares");
     await write(await login("red", "second"), "red.second", "of second");
-    await makeAccount(platform().pods.core, `${namespaceOf("red")}/worker`);
+    await createServiceAccount(platform().pods.core, `${namespaceOf("red")}/worker`);
     assert.deepEqual(await read(await byToken(), "red.orders"), ["of red"]);
     await assert.rejects(read(await byToken(), "red.second"), /[Aa]uthoriz/);
   });
@@ -201,20 +201,20 @@ describe("teams that ask in their own namespaces", function () {
       clients.red.deleteNamespacedConfigMap({ name: "second", namespace: namespaceOf("red") }),
       ask("blue", "invoices", BLUE("")),
     ]);
-    await until("blue's topic is no longer red's to read", 60, () =>
+    await pollUntil("blue's topic is no longer red's to read", 60, () =>
       read(red, "blue.invoices").then(
         () => false,
         () => true,
       ),
     );
-    await until("the login is locked", 60, () =>
+    await pollUntil("the login is locked", 60, () =>
       read(second, "red.second").then(
         () => false,
         () => true,
       ),
     );
     assert.match(await answered("red", "_left", /./), /red\.second/);
-    await until("its keys are gone", 20, async () => (await login("red", "second")).sasl?.username === "");
+    await pollUntil("its keys are gone", 20, async () => (await login("red", "second")).sasl?.username === "");
     await ask("red", "second", SECOND);
     await answered("red", "second", /2 done/);
     assert.deepEqual((await login("red", "second")).sasl, second.sasl);

@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { V1Namespace } from "@kubernetes/client-node";
 import { ProduceAcks, Producer, stringSerializers } from "@platformatic/kafka";
-import { withAdmin } from "../../support/kafkaFacts.ts";
-import { SECURED } from "../../support/platforms.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
-import { type Client, readTopic } from "../../support/topicReader.ts";
+import { withAdmin } from "../../support/clients/kafkaAdmin.ts";
+import { type KafkaTestClient, readTopic } from "../../support/clients/topicReader.ts";
+import { SECURED_PLATFORM } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
 
 const TEAMS = ["shop", "billing"] as const;
 type Team = (typeof TEAMS)[number];
@@ -27,7 +27,7 @@ users:
 
 describe("teams that declare their own topics", function () {
   this.timeout(900_000);
-  const platform = usePlatform(SECURED);
+  const platform = usePlatform(SECURED_PLATFORM);
   let folder: string;
   const namespaceOf = (team: Team) => `${platform().stack.namespace}-${team}`;
 
@@ -40,7 +40,7 @@ describe("teams that declare their own topics", function () {
   };
 
   /** As an application of the team logs in: by the one Secret of its namespace. */
-  async function login(team: Team, user: string): Promise<Client> {
+  async function login(team: Team, user: string): Promise<KafkaTestClient> {
     const namespace = namespaceOf(team);
     const { data = {} } = await platform().pods.core.readNamespacedSecret({ name: "kafka-logins", namespace });
     const text = (key: string) => Buffer.from(data[key] ?? "", "base64").toString();
@@ -53,9 +53,9 @@ describe("teams that declare their own topics", function () {
     };
   }
 
-  const seen = async (client: Client) =>
-    (await withAdmin({ ...client, retries: 0 } as Client, (one) => one.listTopics())).sort();
-  async function write(client: Client, topic: string, value: string): Promise<void> {
+  const seen = async (client: KafkaTestClient) =>
+    (await withAdmin({ ...client, retries: 0 } as KafkaTestClient, (one) => one.listTopics())).sort();
+  async function write(client: KafkaTestClient, topic: string, value: string): Promise<void> {
     const { brokers, ...access } = client;
     const options = { clientId: "teams", bootstrapBrokers: [...brokers], serializers: stringSerializers, retries: 3 };
     const producer = new Producer({ ...options, ...access });
@@ -66,7 +66,8 @@ describe("teams that declare their own topics", function () {
       await producer.close(true);
     }
   }
-  const valuesOf = async (client: Client, topic: string) => (await readTopic(client, topic)).map(({ value }) => value);
+  const valuesOf = async (client: KafkaTestClient, topic: string) =>
+    (await readTopic(client, topic)).map(({ value }) => value);
 
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "kafka-platform-teams-"));

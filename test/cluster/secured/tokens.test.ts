@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { kafkaHome } from "../../../bench/tools.ts";
-import { claimsOf, token as signed, signingKey } from "../../support/jwt.ts";
-import { withAdmin } from "../../support/kafkaFacts.ts";
-import { SECURED, TOKEN_ACCOUNT } from "../../support/platforms.ts";
-import { PYTHON, pythonPackage, withClusterNames } from "../../support/programs.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
-import { makeAccount, newToken, tokenPod } from "../../support/tokenPods.ts";
-import { type Client, readTopic } from "../../support/topicReader.ts";
+import { ensureKafkaHome } from "../../../bench/tools.ts";
+import { withAdmin } from "../../support/clients/kafkaAdmin.ts";
+import { type KafkaTestClient, readTopic } from "../../support/clients/topicReader.ts";
+import { SECURED_PLATFORM, TOKEN_ACCOUNT } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
+import { createServiceAccount, requestAccountToken, tokenPod } from "../../support/cluster/tokenPods.ts";
+import { PYTHON, pythonPackage, withClusterNames } from "../../support/processes/programs.ts";
+import { jwtClaims, signingKey, signJwt } from "../../support/security/jwt.ts";
 
 const TOPIC = "user.events";
 const [NAMESPACE = ""] = TOKEN_ACCOUNT.split("/");
@@ -19,19 +19,19 @@ const SECRET = "kafka-client-pods";
 
 describe("pods that log in by their tokens", function () {
   this.timeout(600_000);
-  const platform = usePlatform(SECURED);
+  const platform = usePlatform(SECURED_PLATFORM);
   let audience: string;
   const core = () => platform().pods.core;
-  const tokenOf = (account: string, made = audience) => newToken(core(), account, made);
-  const client = async (token: string): Promise<Client> => {
+  const tokenOf = (account: string, made = audience) => requestAccountToken(core(), account, made);
+  const client = async (token: string): Promise<KafkaTestClient> => {
     return { ...(await platform().login("kafka-client-app")), sasl: { mechanism: "OAUTHBEARER", token } };
   };
   const listing = async (token: string) =>
-    withAdmin({ ...(await client(token)), retries: 0 } as Client, (one) => one.listTopics());
+    withAdmin({ ...(await client(token)), retries: 0 } as KafkaTestClient, (one) => one.listTopics());
 
   before(async () => {
     audience = `kafka.${platform().stack.namespace}`;
-    for (const account of [TOKEN_ACCOUNT, STRANGER]) await makeAccount(core(), account);
+    for (const account of [TOKEN_ACCOUNT, STRANGER]) await createServiceAccount(core(), account);
   });
 
   it("a pod writes and reads with Kafka's own client, and no password in its manifest", async () => {
@@ -54,7 +54,7 @@ describe("pods that log in by their tokens", function () {
       const { data = {} } = await core().readNamespacedSecret({ name: SECRET, namespace: NAMESPACE });
       for (const [key, value] of Object.entries(data)) writeFileSync(join(folder, key), Buffer.from(value, "base64"));
       writeFileSync(join(folder, "token"), await tokenOf(TOKEN_ACCOUNT));
-      const libs = join(await kafkaHome(join(folder, "kafka"), console.log), "libs");
+      const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
       const librdkafka = await pythonPackage("confluent-kafka", "2.11.1");
       const args = [folder, TOPIC, "load-example"];
       const example = (file: string) => join(import.meta.dirname, "../../../examples/clients", file);
@@ -78,7 +78,7 @@ describe("pods that log in by their tokens", function () {
 
   it("a token for somebody else is refused, and one that Kubernetes has not signed", async () => {
     const valid = await tokenOf(TOKEN_ACCOUNT);
-    const forged = signed(signingKey("unknown"), claimsOf(valid));
+    const forged = signJwt(signingKey("unknown"), jwtClaims(valid));
     for (const [what, token] of Object.entries({ audience: await tokenOf(TOKEN_ACCOUNT, "kafka.elsewhere"), forged }))
       await assert.rejects(listing(token), Error, what);
     assert.deepEqual(await listing(valid), [TOPIC]);

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { SchemaRegistry } from "@kafkajs/confluent-schema-registry";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
-import { net } from "../../../local/layout.ts";
-import { backup } from "../../support/backupCommand.ts";
-import { until } from "../../support/kube.ts";
-import { SECURED } from "../../support/platforms.ts";
-import { type PluginServer, startPluginServer } from "../../support/pluginServer.ts";
-import { type S3Server, startS3Server } from "../../support/s3Server.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
-import { readTopic } from "../../support/topicReader.ts";
+import { EMBEDDED_NETWORK } from "../../../local/layout.ts";
+import { readTopic } from "../../support/clients/topicReader.ts";
+import { runBackupCli } from "../../support/cluster/backupCommand.ts";
+import { pollUntil } from "../../support/cluster/kube.ts";
+import { SECURED_PLATFORM } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
+import { type PluginServer, startPluginServer } from "../../support/processes/pluginServer.ts";
+import { type S3Server, startS3Server } from "../../support/processes/s3Server.ts";
 
 const TOPIC = "user.events";
 const KEYS = "backup-keys";
@@ -21,7 +21,7 @@ const EVENT = { event_id: "e-1", event_type: "login", user_id: "u-1", timestamp:
 
 describe("a whole platform", function () {
   this.timeout(1_200_000);
-  const platform = usePlatform(SECURED);
+  const platform = usePlatform(SECURED_PLATFORM);
   const toStop: (() => void | Promise<void>)[] = [];
   let s3: S3Server;
   let plugins: PluginServer;
@@ -30,7 +30,7 @@ describe("a whole platform", function () {
   const admin = () => platform().login("kafka-admin", platform().stack.namespace);
 
   before(async () => {
-    s3 = await startS3Server("kafka-backups", net.node);
+    s3 = await startS3Server("kafka-backups", EMBEDDED_NETWORK.node);
     toStop.push(() => s3.stop());
     plugins = await startPluginServer("file");
     toStop.push(() => {
@@ -84,14 +84,14 @@ describe("a whole platform", function () {
 
   it("R-CON-09 it reaches a connector", async () => {
     const [worker] = await platform().pods.untilReady("kafka-connect", 1);
-    await until("the sink has it", 120, async () => {
+    await pollUntil("the sink has it", 120, async () => {
       const seen = await platform().pods.exec(worker?.metadata?.name ?? "", ["cat", SEEN]);
       return seen.output.includes(EVENT.event_id);
     });
   });
 
   it("R-DR-01 it is mirrored", async () => {
-    await until("the copy has it", 180, async () => {
+    await pollUntil("the copy has it", 180, async () => {
       const copies = await readTopic(await admin(), `here.${TOPIC}`).catch(() => []);
       return copies.some(({ value }) => value.includes(EVENT.event_id));
     });
@@ -99,7 +99,7 @@ describe("a whole platform", function () {
 
   it("R-MON-12 it shows in the metrics, with who has read it", async () => {
     const [exporter] = await platform().pods.untilReady("kafka-exporter", 1);
-    await until("the exporter tells of it", 60, async () => {
+    await pollUntil("the exporter tells of it", 60, async () => {
       const answer = await fetch(`http://${exporter?.status?.podIP ?? ""}:9308/metrics`);
       return /^kafka_consumergroup_current_offset\{[^}]*connect-seen[^}]*user\.events[^}]*\} [1-9]/m.test(
         await answer.text(),
@@ -127,7 +127,7 @@ describe("a whole platform", function () {
   });
 
   it("R-BKP-04 its topic is in the backup", async () => {
-    await backup(platform(), "now");
-    assert.match(await backup(platform(), "show"), /user\.events/);
+    await runBackupCli(platform(), "now");
+    assert.match(await runBackupCli(platform(), "show"), /user\.events/);
   });
 });

@@ -1,18 +1,18 @@
 /** SelfMonitor's staging case on ZooKeeper, as the system has it: three members, three brokers, and what they survive. */
 import assert from "node:assert/strict";
-import { assertUnharmed } from "../../support/judge.ts";
-import { topicFacts, untilInSync, withAdmin } from "../../support/kafkaFacts.ts";
-import { until } from "../../support/kube.ts";
-import { startLoad } from "../../support/load.ts";
-import { ON_ZOOKEEPER } from "../../support/platforms.ts";
-import { selfMonitorTopics, TOPICS } from "../../support/selfMonitor.ts";
-import { usePlatform } from "../../support/sharedPlatform.ts";
-import { runTransactions } from "../../support/transactions.ts";
-import { ask, leader } from "../../support/zookeeperFacts.ts";
+import { assertIntactDelivery } from "../../support/clients/deliveryCheck.ts";
+import { topicFacts, untilInSync, withAdmin } from "../../support/clients/kafkaAdmin.ts";
+import { startLoad } from "../../support/clients/load.ts";
+import { runTransactions } from "../../support/clients/transactions.ts";
+import { fourLetterWordInPod, waitForEnsembleLeader } from "../../support/clients/zookeeper.ts";
+import { pollUntil } from "../../support/cluster/kube.ts";
+import { ZOOKEEPER_PLATFORM } from "../../support/cluster/platforms.ts";
+import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
+import { SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../../support/settings/selfMonitor.ts";
 
 describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
   this.timeout(900_000);
-  const platform = usePlatform(ON_ZOOKEEPER);
+  const platform = usePlatform(ZOOKEEPER_PLATFORM);
 
   it("R-CRD-01 R-CRD-04 three members and three brokers are Ready, without a KRaft controller", async () => {
     const names = async (app: string, count: number) =>
@@ -23,16 +23,19 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
   });
 
   it("R-CRD-01 R-VAL-16 has the same topics as on KRaft, and passes the same verification", async () => {
-    assert.deepEqual(await topicFacts(platform().client, TOPICS), selfMonitorTopics(3));
+    assert.deepEqual(await topicFacts(platform().client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     assert.equal((await platform().pods.jobLog("kafka-verify")).succeeded, true);
   });
 
   it("R-CRD-14 R-VAL-34 every member answers ruok with imok, and the words of health and metrics, but no others", async () => {
     for (const member of [0, 1, 2]) {
-      assert.equal((await ask(platform().pods, member, "ruok")).trim(), "imok");
-      assert.match(await ask(platform().pods, member, "mntr"), /zk_server_state\t(leader|follower)/);
-      assert.match(await ask(platform().pods, member, "stat"), /Mode: (leader|follower)/);
-      assert.match(await ask(platform().pods, member, "conf"), /not executed because it is not in the whitelist/);
+      assert.equal((await fourLetterWordInPod(platform().pods, member, "ruok")).trim(), "imok");
+      assert.match(await fourLetterWordInPod(platform().pods, member, "mntr"), /zk_server_state\t(leader|follower)/);
+      assert.match(await fourLetterWordInPod(platform().pods, member, "stat"), /Mode: (leader|follower)/);
+      assert.match(
+        await fourLetterWordInPod(platform().pods, member, "conf"),
+        /not executed because it is not in the whitelist/,
+      );
     }
   });
 
@@ -48,7 +51,7 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     const { code, output } = await platform().pods.exec("kafka-0", tool);
     assert.equal(code, 0, output);
     assert.match(output, /Produce\(0\): /);
-    assert.equal((await ask(platform().pods, 0, "ruok")).trim(), "imok");
+    assert.equal((await fourLetterWordInPod(platform().pods, 0, "ruok")).trim(), "imok");
   });
 
   it("R-VAL-31 pods are found by label, Services are there, logs and use of resources can be read", async () => {
@@ -71,7 +74,7 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     for (const app of ["kafka", "zookeeper"]) {
       for (const { metadata } of await platform().pods.list(app)) {
         const name = metadata?.name ?? "";
-        await until(`memory that ${name} uses`, 60, async () => (await used(name)) > 0);
+        await pollUntil(`memory that ${name} uses`, 60, async () => (await used(name)) > 0);
         const log = await core.readNamespacedPodLog({ namespace, name, container: app, tailLines: 5 });
         assert.notEqual(log, "", name);
       }
@@ -93,7 +96,7 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
   it("R-CRD-12 the ensemble's leader lost under load: another one takes over and nothing is lost", async () => {
     const load = await startLoad({ ...platform().client, topic: "user.events" });
     await load.more(300);
-    const before = await leader(platform().pods, 3);
+    const before = await waitForEnsembleLeader(platform().pods, 3);
     await platform().pods.kill(`zookeeper-${before}`);
     await load.more(300, 120);
     await withAdmin(platform().client, (admin) =>
@@ -101,8 +104,8 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     );
     await platform().pods.untilReady("zookeeper", 3);
     await load.more(300, 120);
-    await untilInSync(platform().client, TOPICS);
-    assertUnharmed(await load.stop(), 900, "the leader of ZooKeeper killed");
+    await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
+    assertIntactDelivery(await load.stop(), 900, "the leader of ZooKeeper killed");
   });
 
   it("R-BRK-26 the broker that is the controller lost under load: another one takes over and nothing is lost", async () => {
@@ -114,7 +117,7 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     await platform().pods.killProcess(`kafka-${controller}`);
     await load.more(600, 180);
     await platform().pods.untilReady("kafka", 3);
-    await untilInSync(platform().client, TOPICS);
-    assertUnharmed(await load.stop(), 900, "kill -9 of the controller on ZooKeeper");
+    await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
+    assertIntactDelivery(await load.stop(), 900, "kill -9 of the controller on ZooKeeper");
   });
 });

@@ -10,7 +10,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Java's side of outsideClients.ts. Arguments: the folder of a user's Secret, topic, its own name, the most records to write. */
+/** Java's side of externalClients.ts. Arguments: the folder of a user's Secret, topic, its own name, the most records to write. */
 public class OutsideLoad {
   public static void main(String[] args) throws Exception {
     Path folder = Path.of(args[0]);

@@ -1,4 +1,4 @@
-"""Runs one operation on the Python example by the Automation API, which needs no host for Python. See test/support/languages.ts."""
+"""Runs one operation on the Python example by the Automation API, which needs no host for Python. See test/support/engine/languages.ts."""
 
 import runpy
 import sys

@@ -1,4 +1,4 @@
-// Runs one operation on the Go example by the Automation API, which needs no host for Go. See test/support/languages.ts.
+// Runs one operation on the Go example by the Automation API, which needs no host for Go. See test/support/engine/languages.ts.
 package main
 
 import (

@@ -1,4 +1,4 @@
-"""librdkafka's side of outsideClients.ts. Arguments: the folder of a user's Secret, topic, its own name, the most records to write."""
+"""librdkafka's side of externalClients.ts. Arguments: the folder of a user's Secret, topic, its own name, the most records to write."""
 
 import sys
 import threading

@@ -1,4 +1,7 @@
-/** As much as the page uses of packages that only `npm run picture` installs: types and lint need none of them. */
+/**
+ * Declares the parts of React and Grafana that the page uses. Only `npm run picture` installs those packages, so type
+ * checking and linting must work without them.
+ */
 
 declare module "react" {
   export type ReactNode = object | string | null;

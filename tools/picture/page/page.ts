@@ -1,43 +1,47 @@
-/** Lays a dashboard out as Grafana does: 24 columns, rows of one height. The browser runs it. */
+/** Runs in the browser and lays out a dashboard as Grafana does, on a grid with 24 columns and rows of equal height. */
 import { createTheme, ThemeContext } from "@grafana/data";
 import { GlobalStyles, PanelChrome } from "@grafana/ui";
 import { createElement } from "react";
 import { createRoot } from "react-dom/client";
-import { GAP, LINE, PADDING } from "../layout.ts";
-import type { Shown, ShownPanel, ShownRow } from "../shown.ts";
-import { contentOf } from "./panels.ts";
+import type { DashboardRowHeader, DashboardWithData, PanelWithSeries } from "../dashboardData.ts";
+import { DASHBOARD_PADDING_PX, GRID_ROW_HEIGHT_PX, PANEL_GAP_PX } from "../layout.ts";
+import { renderPanelContent } from "./panels.ts";
 
 declare const document: { readonly body: object };
 declare const innerWidth: number;
-const { shown } = globalThis as unknown as { readonly shown: Shown };
+const { shown } = globalThis as unknown as { readonly shown: DashboardWithData };
 
-// The font of Grafana under another name: its own styles say where on its server the font lies, and would hide that of this machine.
+// Use Grafana's font under a different name. Grafana's styles load the usual name from its server, which would hide the
+// locally installed font.
 const theme = createTheme({ colors: { mode: "dark" }, typography: { fontFamily: "Inter Display, sans-serif" } });
-const column = (innerWidth - 2 * PADDING + GAP) / 24;
+const columnWidth = (innerWidth - 2 * DASHBOARD_PADDING_PX + PANEL_GAP_PX) / 24;
 
-const place = (x: number, y: number) => ({
+const gridPosition = (x: number, y: number) => ({
   position: "absolute",
-  left: PADDING + x * column,
-  top: PADDING + y * LINE,
+  left: DASHBOARD_PADDING_PX + x * columnWidth,
+  top: DASHBOARD_PADDING_PX + y * GRID_ROW_HEIGHT_PX,
 });
 
-const rowOf = ({ title, y }: ShownRow) =>
+const renderRow = ({ title, y }: DashboardRowHeader) =>
   createElement(
     "div",
-    { key: title, style: { ...place(0, y), ...theme.typography.h5, lineHeight: `${LINE - GAP}px` } },
+    {
+      key: title,
+      style: { ...gridPosition(0, y), ...theme.typography.h5, lineHeight: `${GRID_ROW_HEIGHT_PX - PANEL_GAP_PX}px` },
+    },
     title,
   );
 
-function panelOf({ panel, series }: ShownPanel) {
+function renderPanel({ panel, series }: PanelWithSeries) {
   const { x, y, w, h } = panel.gridPos ?? { x: 0, y: 0, w: 24, h: 9 };
   const chrome = createElement(PanelChrome, {
     title: panel.title ?? "",
     description: panel.description ?? "",
-    width: w * column - GAP,
-    height: h * LINE - GAP,
-    children: contentOf({ panel, series }, shown, theme),
+    width: w * columnWidth - PANEL_GAP_PX,
+    height: h * GRID_ROW_HEIGHT_PX - PANEL_GAP_PX,
+    children: renderPanelContent({ panel, series }, shown, theme),
   });
-  return createElement("div", { key: String(panel.id), style: place(x, y) }, chrome);
+  return createElement("div", { key: String(panel.id), style: gridPosition(x, y) }, chrome);
 }
 
 createRoot(document.body).render(
@@ -45,7 +49,7 @@ createRoot(document.body).render(
     ThemeContext.Provider,
     { value: theme },
     createElement(GlobalStyles, null),
-    ...shown.rows.map(rowOf),
-    ...shown.panels.map(panelOf),
+    ...shown.rows.map(renderRow),
+    ...shown.panels.map(renderPanel),
   ),
 );

@@ -1,4 +1,7 @@
-/** What stands in a panel: Grafana's own components, put together as its panels of that name do it. */
+/**
+ * Renders the content of a panel from Grafana's own components, combined in the same way as in Grafana's panel of that
+ * type.
+ */
 import {
   applyFieldOverrides,
   createDataFrame,
@@ -12,31 +15,35 @@ import {
 } from "@grafana/data";
 import { BarGauge, BigValue, TimeSeries, VizRepeater } from "@grafana/ui";
 import { createElement, type ReactNode } from "react";
-import type { Shown, ShownPanel } from "../shown.ts";
+import type { DashboardWithData, PanelWithSeries } from "../dashboardData.ts";
 
-/** As much of a panel's options as is read here; Grafana's components get all. */
-interface Options {
+/** The panel options that this file reads. Grafana's components receive all options. */
+interface PanelOptions {
   readonly legend: object;
   readonly reduceOptions: object;
   readonly valueMode?: string;
 }
 
-type Content = (width: number, height: number) => ReactNode;
+type ContentRenderer = (width: number, height: number) => ReactNode;
 
-const ZONE = "utc";
+const TIME_ZONE = "utc";
 
-export function contentOf({ panel, series }: ShownPanel, { from, to }: Shown, theme: Theme): Content {
-  const options = panel.options as Options;
-  const defaults = { ...(panel.type === "timeseries" ? LINES : {}), ...panel.fieldConfig?.defaults };
+export function renderPanelContent(
+  { panel, series }: PanelWithSeries,
+  { from, to }: DashboardWithData,
+  theme: Theme,
+): ContentRenderer {
+  const options = panel.options as PanelOptions;
+  const defaults = { ...(panel.type === "timeseries" ? TIME_SERIES_DEFAULTS : {}), ...panel.fieldConfig?.defaults };
   const common = {
     theme,
-    timeZone: ZONE,
+    timeZone: TIME_ZONE,
     replaceVariables: (text: string) => text,
     fieldConfig: { defaults, overrides: [] },
   };
   const data = applyFieldOverrides({
     ...common,
-    // The fields have their settings already.
+    // The registry can be empty because the fields already have their configuration.
     fieldConfigRegistry: new Registry(() => []),
     data: series.map(({ name, times, values }) =>
       createDataFrame({
@@ -51,26 +58,27 @@ export function contentOf({ panel, series }: ShownPanel, { from, to }: Shown, th
     getFieldDisplayValues({ ...common, data, sparkline, reduceOptions: options.reduceOptions });
   switch (panel.type) {
     case "timeseries":
-      return lines(data, from, to, options.legend);
+      return renderTimeSeries(data, from, to, options.legend);
     case "stat":
-      return number(reduced(true), options, theme);
+      return renderStat(reduced(true), options, theme);
     case "bargauge":
-      return bars(reduced(false), options, theme);
+      return renderBarGauge(reduced(false), options, theme);
     default:
       throw new Error(`${panel.title ?? ""}: no panel ${panel.type} is drawn yet`);
   }
 }
 
-/** What Grafana takes where a dashboard says nothing. */
-const LINES = { color: { mode: "palette-classic" } };
+/** The defaults that Grafana applies if the dashboard does not override them. */
+const TIME_SERIES_DEFAULTS = { color: { mode: "palette-classic" } };
 
-function lines(frames: readonly DataFrame[], from: number, to: number, legend: object): Content {
+function renderTimeSeries(frames: readonly DataFrame[], from: number, to: number, legend: object): ContentRenderer {
   const range = { from: dateTime(from), to: dateTime(to) };
   const timeRange = { ...range, raw: range };
-  return (width, height) => createElement(TimeSeries, { frames, width, height, timeRange, timeZone: ZONE, legend });
+  return (width, height) =>
+    createElement(TimeSeries, { frames, width, height, timeRange, timeZone: TIME_ZONE, legend });
 }
 
-function number(values: readonly FieldDisplay[], options: object, theme: Theme): Content {
+function renderStat(values: readonly FieldDisplay[], options: object, theme: Theme): ContentRenderer {
   return (width, height) =>
     createElement(
       "div",
@@ -81,7 +89,7 @@ function number(values: readonly FieldDisplay[], options: object, theme: Theme):
     );
 }
 
-function bars(values: readonly FieldDisplay[], options: Options, theme: Theme): Content {
+function renderBarGauge(values: readonly FieldDisplay[], options: PanelOptions, theme: Theme): ContentRenderer {
   return (width, height) =>
     createElement(VizRepeater, {
       ...options,

@@ -1,0 +1,86 @@
+/**
+ * KafkaBrokers, KafkaClusterId, KafkaControllers, KafkaNodeMetrics, KafkaSidecar and KafkaVoters as standalone Pulumi
+ * components.
+ */
+
+import type { KafkaBrokersArgs, KafkaControllersArgs } from "../../components/brokers/args.ts";
+import { clusterIdObjects, type KafkaClusterIdArgs } from "../../components/brokers/clusterIdObjects.ts";
+import { type KafkaNodeMetricsArgs, nodeMetricsObjects } from "../../components/brokers/metricsObjects.ts";
+import { bootstrapAddress, brokerAddresses } from "../../components/brokers/nodeSets.ts";
+import { brokerObjects, controllerObjects } from "../../components/brokers/objects.ts";
+import { type KafkaSidecarArgs, sidecarObjects } from "../../components/brokers/sidecarObjects.ts";
+import { type KafkaVotersArgs, voterRecordObjects } from "../../components/brokers/votersObjects.ts";
+import { externalBrokerAddresses } from "../../components/externalAccess/listener.ts";
+import { deferred } from "../../components/shared/deferred.ts";
+import { firstNodeId } from "../../kafka/quorum.ts";
+import { defineComponentClass } from "./base.ts";
+
+export type { KafkaBrokersArgs } from "../../components/brokers/args.ts";
+
+const externalAddresses = ({ externalAccess, kafka }: KafkaBrokersArgs["cluster"]): string | undefined =>
+  externalAccess.enabled ? externalBrokerAddresses(externalAccess, kafka.replicas, firstNodeId("brokers")) : undefined;
+
+export class KafkaBrokers extends defineComponentClass("KafkaBrokers", (args: KafkaBrokersArgs) => ({
+  place: args,
+  objects: brokerObjects(args),
+  outputs: ({ one }) => ({
+    /** The comma-separated `host:port` addresses of all brokers. Clients should use this list. */
+    brokers: brokerAddresses(args.cluster),
+    /** The client Service, `host:port`. */
+    bootstrap: bootstrapAddress(args.cluster),
+    /**
+     * The comma-separated `host:port` addresses of all brokers for external clients, or undefined if external access is
+     * disabled.
+     */
+    externalBrokers: externalAddresses(args.cluster),
+    /** The underlying StatefulSet, as an escape hatch. */
+    statefulSet: one("StatefulSet", "nodes"),
+  }),
+  state: ({ brokers, bootstrap, statefulSet }) => ({ brokers, bootstrap, statefulSet }),
+})) {}
+
+export * from "../../components/brokers/clusterIdObjects.ts";
+
+export class KafkaClusterId extends defineComponentClass("KafkaClusterId", (args: KafkaClusterIdArgs) => ({
+  objects: clusterIdObjects(args),
+  outputs: ({ text }) => ({
+    /** The cluster id as 22 characters of URL-safe base64, which is the format of Kafka's Uuid. */
+    clusterId: text(deferred("id")),
+  }),
+})) {}
+
+export type { KafkaControllersArgs } from "../../components/brokers/args.ts";
+
+export class KafkaControllers extends defineComponentClass("KafkaControllers", (args: KafkaControllersArgs) => ({
+  place: args,
+  objects: controllerObjects(args),
+  outputs: ({ one }) => ({
+    /** The underlying StatefulSet, as an escape hatch. */
+    statefulSet: one("StatefulSet", "nodes"),
+  }),
+})) {}
+
+export * from "../../components/brokers/metricsObjects.ts";
+
+export class KafkaNodeMetrics extends defineComponentClass("KafkaNodeMetrics", (args: KafkaNodeMetricsArgs) => ({
+  place: args,
+  objects: nodeMetricsObjects(args),
+  state: () => ({ names: args.names }),
+})) {}
+
+export * from "../../components/brokers/sidecarObjects.ts";
+
+export class KafkaSidecar extends defineComponentClass("KafkaSidecar", (args: KafkaSidecarArgs) => ({
+  place: args,
+  objects: sidecarObjects(args),
+  state: () => ({ configMap: args.name }),
+})) {}
+
+export * from "../../components/brokers/votersObjects.ts";
+export { votersConfigMapName } from "../../components/shared/statefulSets.ts";
+
+export class KafkaVoters extends defineComponentClass("KafkaVoters", (args: KafkaVotersArgs) => ({
+  place: args,
+  objects: voterRecordObjects(args),
+  state: () => ({ configMap: args.name }),
+})) {}

@@ -1,0 +1,54 @@
+/**
+ * Standalone resource classes for programs that use the preflight, the certificate restarts, the settle Job or volume
+ * expansion without the rest of the platform.
+ */
+
+import { type KafkaPreflightArgs, preflightObjects } from "../../components/rollout/preflightObjects.ts";
+import { certificateRestartObjects, type KafkaRenewalsArgs } from "../../components/rollout/renewalsObjects.ts";
+import { type KafkaSettleArgs, settleObjects } from "../../components/rollout/settleObjects.ts";
+import { type KafkaVolumesArgs, volumeExpansionObjects } from "../../components/rollout/volumesObjects.ts";
+import { defineComponentClass } from "./base.ts";
+
+export * from "../../components/rollout/preflightObjects.ts";
+
+export class KafkaPreflight extends defineComponentClass("KafkaPreflight", (args: KafkaPreflightArgs) => ({
+  place: args,
+  objects: preflightObjects(args),
+  outputs: ({ one }) => ({
+    /** The name of the preflight Job that approved the current configuration. */
+    job: one("Job", "check").metadata.name,
+  }),
+})) {}
+
+export * from "../../components/rollout/renewalsObjects.ts";
+
+export class KafkaRenewals extends defineComponentClass("KafkaRenewals", (args: KafkaRenewalsArgs) => ({
+  place: args,
+  objects: certificateRestartObjects(args),
+  outputs: ({ one }) => ({
+    /** The name of the CronJob. */
+    cronJob: one("CronJob", "look").metadata.name,
+  }),
+})) {}
+
+export * from "../../components/rollout/settleObjects.ts";
+
+export class KafkaSettle extends defineComponentClass("KafkaSettle", (args: KafkaSettleArgs) => ({
+  place: args,
+  objects: settleObjects(args),
+  outputs: ({ one }) => ({
+    /** The name of the settle Job that ran for the current configuration. */
+    job: one("Job", "run").metadata.name,
+  }),
+})) {}
+
+export * from "../../components/rollout/volumesObjects.ts";
+
+export class KafkaVolumes extends defineComponentClass("KafkaVolumes", (args: KafkaVolumesArgs) => ({
+  place: args,
+  objects: volumeExpansionObjects(args),
+  outputs: ({ one }) => ({
+    /** The name of the Job that expanded the claims to their current size. */
+    job: one("Job", "grow").metadata.name,
+  }),
+})) {}

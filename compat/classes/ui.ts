@@ -1,0 +1,15 @@
+/** The KafkaUi class, for programs that use it on its own. */
+
+import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import { uiObjects } from "../../components/ui/objects.ts";
+import { type UiSettingsView, uiUrl } from "../../components/ui/part.ts";
+import { defineComponentClass } from "./base.ts";
+
+export class KafkaUi extends defineComponentClass("KafkaUi", (context: ComponentClassArgs<UiSettingsView>) => ({
+  place: context,
+  objects: uiObjects(context),
+  outputs: () => ({
+    /** The UI's URL, for pods that the network policy admits. */
+    url: uiUrl(context.stack),
+  }),
+})) {}

@@ -1,0 +1,214 @@
+/**
+ * Implements the `restore-records` command, which restores an archived topic, or one day of it, into a new topic.
+ * Records keep their partition and their order.
+ */
+
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import type { ConsumerGroupOffsets } from "../../../../kafka/client/groupOffsets.ts";
+import { commitConsumerGroupOffsets, readConsumerGroups } from "../../../../kafka/client/groupOffsets.ts";
+import { forEachConcurrently } from "../../../../kafka/client/parallel.ts";
+import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
+import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
+import { pluralize } from "../../../../kafka/values/messageText.ts";
+import { formatBytes } from "../../../../kafka/values/units.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
+import type { Reporter } from "../../../shared/runtime/reporter.ts";
+import type { BackupStore } from "../metadata/store.ts";
+import type { SchemaRegistryContents } from "../schemas/contents.ts";
+import { findSchemaIdConflict } from "../schemas/records.ts";
+import { readTopicBounds, type TopicBounds } from "./bounds.ts";
+import { createRestoreTopic, TIMESTAMP_TYPE_CONFIG } from "./createTopic.ts";
+import { ALL_TIME, calendarDaySpan, type TimeSpan } from "./day.ts";
+import { canResumeRestore, fillTopicFromArchive, type RecordRestoreContext } from "./fill.ts";
+import {
+  findLatestIncarnation,
+  incarnationsKnownToBackup,
+  newerUnknownIncarnations,
+  offsetsInRestoredTopic,
+} from "./groupOffsets.ts";
+import { countSliceRecords, findIncarnationsInSpan, type TopicIncarnation } from "./select.ts";
+
+export interface RestoreRecordsOptions {
+  readonly topic: string;
+  /** The topic id, if several topics with that name are archived. The default is the latest topic. */
+  readonly id?: string | undefined;
+  /** A backup id. It selects the latest topic that this backup or an older one contains. */
+  readonly backup?: string | undefined;
+  /** The day to restore. The default is everything that is archived. */
+  readonly date?: string | undefined;
+  readonly zone: string;
+  /** The topic to restore into. It is created if it does not exist, and must otherwise be empty. */
+  readonly to: string;
+  /** Whether to carry out the plan instead of only printing it. */
+  readonly yes: boolean;
+  /** The registry in which consumers look up the records' schemas. */
+  readonly registry?: SchemaRegistryContents | undefined;
+  readonly retry: () => RetryOptions;
+}
+
+/** The output of `--json`. */
+export interface RestoreRecordsReport {
+  readonly outcome: "nothing" | "planned" | "refused" | "restored" | "failed";
+  readonly records: number;
+  /** The size of the records in the bucket, in bytes. */
+  readonly bytes: number;
+  /** The consumer group offsets. They are only restored if the topic is restored under its original name. */
+  readonly groups: readonly ConsumerGroupOffsets[];
+}
+
+const REPLACED_TOPIC_HINT =
+  "they are newer, and no backup has that topic: if it replaced this one before the loss, restore it instead";
+
+/** How many objects are counted at once. */
+const COUNT_CONCURRENCY = 2;
+
+/**
+ * Prints the restore plan, and carries it out if `yes` is set.
+ * @throws Error if the archive is damaged or the cluster rejects the records
+ */
+export async function restoreRecords(
+  cluster: KafkaClusterClient,
+  store: BackupStore,
+  { topic, id, backup, date, zone, to, yes, registry, retry }: RestoreRecordsOptions,
+  out: Reporter,
+): Promise<AgentExitCode> {
+  const span = date === undefined ? ALL_TIME : calendarDaySpan(date, zone);
+  const [original, existing] = await retryUntilDeadline("topics", retry(), () =>
+    Promise.all([readTopicBounds(cluster, topic), readTopicBounds(cluster, to)]),
+  );
+  const found = await findIncarnationsInSpan(store, topic, span);
+  // Skip the existing topic, because its archive may hold only the records that an interrupted restore wrote into it.
+  const earlier = found.filter(({ topicId }) => topicId !== existing?.id);
+  const generation =
+    id === undefined
+      ? ((await findLatestIncarnation(store, topic, await incarnationsKnownToBackup(store, backup, earlier))) ??
+        found[0])
+      : found.find(({ topicId }) => topicId === id);
+  const { records, bytes } = generation ? await measureSpan(store, generation, span) : { records: 0, bytes: 0 };
+  const groups = generation && to === topic ? await offsetsInRestoredTopic(store, topic, generation, span) : [];
+  const finish = (outcome: RestoreRecordsReport["outcome"], line: string) => {
+    const succeeded = outcome !== "refused" && outcome !== "failed";
+    (succeeded ? out.line : out.error)(line);
+    out.document({ outcome, records, bytes, groups } satisfies RestoreRecordsReport);
+    return succeeded ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES[outcome];
+  };
+  out.line(
+    date === undefined ? `${topic}, all that is archived` : `${topic} on ${date} in ${zone}, ${formatTimeSpan(span)}`,
+  );
+  const unknown = backup && generation ? await newerUnknownIncarnations(store, generation, earlier) : [];
+  for (const other of found.filter((candidate) => candidate !== generation)) {
+    const line = `without ${pluralize(other.records, "record")} of another topic of that name: --id ${other.topicId} has those`;
+    out.line(unknown.includes(other) ? `! ${line}; ${REPLACED_TOPIC_HINT}` : `  ${line}`);
+  }
+  if (!generation || records === 0)
+    return finish("nothing", `no such record is in ${store.bucket.name}; \`list\` says what is`);
+
+  if (generation.missing > 0) {
+    const missing = pluralize(generation.missing, "offset");
+    out.line(
+      `! ${missing} in between are not archived; \`npm run backup -- now\` archives what Kafka still has of them`,
+    );
+  }
+  const size = `${pluralize(records, "record")}, ${formatBytes(bytes)}`;
+  const context: RecordRestoreContext = { cluster, store, topic: to, generation, span, retry };
+  const partitions = Math.max(original?.partitions.length ?? 0, generation.width);
+  const reason =
+    (await findRestoreBlocker(context, existing, groups)) ??
+    (registry &&
+      (await findSchemaIdConflict(registry, { store, topic, generation, span }, retry()).catch((error: unknown) => {
+        // Restoring the records matters more than this check, so continue if the registry is unavailable.
+        if (!(error instanceof TransientError)) throw error;
+        out.line(`! not checked whether consumers find the schemas of these records: ${error.message}`);
+        return undefined;
+      })));
+  if (reason !== undefined) return finish("refused", `refused: ${size}; ${reason}`);
+  const existingRecords = existing ? totalRecords(existing) : 0;
+  out.line(
+    existing
+      ? `~ fill ${to}  which has ${existingRecords} of them, and keeps records as it is set to`
+      : `+ create ${to}  ${pluralize(partitions, "partition")}, retention unlimited`,
+  );
+  if (existing && (await usesLogAppendTime(cluster, to, retry())))
+    out.line(`! ${to} has message.timestamp.type=LogAppendTime: its records get the time of the restore`);
+  for (const { name, offsets } of groups)
+    out.line(
+      `~ group ${name}  goes on at its next record in ${pluralize(Object.keys(offsets[topic] ?? {}).length, "partition")}`,
+    );
+  if (!yes) return finish("planned", `plan: ${size} into ${to}; nothing was changed. Again with --yes restores them`);
+
+  await fillTopicFromArchive(context, existing ?? (await createRestoreTopic(cluster, to, partitions, retry())));
+  const filled = await retryUntilDeadline(`ends of ${to}`, retry(), () => readTopicBounds(cluster, to));
+  if (!filled || totalRecords(filled) !== records)
+    throw new Error(`found ${filled ? totalRecords(filled) : "no"} records in ${to}, expected ${records}`);
+  const rejections = await commitGroupOffsets(cluster, groups, retry);
+  for (const line of rejections) out.error(`x ${line}`);
+  if (rejections.length > 0)
+    return finish("failed", `failed: all records are in ${to}, but not all groups have their place`);
+  return finish("restored", `restored: ${size} into ${to}`);
+}
+
+/** Returns why the restore must not write anything and how to fix that, or undefined if it can go ahead. */
+async function findRestoreBlocker(
+  context: RecordRestoreContext,
+  existing: TopicBounds | undefined,
+  groups: readonly ConsumerGroupOffsets[],
+): Promise<string | undefined> {
+  const { cluster, topic, generation } = context;
+  if (existing && existing.partitions.length < generation.width)
+    return `the topic ${topic} has ${existing.partitions.length} partitions, expected ${generation.width} at least; name another one`;
+  if (existing && !(await canResumeRestore(context, existing)))
+    return `the topic ${topic} has other records, or had some; name another one, or delete it`;
+  if (groups.length === 0) return undefined;
+  const { busy } = await readConsumerGroups(cluster);
+  const consuming = groups.flatMap(({ name }) => (busy.has(name) ? [name] : []));
+  return consuming.length === 0
+    ? undefined
+    : `somebody consumes in ${consuming.join(", ")}; stop these consumers, and restore again`;
+}
+
+async function usesLogAppendTime(cluster: KafkaClusterClient, topic: string, retry: RetryOptions): Promise<boolean> {
+  const found = await retryUntilDeadline(`configs of ${topic}`, retry, () =>
+    describeTopicConfigs(cluster, [topic], [TIMESTAMP_TYPE_CONFIG]),
+  );
+  return found.some(({ configs }) =>
+    configs.some(({ name, value }) => name === TIMESTAMP_TYPE_CONFIG && value === "LogAppendTime"),
+  );
+}
+
+const formatTimeSpan = ({ from, to }: TimeSpan): string =>
+  `from ${new Date(from).toISOString()} until before ${new Date(to).toISOString()}`;
+
+/** Returns how many records were ever written to a topic, assuming that only restores have written to it. */
+const totalRecords = ({ partitions }: TopicBounds): number =>
+  partitions.reduce((sum, partition) => sum + partition.end, 0);
+
+/**
+ * Commits the groups' offsets.
+ * @returns the commits that the coordinators rejected, for example because a group has active consumers
+ */
+async function commitGroupOffsets(
+  cluster: KafkaClusterClient,
+  groups: readonly ConsumerGroupOffsets[],
+  retry: () => RetryOptions,
+): Promise<string[]> {
+  const rejections: string[] = [];
+  for (const group of groups) {
+    const what = `group ${group.name}`;
+    const lines = await retryUntilDeadline(`committed offsets of ${what}`, retry(), () =>
+      commitConsumerGroupOffsets(cluster, group),
+    );
+    rejections.push(...lines.map((line) => `${what} in ${line}`));
+  }
+  return rejections;
+}
+
+/** Counts the records and bytes in the time span. Objects that straddle either end of the span have to be read. */
+async function measureSpan(store: BackupStore, { partitions }: TopicIncarnation, span: TimeSpan) {
+  let [records, bytes] = [0, 0];
+  await forEachConcurrently([...partitions.values()].flat(), COUNT_CONCURRENCY, async (piece) => {
+    const recordsInSpan = await countSliceRecords(store, piece, span);
+    records += recordsInSpan;
+    bytes += Math.round((piece.object.size * recordsInSpan) / piece.object.records);
+  });
+  return { records, bytes };
+}

@@ -1,0 +1,81 @@
+/**
+ * Builds the target state of a restore: the backup, overridden by what the stack file declares. The declarations are
+ * newer, and the drift check would reapply them anyway.
+ */
+
+import { formatAcl, parseAcl } from "../../../../kafka/access/acl.ts";
+import { findManualDenyAcls, withDenyMarkers } from "../../../../kafka/access/denials.ts";
+import { usernamesDeletedWithUser } from "../../../../kafka/access/logins.ts";
+import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID, type UserSpec } from "../../../../kafka/access/userFile.ts";
+import type { TopicSpec } from "../../../../kafka/topicFile.ts";
+import { USER_PRINCIPAL_PREFIX } from "../../../users/job/observe.ts";
+import type { AclBackupEntry, MetadataSnapshot, QuotaBackupEntry, TopicBackupEntry } from "./format.ts";
+
+export interface DeclaredTopicsAndUsers {
+  readonly topics: readonly TopicSpec[];
+  readonly users: readonly UserSpec[];
+}
+
+export function buildRestoreTarget(
+  backup: MetadataSnapshot,
+  { topics, users }: DeclaredTopicsAndUsers,
+): MetadataSnapshot {
+  const topicNames = new Set(topics.map(({ name }) => name));
+  const logins = new Set(users.flatMap(({ name, accounts = [] }) => [...usernamesDeletedWithUser(name), ...accounts]));
+  const present = users.filter(({ state }) => state === "present");
+  const isDeclared = (login: string | null | undefined) => login != null && logins.has(login);
+  return {
+    topics: [
+      ...backup.topics.filter(({ name }) => !topicNames.has(name)),
+      ...topics.filter(({ state }) => state === "present").map(toTopicEntry),
+    ],
+    rights: mergeByPrincipal([
+      ...backup.rights.map((entry) =>
+        isDeclared(entry.principal.slice(USER_PRINCIPAL_PREFIX.length)) ? keepManualDenials(entry) : entry,
+      ),
+      ...present.flatMap(toAclEntries),
+    ]),
+    limits: [...backup.limits.filter(({ entity }) => !isDeclared(entity["user"])), ...present.flatMap(toQuotaEntries)],
+    users: backup.users.filter(({ name }) => !isDeclared(name)),
+    groups: backup.groups,
+    schemas: backup.schemas,
+  };
+}
+
+const toTopicEntry = ({ name, partitions, replicationFactor, config }: TopicSpec): TopicBackupEntry => ({
+  name,
+  id: null,
+  partitions,
+  replicationFactor,
+  config,
+});
+
+const toAclEntries = ({ logins, accounts = [], acls }: UserSpec): AclBackupEntry[] =>
+  [...logins, ...accounts].map((login) => ({
+    principal: `${USER_PRINCIPAL_PREFIX}${login}`,
+    acls: withDenyMarkers(acls).map(formatAcl),
+  }));
+
+/**
+ * Keeps only the DENY entries that were added manually, so that a blocked user stays blocked in the restored cluster.
+ */
+const keepManualDenials = ({ principal, acls }: AclBackupEntry): AclBackupEntry => ({
+  principal,
+  acls: findManualDenyAcls(acls.flatMap((line) => parseAcl(line) ?? [])).map(formatAcl),
+});
+
+/** Merges the entries into one per principal, and drops principals without ACLs. */
+function mergeByPrincipal(all: readonly AclBackupEntry[]): AclBackupEntry[] {
+  const aclsByPrincipal = new Map<string, readonly string[]>();
+  for (const { principal, acls } of all)
+    if (acls.length > 0) aclsByPrincipal.set(principal, [...(aclsByPrincipal.get(principal) ?? []), ...acls]);
+  return [...aclsByPrincipal].map(([principal, acls]) => ({ principal, acls }));
+}
+
+const toQuotaEntries = ({ logins, accounts = [], quotas }: UserSpec): QuotaBackupEntry[] =>
+  [...logins, ...accounts].flatMap((user) =>
+    Object.entries(quotas).map(([client, clientQuotas]) => ({
+      entity: client === ANY_CLIENT_ID ? { user } : { "client-id": client === DEFAULT_CLIENT_ID ? null : client, user },
+      quotas: clientQuotas,
+    })),
+  );

@@ -1,0 +1,76 @@
+/**
+ * Sets the producer rate that the free disk space requires, and times each change so that no producer has to wait long.
+ */
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { nextProducerRate, type VolumeUsage } from "./decision.ts";
+import { minProducerRate, type ThrottlePacing } from "./pacing.ts";
+import { alterProducerQuotas, readClientQuotas, setGuardProducerRate } from "./quotaRequests.ts";
+import {
+  type ClientQuotaEntry,
+  currentGuardRate,
+  listExemptProducers,
+  markerQuotaChanges,
+  producerQuotaKeys,
+} from "./quotas.ts";
+
+export interface ProducerThrottleResult {
+  /** The rates before and after the check, in bytes per second. A rate is undefined if producers are not throttled. */
+  readonly before: number | undefined;
+  readonly rate: number | undefined;
+  /** The producers that the guard cannot throttle. */
+  readonly exempt: readonly string[];
+}
+
+export class ProducerThrottle {
+  readonly #percent: number | null;
+  readonly #pacing: ThrottlePacing;
+  /** Until this time, the meters on which the guard's quotas would land may hold unthrottled writes. */
+  #metersEmptyAt = Number.NEGATIVE_INFINITY;
+  #otherQuotas = new Set<string>();
+  /** The rate at the last check, and the time at which this process first saw that rate. */
+  #lastRate: { readonly rate: number | undefined; readonly since: number } | undefined;
+
+  /** @param percent the value of `diskGuard.free`, or null to remove the guard's quotas and markers */
+  constructor(percent: number | null, pacing: ThrottlePacing) {
+    this.#percent = percent;
+    this.#pacing = pacing;
+  }
+
+  async update(
+    cluster: KafkaClusterClient,
+    volumes: readonly VolumeUsage[],
+    now: number,
+  ): Promise<ProducerThrottleResult> {
+    const quotas = await readClientQuotas(cluster);
+    const before = currentGuardRate(quotas);
+    const markers = markerQuotaChanges(quotas, this.#percent !== null);
+    const hasLostQuota = this.#hasLostQuota(quotas);
+    if (markers.length > 0 || hasLostQuota) this.#metersEmptyAt = now + this.#pacing.meterMs;
+    const rate = this.#nextRate(volumes, before, now);
+    await setGuardProducerRate(cluster, quotas, rate);
+    this.#rateInEffectSince(rate, now);
+    await alterProducerQuotas(cluster, markers);
+    return { before, rate, exempt: listExemptProducers(quotas) };
+  }
+
+  #nextRate(volumes: readonly VolumeUsage[], before: number | undefined, now: number): number | undefined {
+    if (this.#percent === null) return undefined;
+    const rate = nextProducerRate(volumes, this.#percent, before, minProducerRate(this.#pacing));
+    const since = this.#rateInEffectSince(before, now);
+    if (before === undefined) return now < this.#metersEmptyAt ? undefined : rate;
+    // The meters must forget the writes at the previous rate before the rate goes down again.
+    return rate !== undefined && rate < before && now - since < this.#pacing.meterMs ? before : rate;
+  }
+
+  #rateInEffectSince(rate: number | undefined, now: number): number {
+    if (this.#lastRate === undefined || this.#lastRate.rate !== rate) this.#lastRate = { rate, since: now };
+    return this.#lastRate.since;
+  }
+
+  /** A producer whose own quota was just removed has written to the meter that the guard's quota would use. */
+  #hasLostQuota(quotas: readonly ClientQuotaEntry[]): boolean {
+    const [previous, current] = [this.#otherQuotas, producerQuotaKeys(quotas)];
+    this.#otherQuotas = current;
+    return [...previous].some((key) => !current.has(key));
+  }
+}

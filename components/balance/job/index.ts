@@ -1,0 +1,79 @@
+/** The agent commands that balance the brokers and keep their disks from filling up. */
+import { hostname } from "node:os";
+import { setTimeout as sleep } from "node:timers/promises";
+import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
+import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
+import type { BalanceInput, DiskGuardInput } from "./input.ts";
+import type { JobSummary, StatefulSetSummary } from "./otherJobs.ts";
+
+export const balanceCommand = defineJsonCommand<BalanceInput>({
+  name: "balance",
+  description: "Even out disk usage and traffic of brokers, copying as few bytes as possible",
+  async run(input, { env, deadline, connected, stopped, out }) {
+    const signal = stopped();
+    const { rebalanceCluster } = await import("./balance.ts");
+    const { findConflictingJob, findRollingRestart } = await import("./otherJobs.ts");
+    const { bodyOrThrow, bodyOrUndefined, createInClusterApiClient } = await import(
+      "../../shared/runtime/apiServer.ts"
+    );
+    const giveWay = async () => {
+      if (signal.aborted) return "the pod was stopped";
+      if (input.jobs === null) return undefined;
+      const { send } = createInClusterApiClient(env);
+      const jobs = bodyOrThrow(
+        await send<{ items: JobSummary[] }>("GET", { api: "apis/batch/v1", plural: "jobs" }),
+        "Jobs",
+      );
+      const sets = input.nodeSets.map(async (name) =>
+        bodyOrUndefined(
+          await send<StatefulSetSummary>("GET", { api: "apis/apps/v1", plural: "statefulsets", name }),
+          name,
+        ),
+      );
+      const restart = findRollingRestart(await Promise.all(sets));
+      return findConflictingJob(jobs.items, input.jobs, input.replicas, hostname()) ?? restart;
+    };
+    return connected((cluster) => rebalanceCluster(cluster, input, { deadline, giveWay }, out));
+  },
+});
+
+export const diskGuardCommand = defineJsonCommand<DiskGuardInput>({
+  name: "guard",
+  description: "Expand brokers' volumes that fill, and throttle producers before one is full; runs until stopped",
+  async run(input, { env, connected, stopped, out }) {
+    const signal = stopped();
+    const { DiskGuard } = await import("./guard/guard.ts");
+    const { withShortRequestTimeout } = await import("./guard/connect.ts");
+    const { startReadinessServer } = await import("./guard/readiness.ts");
+    const { createVolumeClaimClient } = await import("../../rollout/job/volumes/kubernetes.ts");
+    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
+    const log = (line: string): void => {
+      out.line(`${new Date().toISOString()} ${line}`);
+    };
+    const guard = new DiskGuard(
+      input,
+      input.expand || input.declared ? createVolumeClaimClient(createInClusterApiClient(env)) : undefined,
+      log,
+    );
+    const server =
+      input.port === undefined ? undefined : await startReadinessServer(input.port, () => guard.isWatching());
+    await guard.run(withShortRequestTimeout(connected), signal);
+    server?.close();
+    return AGENT_EXIT_CODES.ok;
+  },
+});
+
+export const removeDiskGuardCommand = defineJsonCommand<{ readonly after: number }>({
+  name: "unguard",
+  description: "Remove the quotas of a disk guard that is switched off, after so many milliseconds for its pod to end",
+  async run({ after }, { connected, retry, out }) {
+    const { removeGuardQuotas } = await import("./guard/quotaRequests.ts");
+    const { retryUntilDeadline } = await import("../../../kafka/client/retry.ts");
+    await sleep(after);
+    const removed = await connected((cluster) =>
+      retryUntilDeadline("quotas", retry(), () => removeGuardQuotas(cluster)),
+    );
+    out.line(`quotas of the disk guard removed: ${removed}`);
+    return AGENT_EXIT_CODES.ok;
+  },
+});

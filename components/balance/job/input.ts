@@ -1,0 +1,41 @@
+/** The inputs of the `balance` and `guard` agent commands. */
+
+import type { ThrottlePacing } from "./guard/pacing.ts";
+
+export interface BalanceInput {
+  /**
+   * `plan` only shows the moves, and `move` executes them. `scheduled` runs unattended, so it executes them only if
+   * that is worthwhile. `finish` starts nothing, waits for the running reassignments and removes their throttles.
+   */
+  readonly action: "plan" | "move" | "scheduled" | "finish";
+  readonly replicas: number;
+  /** The declared size of each data volume, in bytes. */
+  readonly volumeBytes: number;
+  /** How far above the average a broker may be, in percent. */
+  readonly within: number;
+  /** The replication throttle in bytes per second per broker, or null for no limit. */
+  readonly throttle: number | null;
+  /** The fraction of each volume that copies must leave free. */
+  readonly keepFree: number;
+  /** The name prefixes of the Jobs that also move replicas or restart brokers, or null outside Kubernetes. */
+  readonly jobs: Readonly<Record<"preflight" | "settle" | "renewals" | "balance", string>> | null;
+  /** The names of the StatefulSets. A rebalance yields while any of them is in a rolling restart. */
+  readonly nodeSets: readonly string[];
+}
+
+export interface DiskGuardInput {
+  /** Producers are throttled when less than this percentage of a volume is free. Null disables throttling. */
+  readonly free: number | null;
+  /**
+   * The names of the data claims, indexed by broker id, and the maximum size of each claim. Null disables expansion.
+   */
+  readonly expand: { readonly claims: readonly string[]; readonly maxBytes: number } | null;
+  /** The data claims of the stack's brokers by broker id, and `kafka.storage.data` in bytes. A smaller claim is raised to that size. */
+  readonly declared?: { readonly claims: readonly string[]; readonly bytes: number };
+  /** Defaults to the pacing of a stack with default settings. */
+  readonly pacing?: ThrottlePacing;
+  /** The port of the readiness probe. By default the guard opens no port. */
+  readonly port?: number;
+  /** The stack's replication throttle. The guard never removes a throttle that has a different rate. */
+  readonly throttle: number | null;
+}

@@ -1,0 +1,81 @@
+/** The agent commands that measure whether the brokers reach the throughput target. */
+import { InvalidArgumentError, Option } from "commander";
+import { COMPRESSION_CODECS, type CompressionCodec } from "../../../kafka/compressions.ts";
+import { defineCliCommand } from "../../shared/runtime/agentCommand.ts";
+import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
+import { parseDurationFlag, parsePositiveIntegerFlag, parseSizeFlag } from "../../shared/runtime/flags.ts";
+import { BENCHMARK_THREAD_COMMAND } from "./names.ts";
+
+interface BenchmarkFlags {
+  readonly like: string;
+  readonly rate: number;
+  readonly records?: number;
+  readonly duration: number;
+  readonly size: number;
+  readonly threads: number;
+  readonly acks: "all" | "1" | "0";
+  readonly compression: CompressionCodec[];
+  readonly targetRate?: number;
+  readonly targetP99?: number;
+  readonly volumeThroughput?: number;
+}
+const ACKS = { all: -1, "1": 1, "0": 0 } as const;
+
+export const benchmarkCommand = defineCliCommand<BenchmarkFlags>({
+  name: "benchmark",
+  description:
+    "Write records on a fixed schedule and read them back, on a topic and by a user of its own, both gone afterwards; exit code 0 where the target is met, 2 where it is missed, 3 where this run cannot tell",
+  timeout: 600_000,
+  flags: (command) =>
+    command
+      .requiredOption("--like <topic>", "topic whose partitions, replicas and settings the benchmark's gets")
+      .option("--rate <n>", "records a second", parsePositiveNumber, 100)
+      .option("--records <n>", "how many; default as many as --duration takes", parsePositiveIntegerFlag)
+      .option("--duration <duration>", "how long to write", parseDurationFlag, 60_000)
+      .option("--size <bytes>", "of each record's value", parsePositiveIntegerFlag, 1024)
+      .option("--threads <n>", "threads that write; as many read", parsePositiveIntegerFlag, 1)
+      .addOption(new Option("--acks <acks>", "what a record waits for").choices(Object.keys(ACKS)).default("all"))
+      .option("--compression <names>", `some of ${COMPRESSION_CODECS.join(",")}, a run each`, parseCompressions, [
+        "none",
+      ])
+      .option("--target-rate <n>", "records a second that the brokers are to take; default --rate", parsePositiveNumber)
+      .option("--target-p99 <duration>", "time within which 99 of 100 records are to be written", parseDurationFlag)
+      .option("--volume-throughput <size>", "what each broker's volume takes a second, such as 125Mi", parseSizeFlag),
+  async run(flags, { deadline, stopped, connected, out }) {
+    const { benchmarkCluster } = await import("./benchmark.ts");
+    const signal = stopped();
+    const request = {
+      ...flags,
+      records: flags.records ?? Math.max(1, Math.round((flags.rate * flags.duration) / 1_000)),
+      acks: ACKS[flags.acks],
+      target: { rate: flags.targetRate, p99: flags.targetP99 },
+      throughput: flags.volumeThroughput,
+      deadline,
+    };
+    return connected((cluster, clusterOptions) => benchmarkCluster(cluster, clusterOptions, request, signal, out));
+  },
+});
+
+export const benchmarkThreadCommand = defineCliCommand({
+  name: BENCHMARK_THREAD_COMMAND,
+  description: "One thread of a benchmark, which starts it itself",
+  async run() {
+    const { runBenchmarkThread } = await import("./thread.ts");
+    await runBenchmarkThread();
+    return AGENT_EXIT_CODES.ok;
+  },
+});
+
+function parsePositiveNumber(text: string): number {
+  const value = Number(text);
+  if (!(value > 0)) throw new InvalidArgumentError("expected a number above 0");
+  return value;
+}
+
+function parseCompressions(text: string): CompressionCodec[] {
+  return text.split(",").map((name) => {
+    const known = COMPRESSION_CODECS.find((codec) => codec === name);
+    if (known === undefined) throw new InvalidArgumentError(`expected some of ${COMPRESSION_CODECS.join(",")}`);
+    return known;
+  });
+}

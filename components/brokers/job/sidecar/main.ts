@@ -1,0 +1,78 @@
+/**
+ * The entry point of the sidecar. Its argument is the path of the Kafka node's server.properties, which may not exist
+ * yet.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { KAFKA_NODE_PATHS } from "../../../../kafka/paths.ts";
+import type { TokenKeySources } from "../../../../kafka/security/tokens.ts";
+import { SIDECAR_CONTRACT } from "../../sidecarContract.ts";
+import { createClusterView } from "./clusterView.ts";
+import { createStopGate } from "./gate.ts";
+import { watchLostVoter } from "./lostVoter.ts";
+import { schedulePeriodicGc } from "./memory.ts";
+import { parseLocalKafkaNode } from "./node.ts";
+import { featureLevelsRequest } from "./protocol/featureRequests.ts";
+import { watchReadiness } from "./readiness.ts";
+import { watchRemovedControllers } from "./removedControllers.ts";
+import { watchCertificateRenewals } from "./renewal.ts";
+import { sendSidecarRequest } from "./sendRequest.ts";
+import { createGateServer, createStatusServer, type SidecarState } from "./server.ts";
+import { isQuorumGone, waitForServerExit } from "./shutdown.ts";
+import { watchTokenKeys } from "./tokenKeys.ts";
+
+const FILE_POLL_MS = 100;
+
+const [file = "server.properties"] = process.argv.slice(2);
+const seconds = Number(process.env[SIDECAR_CONTRACT.gateSeconds]);
+if (!(seconds > 0)) {
+  throw new Error(
+    `found ${SIDECAR_CONTRACT.gateSeconds}=${process.env[SIDECAR_CONTRACT.gateSeconds] ?? ""}, expected seconds above 0`,
+  );
+}
+const log = (line: string) => {
+  console.log(`${new Date().toISOString()} ${line}`);
+};
+const node: { sidecar?: SidecarState } = {};
+let isLeaving = false;
+
+process.on("SIGTERM", () => {
+  isLeaving = true;
+  const serving = () => node.sidecar?.serving() ?? Promise.resolve(false);
+  void waitForServerExit(serving, () => node.sidecar?.gate.stopping ?? false).then(() => process.exit(0));
+});
+createStatusServer(() => node.sidecar).listen(SIDECAR_CONTRACT.port);
+createGateServer(() => node.sidecar).listen(SIDECAR_CONTRACT.gatePort, "127.0.0.1");
+
+schedulePeriodicGc();
+
+// The Kafka container waits for the token keys before it prepares the node.
+const { [SIDECAR_CONTRACT.tokenKeys]: tokenKeys } = process.env;
+if (tokenKeys !== undefined)
+  watchTokenKeys(JSON.parse(tokenKeys) as TokenKeySources, KAFKA_NODE_PATHS.tokenKeys, SIDECAR_CONTRACT.access, log);
+
+// The Kafka container prepares the node while the sidecar starts, which is faster than doing one after the other.
+while (!existsSync(file)) await sleep(FILE_POLL_MS);
+const clusterView = createClusterView(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
+const gate = createStopGate(clusterView, { budget: seconds * 1000, log });
+const { encrypted = [], controller } = clusterView.node;
+if (controller) {
+  // This does nothing in a static quorum, where a node cannot come back as a different replica.
+  void watchLostVoter(clusterView, log);
+  void watchRemovedControllers(clusterView, () => sendSidecarRequest(controller, featureLevelsRequest()), log);
+}
+const checks = [
+  watchReadiness(clusterView, gate, log),
+  watchCertificateRenewals(encrypted, (listener) => clusterView.reload(listener), log),
+];
+node.sidecar = {
+  readiness: {
+    get reasons() {
+      return checks.flatMap(({ reasons }) => reasons);
+    },
+  },
+  gate,
+  serving: () => clusterView.serving(),
+  leaving: () => isLeaving,
+  isQuorumGone: () => isQuorumGone(clusterView),
+};

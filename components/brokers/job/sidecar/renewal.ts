@@ -1,0 +1,102 @@
+/**
+ * Makes each listener serve its mounted certificate without a restart. The kubelet updates the files, and the sidecar
+ * asks the server to reload them. Existing connections stay open.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import type { TlsListener } from "./node.ts";
+import { openKafkaConnection } from "./protocol/kafkaConnection.ts";
+import type { NodeReadiness } from "./readiness.ts";
+
+const TIMES_MS = {
+  /** The interval between checks. The kubelet takes up to two minutes to update a file. */
+  period: 10_000,
+  /** The interval between checks while readiness is waiting for a certificate. */
+  starting: 1_000,
+  /** The timeout for a handshake, and for the server to apply a reload that it has accepted. */
+  reload: 5_000,
+};
+type Times = typeof TIMES_MS;
+type Reload = (listener: TlsListener) => Promise<void>;
+
+/**
+ * Makes the listener reload its files, unless their contents equal `loaded`.
+ * @returns the contents of the files that the listener has now loaded
+ * @throws Error if the port does not serve the key store's certificate afterwards
+ */
+export async function ensureCertificateLoaded(
+  listener: TlsListener,
+  loaded: string | undefined,
+  reload: Reload,
+  timeout = TIMES_MS.reload,
+): Promise<string> {
+  const { cert, ca } = listener.tls();
+  if (cert + ca === loaded) return loaded;
+  // Import this lazily, so that a plaintext node saves the memory.
+  const { X509Certificate } = await import("node:crypto");
+  const mounted = new X509Certificate(cert);
+  const { certifiedHost: host } = listener;
+  if (host !== undefined && mounted.checkHost(host, { subject: "never" }) === undefined) {
+    throw new Error(`it is for ${mounted.subjectAltName ?? "no host"}, expected the advertised ${host}`);
+  }
+  // Reload on the first check too, because the files may have changed since startup, and a dynamic config may override
+  // the path.
+  await reload(listener);
+  // On KRaft, the server accepts the request first and loads the files later. A failure appears only in its log.
+  const deadline = Date.now() + timeout;
+  for (;;) {
+    const connection = await openKafkaConnection(listener, timeout);
+    const served = connection.serial();
+    connection.close();
+    if (served === mounted.serialNumber) return cert + ca;
+    if (Date.now() > deadline) {
+      throw new Error(
+        `port ${listener.port} serves serial ${served ?? "none"}, expected ${mounted.serialNumber}: the log of container kafka says why`,
+      );
+    }
+    await sleep(timeout / 20);
+  }
+}
+
+/**
+ * Checks each listener periodically and independently. The timer does not keep the process alive.
+ * @returns a readiness that fails until every listener with a dedicated key store has served it once. Rolling restarts
+ * and partition moves to a new broker wait for this. A later failed renewal leaves the node ready, because the old
+ * certificate is still valid.
+ */
+export function watchCertificateRenewals(
+  listeners: readonly TlsListener[],
+  reload: Reload,
+  log: (line: string) => void,
+  times: Times = TIMES_MS,
+): NodeReadiness {
+  const loaded = new Map<TlsListener, string>();
+  const lastErrors = new Map<TlsListener, string>();
+  const awaited = () => listeners.filter((listener) => listener.certifiedHost !== undefined && !loaded.has(listener));
+  const check = async (listener: TlsListener) => {
+    const before = loaded.get(listener);
+    const current = await ensureCertificateLoaded(listener, before, reload, times.reload).catch((error: unknown) => {
+      const line = `certificate of ${listener.name}: ${error instanceof Error ? error.message : String(error)}`;
+      if (line !== lastErrors.get(listener)) log(line);
+      lastErrors.set(listener, line);
+      return before;
+    });
+    if (current === undefined || current === before) return;
+    loaded.set(listener, current);
+    lastErrors.delete(listener);
+    log(`${listener.name} serves the ${before === undefined ? "mounted" : "renewed"} certificate`);
+  };
+  const keepChecking = async () => {
+    for (;;) {
+      for (const listener of listeners) await check(listener);
+      await sleep(awaited().length > 0 ? times.starting : times.period, undefined, { ref: false });
+    }
+  };
+  if (listeners.length > 0) void keepChecking();
+  return {
+    get reasons() {
+      return awaited().map(
+        (listener) => lastErrors.get(listener) ?? `certificate of ${listener.name}: not checked yet`,
+      );
+    },
+  };
+}

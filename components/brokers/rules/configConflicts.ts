@@ -1,0 +1,148 @@
+/** Rules that find Kafka configuration values that conflict with each other. */
+
+import { findBrokerConfigKey } from "../../../kafka/catalogue/catalogue.ts";
+import { ORDERED_BROKER_KEY_PAIRS, STRICTLY_ORDERED_KEY_PAIRS } from "../../../kafka/catalogue/orderedKeys.ts";
+import { dataDirectories } from "../../../kafka/paths.ts";
+import {
+  brokerMaxRequestBytes,
+  listRecordSizeLimits,
+  MAX_MESSAGE_BYTES_KEYS,
+  MAX_REQUEST_BYTES_KEY,
+  requestBytesForRecord,
+} from "../../../kafka/recordSizes.ts";
+import { LOG_CLEANER_BUFFER } from "../../../kafka/sizing.ts";
+import { MIB } from "../../../kafka/values/units.ts";
+import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, listPresentTopics, type SettingsRule } from "../../rule.ts";
+import type { Settings } from "../../settings.ts";
+import { formatSettingPath } from "../../shared/settings/path.ts";
+import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
+import { localRetentionFindings } from "./tieredStorage.ts";
+
+interface Conflict {
+  /** The conflicting keys. The finding reports the first key that the user has set. */
+  readonly keys: readonly string[];
+  readonly wrong: boolean;
+  readonly expected: string;
+}
+
+function brokerConflicts(settings: Settings): Conflict[] {
+  const { config, version } = settings.kafka;
+  const value = (key: string, fallback: number) => Number(config[key] ?? fallback);
+  const request = brokerMaxRequestBytes(settings);
+  const queued = value("queued.max.request.bytes", -1);
+  const idle = value("connections.max.idle.ms", 600_000);
+  const delay = value("connection.failed.authentication.delay.ms", 100);
+  const threads = value("log.cleaner.threads", 1);
+  const buffer = value(LOG_CLEANER_BUFFER.key, LOG_CLEANER_BUFFER.bytes);
+  const isKnownKey = (key: string) =>
+    findKafkaVersionInfo(version) !== undefined && findBrokerConfigKey(version, key) !== undefined;
+  const cordoned = config["cordoned.log.dirs"]?.trim() ?? "";
+  return [
+    ...ORDERED_BROKER_KEY_PAIRS.filter(([lower, , upper]) => isKnownKey(lower) && isKnownKey(upper)).map(
+      ([lower, least, upper, most]) => {
+        const [low, high] = [value(lower, least), value(upper, most)];
+        return { keys: [lower, upper], wrong: low > high, expected: `${lower} (${low}) of at most ${upper} (${high})` };
+      },
+    ),
+    ...STRICTLY_ORDERED_KEY_PAIRS.filter(
+      ([lower]) => isKnownKey(lower) && findKafkaVersionInfo(version)?.consumerProtocol,
+    ).map(([lower, least, upper, most]) => {
+      const [low, high] = [value(lower, least), value(upper, most)];
+      return { keys: [lower, upper], wrong: low >= high, expected: `${lower} (${low}) below ${upper} (${high})` };
+    }),
+    {
+      keys: ["queued.max.request.bytes"],
+      wrong: queued > 0 && queued < request,
+      expected: `at least ${MAX_REQUEST_BYTES_KEY} (${request})`,
+    },
+    {
+      keys: ["connections.max.idle.ms", "connection.failed.authentication.delay.ms"],
+      wrong: idle >= 0 && idle <= delay,
+      expected: `connections.max.idle.ms (${idle}) above connection.failed.authentication.delay.ms (${delay})`,
+    },
+    {
+      keys: [LOG_CLEANER_BUFFER.key, "log.cleaner.threads"],
+      wrong: Math.floor(buffer / threads) <= MIB,
+      expected: `log.cleaner.dedupe.buffer.size (${buffer}) above ${MIB} for each of log.cleaner.threads (${threads})`,
+    },
+    {
+      keys: ["cordoned.log.dirs"],
+      wrong: isKnownKey("cordoned.log.dirs") && !["", "*", dataDirectories().log].includes(cordoned),
+      expected: `* or ${dataDirectories().log}, the one folder of log.dirs`,
+    },
+    {
+      keys: ["max.connections.per.ip"],
+      wrong: value("max.connections.per.ip", 1) === 0 && !config["max.connections.per.ip.overrides"],
+      expected: "at least 1, or max.connections.per.ip.overrides beside it",
+    },
+  ];
+}
+
+const COMPACTION_LAG_KEYS = ["min.compaction.lag.ms", "max.compaction.lag.ms"] as const;
+
+/** Checks the compaction lags of topics. A topic that sets only one of them inherits the other from the brokers. */
+function topicConflicts(settings: Settings): RuleFinding[] {
+  const { config } = settings.kafka;
+  return listPresentTopics(settings).flatMap(({ name, config: own }) => {
+    const [min, max] = COMPACTION_LAG_KEYS.map((key) => Number(own[key] ?? config[`log.cleaner.${key}`] ?? Number.NaN));
+    const specifiedKey = COMPACTION_LAG_KEYS.find((key) => own[key] !== undefined);
+    if (specifiedKey === undefined || min === undefined || max === undefined || !(min > max)) return [];
+    return [
+      {
+        path: formatSettingPath(["topics", "items", name, "config", specifiedKey]),
+        found: formatRedacted(own[specifiedKey]),
+        expected: `min.compaction.lag.ms (${min}) of at most max.compaction.lag.ms (${max})`,
+        remedy: "change one of the two",
+      },
+    ];
+  });
+}
+
+export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
+  {
+    id: "property-over-another",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary:
+      "Values of kafka.config, and of a topic's config, keep to the order that Kafka asks for among them: brokers would not start.",
+    check: (settings) => [
+      ...brokerConflicts(settings)
+        .filter(({ wrong }) => wrong)
+        .map(({ keys: [first = "", ...others], expected }) => {
+          const { config } = settings.kafka;
+          const key = [first, ...others].find((candidate) => config[candidate] !== undefined) ?? first;
+          return {
+            path: formatSettingPath(["kafka", "config", key]),
+            found: formatRedacted(config[key]),
+            expected,
+            remedy: "change this one, or state the other one beside it",
+          };
+        }),
+      ...topicConflicts(settings),
+      ...localRetentionFindings(settings),
+    ],
+  },
+  {
+    id: "record-over-request",
+    severity: ALWAYS_WARNING,
+    overridable: true,
+    summary:
+      "The largest record fits into a request: brokers close the connection over a larger one, and its producer tries again in vain.",
+    check: (settings) => {
+      const limit = brokerMaxRequestBytes(settings);
+      const request = formatSettingPath(["kafka", "config", MAX_REQUEST_BYTES_KEY]);
+      return listRecordSizeLimits(settings)
+        .filter(({ bytes }) => bytes > limit)
+        .map(({ topic, bytes }) => ({
+          path:
+            topic === undefined
+              ? formatSettingPath(["kafka", "config", MAX_MESSAGE_BYTES_KEYS.brokers])
+              : formatSettingPath(["topics", "items", topic, "config", MAX_MESSAGE_BYTES_KEYS.topic]),
+          found: String(bytes),
+          expected: `at most ${limit}, as ${MAX_REQUEST_BYTES_KEY} is`,
+          remedy: `lower it, or set ${request}=${requestBytesForRecord(bytes)}`,
+        }));
+    },
+  },
+];

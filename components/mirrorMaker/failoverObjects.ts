@@ -1,0 +1,95 @@
+/**
+ * Builds the CronJobs that move clients between this stack and a mirrored cluster. `npm run dr` uses them as templates
+ * for its Jobs.
+ */
+import { platformSecretNames } from "../../kafka/access/secrets.ts";
+import { CONNECT_WORKER_PATHS } from "../connect/config/workers.ts";
+import { connectorFiles } from "../connect/connectorsJob.ts";
+import { connectWorkersUrl } from "../connect/workersObjects.ts";
+import { type AgentInvocation, agentPodSpec } from "../shared/jobs/agentPod.ts";
+import { oneShotJobSpec } from "../shared/jobs/contentJob.ts";
+import { cronJobSpec } from "../shared/jobs/cronJob.ts";
+import type { PlatformObject } from "../shared/objects.ts";
+import type { ComponentContext } from "../shared/part.ts";
+import { MIRROR_MAKER_NAME } from "./connectors.ts";
+import {
+  failbackConnectors,
+  isFailoverSource,
+  type MirrorMakerSettingsView,
+  type mirrorMakerConnectors,
+  remoteClusterEntries,
+  sharedFailoverHost,
+} from "./flows.ts";
+import { FAILOVER_CRON_JOB_NAMES, MIRROR_MAKER_USER } from "./part.ts";
+
+interface FailoverObjectsArgs {
+  readonly context: ComponentContext<MirrorMakerSettingsView>;
+  /** The connection that the workers use for the stack's own brokers. */
+  readonly own: Parameters<typeof mirrorMakerConnectors>[1];
+  /** Maps each credentials folder to its Secret. The workers mount the same Secrets. */
+  readonly logins: Readonly<Record<string, string>>;
+}
+
+const CONNECTORS_DIR = "/etc/kafka-platform/connectors";
+const FAILBACK_CONNECTORS_DIR = "/etc/kafka-platform/connectors-back";
+const DEADLINE_SECONDS = 300;
+/** The status Job regularly records the source's end offsets, so that a failover can report which records were lost. */
+const RECORD_OFFSETS_SCHEDULE = "*/5 * * * *";
+/** February 31 never comes, so a CronJob with this schedule runs only on request. */
+const NEVER_SCHEDULE = "0 0 31 2 *";
+
+export function failoverObjects({ context, own, logins }: FailoverObjectsArgs): PlatformObject[] {
+  const { stack, agent, brokers } = context;
+  const labels = context.labels("kafka-agent");
+  const [connectors, failbackName] = [`${MIRROR_MAKER_NAME}-connectors`, `${MIRROR_MAKER_NAME}-back`];
+  const run = { brokers, secrets: credentialMounts(logins) };
+  const url = connectWorkersUrl(MIRROR_MAKER_NAME, stack.namespace);
+  const common = [
+    "--connectors",
+    CONNECTORS_DIR,
+    "--url",
+    url,
+    "--here",
+    stack.mirrorMaker.alias,
+    ...sharedHostFlags(stack),
+  ];
+  const cronJob = (id: "status" | "switch", login: string | undefined, command: AgentInvocation, schedule: string) => {
+    const job = oneShotJobSpec(labels, agentPodSpec({ ...agent, login }, command), DEADLINE_SECONDS);
+    const spec = cronJobSpec(schedule, job, schedule === NEVER_SCHEDULE);
+    return { kind: "CronJob", id, name: FAILOVER_CRON_JOB_NAMES[id], labels, body: { spec } } as const;
+  };
+  const login = context.login(MIRROR_MAKER_USER);
+  const hasStandbyFlow = remoteClusterEntries(stack).some(([, cluster]) => isFailoverSource(cluster));
+  const statusRun = {
+    ...run,
+    role: "dr-status",
+    args: [...common, "--note"],
+    inputs: { [CONNECTORS_DIR]: [connectors] },
+  };
+  // The switch Job needs admin credentials, because it blocks clients and sets offsets. This exposes nothing new,
+  // because anyone who can create Jobs here can already mount the admin Secret.
+  const admin = login === undefined ? undefined : platformSecretNames(stack.names.brokers).admin;
+  const inputs = { [CONNECTORS_DIR]: [connectors], [FAILBACK_CONNECTORS_DIR]: [failbackName] };
+  const switchRun = {
+    ...run,
+    role: "dr-switch",
+    args: [...common, "--connectors-back", FAILBACK_CONNECTORS_DIR],
+    inputs,
+  };
+  const data = connectorFiles(failbackConnectors(stack, own));
+  return [
+    { kind: "ConfigMap", id: "back", name: failbackName, labels, body: { data } },
+    cronJob("status", login, statusRun, hasStandbyFlow ? RECORD_OFFSETS_SCHEDULE : NEVER_SCHEDULE),
+    cronJob("switch", admin, switchRun, NEVER_SCHEDULE),
+  ];
+}
+
+function sharedHostFlags(stack: MirrorMakerSettingsView): string[] {
+  const [shared, ownHost] = [sharedFailoverHost(stack), stack.externalAccess.bootstrapHost];
+  return shared === undefined ? [] : ["--shared-host", shared, ...(ownHost ? ["--own-host", ownHost] : [])];
+}
+
+const credentialMounts = (logins: Readonly<Record<string, string>>): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(logins).map(([folder, secret]) => [`${CONNECT_WORKER_PATHS.logins}/${folder}`, secret]),
+  );

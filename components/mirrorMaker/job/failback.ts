@@ -1,0 +1,286 @@
+/**
+ * Runs a failback, which returns clients to the cluster that they left in a switchover or failover. A dedicated
+ * connector first replicates the new records back, starting after the last record that both clusters have. The forward
+ * flow stays stopped meanwhile, because topics keep their names and the two flows would replicate each other's records.
+ */
+
+import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
+import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
+import type { ConnectorSpec } from "../../connect/config/connector.ts";
+import { joinPatternList } from "../../connect/config/patternLists.ts";
+import type { ConnectorSourceOffset } from "../../connect/job/rest.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
+import { toLiteralPattern } from "../filters.ts";
+import { DR_CONCURRENCY, waitForLastRecords } from "./catchUp.ts";
+import {
+  createConnectorAtOffsets,
+  deleteConnectorAndOffsets,
+  excludeMovedGroups,
+  fetchMirrorConnectors,
+  fetchMirroredOffsets,
+  findFlowProblem,
+  hasFlowSwitchedOver,
+  resumeMirrorFlow,
+  toMirrorSourceOffsets,
+} from "./connectorControl.ts";
+import { findCutoverBlockers, removeDenyAcls, runCutover, toDenyResources } from "./cutover.ts";
+import { clearCutoverPoints, readCutoverPoints } from "./cutoverPoints.ts";
+import { isClusterReachable } from "./dataLoss.ts";
+import {
+  type FailoverContext,
+  failbackCutoverPlan,
+  forwardCutoverPlan,
+  listMirroredTopics,
+} from "./failoverContext.ts";
+import { selectTopicsByPatterns } from "./flow.ts";
+import { readMirroredGroups } from "./groups.ts";
+import { openPartitionLogs } from "./partition.ts";
+import { raiseProducerIds } from "./producerIds.ts";
+import { inferCutoverPoint } from "./recordSearch.ts";
+import { checkExternalClientReadiness, formatDnsInstruction, listenerClosedMessage } from "./sharedHost.ts";
+
+export interface FailbackOptions {
+  readonly yes: boolean;
+  readonly within: number;
+  /**
+   * Patterns of topics to fail back although the original cluster never had them. Topics that exist there always fail
+   * back.
+   */
+  readonly topics?: string;
+  /** The connector that replicates back to the original cluster. The stack does not deploy it. */
+  readonly connector: ConnectorSpec;
+}
+
+/** Replication counts as caught up once new records reach the other cluster within this time. */
+const CAUGHT_UP_MS = 5_000;
+const PROGRESS_INTERVAL_MS = 30_000;
+const WRITE_OPERATION_BIT = 1 << 4;
+
+/** The point at which a partition diverged between the two clusters. */
+interface PartitionFork {
+  readonly topic: string;
+  readonly index: number;
+  /** `next` is the first local offset that the original cluster lacks, and `fresh` is the number of such offsets. */
+  readonly next: number;
+  readonly fresh: number;
+  /**
+   * The range of offsets that only the original cluster has, because they had not been replicated when clients moved.
+   */
+  readonly alone: readonly [first: number, next: number];
+}
+
+export async function runFailback(failover: FailoverContext, options: FailbackOptions): Promise<AgentExitCode> {
+  const { yes, within } = options;
+  const { flow, from: old, to: here, workers, sharedHost, retry, out } = failover;
+  if (!(await isClusterReachable(old))) {
+    out.error(`refused: ${flow.from} doesn't answer`);
+    return AGENT_EXIT_CODES.refused;
+  }
+  const found = await fetchMirrorConnectors(workers);
+  if (!hasFlowSwitchedOver(flow, found)) {
+    out.error(
+      `refused: the switchover from ${flow.from} is not complete: \`dr switch\` moves the other topics; \`dr switch --undo\` opens those again that nobody has written to at ${flow.to}`,
+    );
+    if (sharedHost) out.line(`if a failback has just ended, ${formatDnsInstruction(sharedHost, flow.from)}`);
+    return AGENT_EXIT_CODES.refused;
+  }
+  const { topics, own } = await selectFailbackTopics(failover, options.topics);
+  const connector = withExcludedTopics(options.connector, own);
+  const change = failbackCutoverPlan(failover, connector, topics, within);
+  const forks = await findForks(failover, topics, await change.noted());
+  printFailbackPlan(failover, forks, topics);
+  for (const topic of own) out.line(`  ${topic}  stays at ${flow.to}: ${flow.from} never had it; --topics names it`);
+  const running = found.get(connector.name);
+  const hasDifferentTopics = running && running.config["topics.exclude"] !== connector.config["topics.exclude"];
+  const blockers = await findCutoverBlockers(change);
+  if (sharedHost)
+    blockers.push(...(await checkExternalClientReadiness(forwardCutoverPlan(failover, topics, 0))).problems);
+  if (hasDifferentTopics) blockers.push("a run before has begun with other topics: give --topics as it was then");
+  for (const line of blockers) out.error(`refused: ${line}`);
+  if (blockers.length > 0) return AGENT_EXIT_CODES.refused;
+  if (!yes) {
+    out.line("nothing was changed. Again with --yes does it");
+    return AGENT_EXIT_CODES.ok;
+  }
+  // If the connector is already running, an earlier run created it, and it continues from its committed offsets.
+  if (findFlowProblem({ ...flow, source: connector }, found) !== undefined) {
+    if (!(await canWriteTopics(old, topics, retry())))
+      await allowMirrorMaker(old, failover.copiers.from, topics, failover, flow.from);
+    await deleteConnectorAndOffsets(connector.name, workers);
+    await createConnectorAtOffsets(
+      connector,
+      workers,
+      forks.flatMap(({ topic, index, next }) => toMirrorSourceOffsets(flow.to, topic, index, next)),
+    );
+    out.line(`what is new at ${flow.to} is on its way to ${flow.from}`);
+  }
+  if (sharedHost) await raiseProducerIds(here, old, retry);
+  await waitUntilCaughtUp(failover, topics, connector);
+  // Ask to close the listener only now, because external clients would otherwise be blocked for the whole catch-up.
+  const steps = sharedHost ? (await checkExternalClientReadiness(change)).steps : [];
+  if (steps.length > 0) {
+    out.line(`${flow.from} has caught up, and the copy goes on. Do this, then run the same command again:`);
+    for (const step of steps) out.error(`  ${step}`);
+    return AGENT_EXIT_CODES.drift;
+  }
+  const result = await runCutover(change, out);
+  if (!result) {
+    if (sharedHost) out.error(listenerClosedMessage(flow.to));
+    return AGENT_EXIT_CODES.failed;
+  }
+
+  // The next failover must start above the producer ids that the original cluster issues from now on.
+  if (sharedHost) await raiseProducerIds(old, here, retry);
+  // The forward and failback connectors must never run at the same time.
+  await deleteConnectorAndOffsets(connector.name, workers);
+  const positions = [...result.copyEnds].flatMap(([what, { copied, next }]): ConnectorSourceOffset[] => {
+    const at = what.lastIndexOf("/");
+    // This partition never had records here, so the forward flow replicates it from the beginning.
+    if (copied === 0) return [];
+    return toMirrorSourceOffsets(flow.from, what.slice(0, at), Number(what.slice(at + 1)), next);
+  });
+  await allowMirrorMaker(here, failover.copiers.to, topics, failover, flow.to);
+  const { all } = await readMirroredGroups({ ...change, from: here }, change.isCopiedGroup);
+  await removeDenyAcls(
+    here,
+    toDenyResources(
+      "group",
+      all.map(({ name }) => name),
+    ),
+    failover.copiers.to,
+    failover,
+  );
+  await excludeMovedGroups(flow, workers, () => []);
+  await clearCutoverPoints(here, flow.from, topics, retry());
+  await resumeMirrorFlow(flow, workers, positions);
+  out.line(`${flow.from} is copied to ${flow.to} again`);
+  if (sharedHost) out.line(formatDnsInstruction(sharedHost, flow.from));
+  out.document({ outcome: "back", topics, pauseMs: result.ms });
+  return AGENT_EXIT_CODES.ok;
+}
+
+/**
+ * Splits the local topics into those that fail back and those that exist only here and stay.
+ * @param patterns selects local-only topics that should fail back too
+ */
+async function selectFailbackTopics(
+  { flow, from: old, to: here, retry }: FailoverContext,
+  patterns: string | undefined,
+): Promise<{ readonly topics: readonly string[]; readonly own: readonly string[] }> {
+  const all = await listMirroredTopics(here, flow, retry());
+  const originalTopics = new Set(await listMirroredTopics(old, flow, retry()));
+  const chosen = patterns === undefined ? [] : selectTopicsByPatterns(all, patterns);
+  const topics = all.filter((topic) => originalTopics.has(topic) || chosen.includes(topic));
+  return { topics, own: all.filter((topic) => !topics.includes(topic)) };
+}
+
+/** Returns the connector with the topics that stay here added to its exclusions. */
+function withExcludedTopics(connector: ConnectorSpec, excluded: readonly string[]): ConnectorSpec {
+  const { "topics.exclude": left = "", ...config } = connector.config;
+  const exclude = joinPatternList([left, ...excluded.map(toLiteralPattern)].filter((list) => list !== ""));
+  return { ...connector, config: exclude === "" ? config : { ...config, "topics.exclude": exclude } };
+}
+
+/**
+ * Finds, for each local partition, the point at which the two clusters diverged.
+ * @param mirroredBack the offsets up to which an earlier run has replicated back
+ */
+async function findForks(
+  { flow, from: old, to: here, workers, retry }: FailoverContext,
+  topics: readonly string[],
+  mirroredBack: ReadonlyMap<string, number>,
+): Promise<PartitionFork[]> {
+  const [ended, sourceOffsets] = [
+    await readCutoverPoints(here, flow.from, retry()),
+    await fetchMirroredOffsets(flow, workers),
+  ];
+  const [originalLogs, localLogs] = [
+    await openPartitionLogs(old, topics, retry()),
+    await openPartitionLogs(here, topics, retry()),
+  ];
+  const forks: PartitionFork[] = [];
+  const all = [...localLogs].flatMap(([topic, logs]) => logs.map((log) => ({ topic, log })));
+  await forEachConcurrently(all, DR_CONCURRENCY, async ({ topic, log }) => {
+    const originalLog = originalLogs.get(topic)?.[log.index];
+    const { copied, next } = !originalLog
+      ? { copied: 0, next: log.start }
+      : (ended.get(log.what) ??
+        (await inferCutoverPoint(originalLog, log, sourceOffsets.get(log.what) ?? originalLog.start)));
+    const resumeOffset = mirroredBack.get(log.what);
+    const first = Math.max(next, resumeOffset ?? 0);
+    // Once replication back has begun, the original log also contains those records, so its end no longer marks this
+    // range.
+    const alone = [copied, resumeOffset === undefined ? (originalLog?.end ?? 0) : copied] as const;
+    forks.push({ topic, index: log.index, next: first, fresh: log.end - first, alone });
+  });
+  return forks.toSorted((a, b) => a.topic.localeCompare(b.topic) || a.index - b.index);
+}
+
+function printFailbackPlan(
+  { flow, out }: FailoverContext,
+  forks: readonly PartitionFork[],
+  topics: readonly string[],
+): void {
+  const fresh = forks.reduce((sum, fork) => sum + fork.fresh, 0);
+  out.line(
+    `plan: failback from ${flow.to} to ${flow.from}, with ${pluralize(fresh, "offset")} that it lacks: ${topics.join(", ") || "no topic"}`,
+  );
+  for (const { topic, index, alone } of forks) {
+    const [first, next] = alone;
+    if (next > first)
+      out.line(
+        `! ${topic}/${index}: ${flow.from} alone has offsets ${first} to ${next - 1}; they stay there, before what comes from ${flow.to}`,
+      );
+  }
+}
+
+/** Whether the connected user may write to the topics. A super user may, even if other clients are denied. */
+async function canWriteTopics(
+  cluster: FailoverContext["from"],
+  topics: readonly string[],
+  retry: RetryOptions,
+): Promise<boolean> {
+  const metadata = await retryUntilDeadline("rights to topics", retry, () =>
+    cluster.call("any", "Metadata", [...topics], false, true),
+  );
+  return metadata.topics.every(
+    ({ errorCode, topicAuthorizedOperations }) =>
+      errorCode !== 0 || (topicAuthorizedOperations & WRITE_OPERATION_BIT) !== 0,
+  );
+}
+
+/** Removes the DENY ACLs from the topics so that MirrorMaker can write to them. */
+async function allowMirrorMaker(
+  cluster: FailoverContext["from"],
+  principal: string,
+  topics: readonly string[],
+  { retry, out }: FailoverContext,
+  name: string,
+): Promise<void> {
+  const opened = await removeDenyAcls(cluster, toDenyResources("topic", topics), principal, { retry });
+  if (opened > 0)
+    out.line(`${name} takes records of ${pluralize(opened, "topic")} again, so that the copy can write there`);
+}
+
+/** Waits until new records reach the original cluster about as fast as they are written. */
+async function waitUntilCaughtUp(
+  failover: FailoverContext,
+  topics: readonly string[],
+  source: ConnectorSpec,
+): Promise<void> {
+  const clusters = failbackCutoverPlan(failover, source, topics, 0);
+  for (;;) {
+    const sources = await openPartitionLogs(clusters.from, topics, clusters.retry());
+    const startedAt = Date.now();
+    for (;;) {
+      const { left } = await waitForLastRecords(sources, clusters, Date.now() + PROGRESS_INTERVAL_MS, true);
+      if (left.length === 0) break;
+      const problem = findFlowProblem({ ...failover.flow, source }, await fetchMirrorConnectors(failover.workers));
+      if (problem?.includes("FAILED"))
+        throw new Error(`${problem}: the log of the workers says why; the same command continues after that`);
+      failover.out.progress(`not copied back yet: ${summarizeList(left)}`);
+    }
+    if (Date.now() - startedAt < CAUGHT_UP_MS) return;
+  }
+}

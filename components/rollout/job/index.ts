@@ -1,0 +1,89 @@
+/** The agent commands that run before, during and after a change to the Kafka or ZooKeeper pods. */
+import type { VoterEndpoint } from "../../../kafka/client/apis.ts";
+import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
+import type { NodeCheckPlan } from "./preflight/nodeChecks.ts";
+import type { PlannedStatefulSet } from "./preflight/nodePods.ts";
+import type { PreflightOptions } from "./preflight/preflight.ts";
+import type { CertificateNodeSet, CertificateRestartTiming } from "./renewals/nodes.ts";
+import type { SettleOptions } from "./settle/settle.ts";
+import type { DesiredClaimSize } from "./volumes/claims.ts";
+
+export interface PreflightInput extends Omit<PreflightOptions, "brokers" | "clusterId" | "deadline" | "nodeChecks"> {
+  /** The StatefulSets and images of the deployment. Without them, the preflight does not ask the API server. */
+  readonly nodes?: NodeCheckPlan;
+}
+
+export const preflightCommand = defineJsonCommand<PreflightInput>({
+  name: "preflight",
+  description: "Before brokers change: check that a rolling restart is safe, and drain brokers that are to be removed",
+  async run({ nodes, ...input }, { brokers, clusterId = null, deadline, connected, env, out }) {
+    const { runPreflight } = await import("./preflight/preflight.ts");
+    const { createNodeChecks } = await import("./preflight/nodeChecks.ts");
+    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
+    const checks = nodes && input.checks ? createNodeChecks(createInClusterApiClient(env), nodes, out) : undefined;
+    const options = { ...input, brokers, clusterId, deadline, nodeChecks: checks };
+    return connected((cluster) => runPreflight(cluster, options, out));
+  },
+});
+
+export const repairPodsCommand = defineJsonCommand<{ readonly sets: readonly PlannedStatefulSet[] }>({
+  name: "repair",
+  description: "While nodes change: replace pods that are down with a previous template, with the pod's own token",
+  async run({ sets }, { env, deadline, out }) {
+    const { repairStuckPods } = await import("./preflight/repair.ts");
+    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
+    return repairStuckPods(createInClusterApiClient(env), { sets, deadline }, out);
+  },
+});
+
+export interface SettleInput extends Omit<SettleOptions, "voters" | "deadline"> {
+  /** The desired voters of a dynamic quorum, as pairs of node id and endpoints. */
+  readonly voters?: readonly (readonly [number, readonly VoterEndpoint[]])[] | undefined;
+}
+
+export const settleCommand = defineJsonCommand<SettleInput>({
+  name: "settle",
+  description:
+    "After brokers changed: spread partitions onto new ones, elect preferred leaders, unregister removed ones",
+  async run({ voters, ...input }, { deadline, connected, out }) {
+    const { settleCluster } = await import("./settle/settle.ts");
+    return connected((cluster) =>
+      settleCluster(cluster, { ...input, voters: voters && new Map(voters), deadline }, out),
+    );
+  },
+});
+
+export const expandVolumesCommand = defineJsonCommand<{
+  readonly claims: readonly DesiredClaimSize[];
+  readonly isNew: boolean;
+}>({
+  name: "grow",
+  description: "Expand PersistentVolumeClaims to their sizes, with the pod's own token; nothing ever shrinks",
+  async run({ claims, isNew }, { env, deadline, out }) {
+    const { expandClaims } = await import("./volumes/grow.ts");
+    const { createVolumeClaimClient } = await import("./volumes/kubernetes.ts");
+    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
+    return expandClaims(createVolumeClaimClient(createInClusterApiClient(env)), claims, deadline, out, isNew);
+  },
+});
+
+export interface CertificateRestartInput extends CertificateRestartTiming {
+  /** The StatefulSets, in the order in which they are restarted. */
+  readonly sets: readonly CertificateNodeSet[];
+}
+
+export const certificateRestartCommand = defineJsonCommand<CertificateRestartInput>({
+  name: "renew",
+  description: "Restart nodes that hold an older certificate, one at a time, with the pod's own token",
+  async run({ sets, ...timing }, { env, deadline, out }) {
+    const { restartForNewCertificates } = await import("./renewals/renew.ts");
+    const { createNodePodClient } = await import("./renewals/kubernetes.ts");
+    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
+    return restartForNewCertificates(
+      createNodePodClient(createInClusterApiClient(env)),
+      sets,
+      { ...timing, deadline },
+      out,
+    );
+  },
+});

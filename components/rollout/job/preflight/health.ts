@@ -1,0 +1,173 @@
+/**
+ * Checks that a cluster can tolerate a rolling restart. The quorum must be able to lose a voter, and every partition
+ * must be writable, fully replicated and not being reassigned. A rolling restart begins with the last node and waits
+ * until that node is healthy. It may therefore begin if only the last node is down, and it can be the fix, for example
+ * after a change that keeps nodes from starting.
+ */
+import { UnsupportedApiError } from "@platformatic/kafka";
+import { type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { describeQuorum, findLaggingVoterIds } from "../../../../kafka/client/quorum.ts";
+import { describeErrorCode } from "../../../../kafka/client/retry.ts";
+import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
+import { majoritySize } from "../../../../kafka/quorum.ts";
+import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
+import { MAX_QUORUM_LAG_MS } from "../../../brokers/job/sidecar/rules.ts";
+import { type ClusterState, formatTopicPartition, type PartitionState, readClusterState } from "../reassign/state.ts";
+
+export interface ClusterHealthOptions {
+  /**
+   * The desired number of brokers. Brokers with this id or a higher id are being removed, so their lagging replicas are
+   * ignored.
+   */
+  readonly replicas: number;
+}
+
+const MIN_ISR = "min.insync.replicas";
+const formatIds = (ids: readonly number[]) => `[${ids.join(", ")}]`;
+
+export interface ClusterHealth {
+  /**
+   * One message per problem, or an empty list if a rolling restart can begin. These problems may resolve by themselves.
+   */
+  readonly problems: readonly string[];
+  /** The remaining brokers that are down. The last broker is left out if it is the only broker that is down. */
+  readonly away: readonly number[];
+  /** The number of replicas that are out of sync. */
+  readonly missing: number;
+  /** The ids of the brokers that are up, separated by commas. */
+  readonly up: string;
+}
+
+/**
+ * Checks the quorum and all partitions.
+ * @param repaired the ids of the nodes that the deployment replaces before it stops any other node (see
+ * components/rollout/job/preflight/repairPlan.ts)
+ * @throws the Kafka client's errors if the cluster does not answer
+ */
+export async function checkClusterHealth(
+  cluster: KafkaClusterClient,
+  options: ClusterHealthOptions,
+  repaired: readonly number[] = [],
+): Promise<ClusterHealth> {
+  const state = await readClusterState(cluster);
+  const others = withoutFirstToRestart(state, options, repaired);
+  const problems = [
+    ...(await quorumProblems(cluster, state, repaired)),
+    ...offlineProblems(others),
+    ...(await minIsrProblems(cluster, others)),
+    ...underReplicationProblems(others, options),
+    ...reassignmentProblems(others, options),
+  ];
+  const liveIds = new Set(state.brokers.map(({ id }) => id));
+  const assignedIds = new Set(others.partitions.flatMap(({ target }) => target));
+  return {
+    problems,
+    away: [...assignedIds].filter((id) => id < options.replicas && !liveIds.has(id)).sort((a, b) => a - b),
+    up: state.brokers
+      .map(({ id }) => id)
+      .sort((a, b) => a - b)
+      .join(),
+    missing: state.partitions.reduce((sum, { replicas, isr }) => sum + replicas.length - isr.length, 0),
+  };
+}
+
+/**
+ * Leaves out the partitions whose only out-of-sync replicas are on brokers that restart first. Those are the repaired
+ * brokers, and the last broker if it is down and no broker after it has to be drained.
+ */
+function withoutFirstToRestart(
+  state: ClusterState,
+  { replicas }: ClusterHealthOptions,
+  repaired: readonly number[],
+): ClusterState {
+  const last = replicas - 1;
+  const first = state.brokers.some(({ id }) => id >= last) ? repaired : [...repaired, last];
+  const lacksNoOther = ({ target, isr }: PartitionState) =>
+    target.some((id) => first.includes(id)) && target.every((id) => first.includes(id) || isr.includes(id));
+  return { ...state, partitions: state.partitions.filter((partition) => !lacksNoOther(partition)) };
+}
+
+/**
+ * Returns the partitions whose reassignment can finish, because they have a leader and all target brokers are up and
+ * will remain. An interrupted deployment may have started these reassignments.
+ */
+export async function findProgressingMoves(
+  cluster: KafkaClusterClient,
+  { replicas: stay }: ClusterHealthOptions,
+): Promise<string[]> {
+  const { brokers, partitions } = await readClusterState(cluster);
+  const liveIds = new Set(brokers.map(({ id }) => id).filter((id) => id < stay));
+  return partitions
+    .filter(({ moving, leader, target }) => moving && leader >= 0 && target.every((id) => liveIds.has(id)))
+    .map(({ topic, partition }) => formatTopicPartition(topic, partition));
+}
+
+async function quorumProblems(
+  cluster: KafkaClusterClient,
+  state: ClusterState,
+  repaired: readonly number[],
+): Promise<string[]> {
+  try {
+    const { errorCode, errorMessage, quorum } = await describeQuorum(cluster);
+    if (errorCode !== 0) return [`the quorum does not answer: ${describeErrorCode(errorCode, errorMessage)}`];
+    if (!quorum || quorum.leaderId < 0) return ["the quorum has no leader"];
+    const ids = quorum.currentVoters.map(({ replicaId }) => replicaId);
+    const late = findLaggingVoterIds(quorum.currentVoters, MAX_QUORUM_LAG_MS);
+    const canSpareOne = ids.length - late.length > majoritySize(ids.length);
+    const areRepaired = late.every((id) => repaired.includes(id));
+    if (areRepaired || canSpareOne || late.join() === String(Math.max(...ids))) return [];
+    return [
+      `controllers ${formatIds(late)} of ${formatIds(ids)} lag behind, and without one more there is no majority`,
+    ];
+  } catch (error) {
+    // Brokers on ZooKeeper do not support this request. The check depends on the mode that is running now, not on the
+    // desired mode.
+    if (!(error instanceof UnsupportedApiError)) throw error;
+    return state.controllerId < 0 ? ["no broker is the controller"] : [];
+  }
+}
+
+function offlineProblems({ partitions }: ClusterState): string[] {
+  const without = partitions.filter(({ leader }) => leader < 0);
+  return describePartitions("without a leader", without, ({ replicas }) => `replicas ${formatIds(replicas)}`);
+}
+
+async function minIsrProblems(cluster: KafkaClusterClient, state: ClusterState): Promise<string[]> {
+  const short = state.partitions.filter(({ isr, replicas }) => isr.length < replicas.length);
+  const described = await describeTopicConfigs(cluster, [...new Set(short.map(({ topic }) => topic))], [MIN_ISR]);
+  const minimum = new Map(described.map(({ resourceName, configs }) => [resourceName, Number(configs[0]?.value ?? 1)]));
+  const below = short.filter(({ topic, isr }) => isr.length < (minimum.get(topic) ?? 1));
+  return describePartitions(
+    `below ${MIN_ISR}`,
+    below,
+    ({ isr, topic }) => `in sync ${formatIds(isr)}, asked for ${minimum.get(topic) ?? 1}`,
+  );
+}
+
+function underReplicationProblems({ partitions }: ClusterState, { replicas: stay }: ClusterHealthOptions): string[] {
+  const laggingReplicas = ({ target, isr }: PartitionState) => target.filter((id) => id < stay && !isr.includes(id));
+  const short = partitions.filter((partition) => !partition.moving && laggingReplicas(partition).length > 0);
+  return describePartitions(
+    "under-replicated",
+    short,
+    (partition) => `brokers ${formatIds(laggingReplicas(partition))} behind`,
+  );
+}
+
+function reassignmentProblems({ partitions }: ClusterState, { replicas: stay }: ClusterHealthOptions): string[] {
+  // The preflight resumes a drain that an earlier run started, so it does not wait for those moves.
+  const foreign = partitions.filter((partition) => partition.moving && partition.replicas.every((id) => id < stay));
+  return describePartitions("being reassigned", foreign, ({ target }) => `to ${formatIds(target)}`);
+}
+
+function describePartitions(
+  problem: string,
+  found: readonly PartitionState[],
+  detail: (partition: PartitionState) => string,
+): string[] {
+  if (found.length === 0) return [];
+  const names = found.map(
+    (partition) => `${formatTopicPartition(partition.topic, partition.partition)} (${detail(partition)})`,
+  );
+  return [`${pluralize(found.length, "partition")} ${problem}: ${summarizeList(names)}`];
+}

@@ -1,0 +1,184 @@
+/**
+ * Executes partition moves for a deployment or a rebalance, with throttling and progress reports. It keeps no state.
+ * Kafka finishes the moves that have started (KIP-455), and the remaining moves follow from the current placement, so
+ * an interrupted run can simply be repeated.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { chunkBySize } from "../../../../kafka/client/chunks.ts";
+import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import {
+  describeErrorCode,
+  isTransientError,
+  type RetryOptions,
+  retryUntilDeadline,
+  TransientError,
+} from "../../../../kafka/client/retry.ts";
+import { groupBy } from "../../../../kafka/values/lists.ts";
+import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
+import { formatBytes } from "../../../../kafka/values/units.ts";
+import { addedReplicaIds, type PartitionMove, type PartitionPlacement } from "../planner/model.ts";
+import { type ClusterState, formatTopicPartition, readClusterState } from "./state.ts";
+import {
+  describeThrottleRates,
+  foreignThrottleRates,
+  readThrottleRates,
+  removeThrottlesIfIdle,
+  type ThrottleContext,
+  throttleMoves,
+  throttleRunningMoves,
+} from "./throttle.ts";
+import { ThrottledReplicaLists } from "./throttledReplicas.ts";
+
+export interface ReassignmentOptions {
+  readonly retry: RetryOptions;
+  /**
+   * The replication throttle in bytes per second per broker, or null for no limit. If it is undefined, running moves
+   * keep their throttle.
+   */
+  readonly throttle: number | null | undefined;
+  /** The fraction of each volume that a plan must leave free. Defaults to 0.1. */
+  readonly keepFree?: number | undefined;
+}
+
+export interface ReassignmentWaitOptions extends Pick<ReassignmentOptions, "retry" | "throttle"> {
+  /**
+   * If true, throttles are left unchanged while any broker has a rate other than `throttle`. By default they are
+   * replaced and later removed.
+   */
+  readonly keepsForeignRates?: boolean;
+}
+
+/**
+ * A KRaft controller accepts 10,000 records per request. Using half of that leaves room for the records that the
+ * controller adds.
+ */
+const PARTITIONS_PER_REQUEST = 5_000;
+/**
+ * The codes NONE, UNKNOWN_TOPIC_OR_PARTITION and NO_REASSIGNMENT_IN_PROGRESS. The last two occur if a topic was deleted
+ * or a move finished in the meantime.
+ */
+const IGNORED_ERROR_CODES = [0, 3, 85];
+const POLL_INTERVAL_MS = 1_000;
+const PROGRESS_INTERVAL_MS = 10_000;
+
+/** Thrown if partitions are still moving at the deadline. */
+export class ReassignmentTimeoutError extends TransientError {}
+
+/**
+ * Repeats a step and reports progress until no partition is pending, then removes the throttles.
+ * @param step starts any moves that are due, and returns the partitions that are still pending
+ */
+export async function runReassignmentLoop(
+  cluster: KafkaClusterClient,
+  { retry, throttle: limit, keepsForeignRates = false }: ReassignmentWaitOptions,
+  step: (state: ClusterState, run: ThrottleContext) => Promise<readonly PartitionPlacement[]>,
+): Promise<void> {
+  const start = Date.now();
+  let [lastReportAt, maxPending, idlePolls] = [0, 0, 0];
+  const rate = limit ?? null;
+  const run = { say: retry.say, replicas: new ThrottledReplicaLists(retry.say) };
+  const findForeignRates = async ({ brokers }: ClusterState) =>
+    keepsForeignRates ? foreignThrottleRates(await readThrottleRates(cluster, brokers), rate) : [];
+  for (let isFirst = limit !== undefined && !keepsForeignRates; ; isFirst = false) {
+    const pending = await retryUntilDeadline("an answer about reassignments", retry, async () => {
+      const state = await readClusterState(cluster);
+      if (isFirst) await throttleRunningMoves(cluster, state, rate, retry.say);
+      // The step must run even while a broker does not answer, because it may have to cancel copies. The next poll
+      // releases the remaining replicas.
+      try {
+        if (rate !== null && (await findForeignRates(state)).length === 0)
+          await run.replicas.releaseFinished(cluster, state);
+      } catch (error) {
+        if (!isTransientError(error)) throw error;
+      }
+      return step(state, run);
+    });
+    // A broker's metadata may lag slightly, so the wait ends only after two consecutive polls find nothing pending.
+    idlePolls = pending.length === 0 ? idlePolls + 1 : 0;
+    if (pending.length === 0 && (idlePolls > 1 || maxPending === 0)) {
+      const foreignThrottles = keepsForeignRates
+        ? await retryUntilDeadline("an answer about throttles", retry, async () =>
+            findForeignRates(await readClusterState(cluster)),
+          )
+        : [];
+      if (foreignThrottles.length === 0) return removeThrottlesWithRetry(cluster, retry);
+      retry.say(`throttles stay, because somebody else has set ${describeThrottleRates(foreignThrottles)}`);
+      return;
+    }
+    maxPending = Math.max(maxPending, pending.length);
+    const seconds = Math.round((Date.now() - start) / 1000);
+    const names = summarizeList(pending.map(({ topic, partition }) => formatTopicPartition(topic, partition)));
+    if (Date.now() > retry.deadline) {
+      const hint =
+        rate === null
+          ? ""
+          : `. Where brokers take in more than the throttle of ${formatBytes(rate)}/s no replica gets there`;
+      throw new ReassignmentTimeoutError(
+        `after ${seconds} s ${pluralize(pending.length, "partition")} still to move: ${names}; the next run goes on from here${hint}`,
+      );
+    }
+    if (pending.length > 0 && Date.now() - lastReportAt > PROGRESS_INTERVAL_MS) {
+      lastReportAt = Date.now();
+      retry.say(
+        `moved ${maxPending - pending.length}/${pluralize(maxPending, "partition")} (${seconds} s), next ${names}`,
+      );
+    }
+    await sleep(Math.min(POLL_INTERVAL_MS, 100 + (Date.now() - start) / 10));
+  }
+}
+
+/**
+ * Removes the replication throttles. Each attempt reads the cluster state again, because a broker may have gone down or
+ * somebody may have started a reassignment.
+ */
+export async function removeThrottlesWithRetry(cluster: KafkaClusterClient, retry: RetryOptions): Promise<void> {
+  const attempt = async () => removeThrottlesIfIdle(cluster, await readClusterState(cluster), retry.say);
+  await retryUntilDeadline("removal of throttles", retry, attempt);
+}
+
+/**
+ * Throttles the moves and submits them to Kafka.
+ * @param rate the throttle in bytes per second per broker, or null for no limit
+ */
+export async function startReassignments(
+  cluster: KafkaClusterClient,
+  state: ClusterState,
+  moves: readonly PartitionMove[],
+  rate: number | null,
+  run: ThrottleContext = {},
+): Promise<void> {
+  const copies = moves.filter((move) => addedReplicaIds(move).length > 0);
+  if (rate !== null && copies.length > 0) await throttleMoves(cluster, state, copies, rate, run);
+  await alterReassignments(cluster, moves, ({ replicas }) => [...replicas]);
+}
+
+/** Cancels the moves. Kafka deletes the data that it has copied so far. */
+export const cancelReassignments = (cluster: KafkaClusterClient, moves: readonly PartitionMove[]): Promise<void> =>
+  alterReassignments(cluster, moves, () => null);
+
+async function alterReassignments(
+  cluster: KafkaClusterClient,
+  moves: readonly PartitionMove[],
+  target: (move: PartitionMove) => number[] | null,
+): Promise<void> {
+  for (const batch of chunkBySize(moves, PARTITIONS_PER_REQUEST)) {
+    const topics = [...groupBy(batch, ({ topic }) => topic)].map(([name, topicMoves]) => ({
+      name,
+      partitions: topicMoves.map((move) => ({ partitionIndex: move.partition, replicas: target(move) })),
+    }));
+    const answer = await cluster.call(
+      "controller",
+      "AlterPartitionReassignments",
+      ADMIN_OPERATION_TIMEOUT_MS,
+      true,
+      topics,
+    );
+    if (answer.errorCode !== 0) throw new TransientError(describeErrorCode(answer.errorCode, answer.errorMessage));
+    for (const { name, partitions } of answer.responses) {
+      const failure = partitions.find(({ errorCode }) => !IGNORED_ERROR_CODES.includes(errorCode));
+      if (!failure) continue;
+      const reason = describeErrorCode(failure.errorCode, failure.errorMessage);
+      throw new TransientError(`${formatTopicPartition(name, failure.partitionIndex)}: ${reason}`);
+    }
+  }
+}

@@ -1,0 +1,217 @@
+/**
+ * The partition moves of a deployment, which drain removed brokers and fill new brokers. If the throttle allows it, the
+ * whole plan is submitted at once, so that Kafka finishes it even if the Job is interrupted.
+ */
+
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
+import { sum } from "../../../../kafka/values/lists.ts";
+import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
+import { formatBytes } from "../../../../kafka/values/units.ts";
+import type { BrokerCapacity, PartitionMove, PartitionPlacement } from "../planner/model.ts";
+import { planDrain, planScaleUp } from "../planner/plan.ts";
+import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from "./cordon.ts";
+import { readClusterLoad, readLoadForMoves } from "./load.ts";
+import { type ReassignmentOptions, runReassignmentLoop, startReassignments } from "./mover.ts";
+import { type ClusterState, formatTopicPartition, readClusterState } from "./state.ts";
+import type { ThrottleContext } from "./throttle.ts";
+import { ThrottleBudget } from "./throttledWrites.ts";
+import { type BrokerVolume, findDiskSpaceShortages } from "./volumes.ts";
+
+export interface BrokerDrainOptions extends ReassignmentOptions {
+  /**
+   * If true, disk space and the throttle are not checked, and brokers that are down are not waited for. Defaults to
+   * false.
+   */
+  readonly asTheyAre?: boolean;
+  /** How far a broker's metadata may lag behind the controller, in milliseconds. Defaults to 5 s. */
+  readonly lag?: number | undefined;
+}
+
+const LAG_MS = 5_000;
+/**
+ * The Job that expands volumes runs at the same time as the Job that spreads replicas, so it gets this long to finish.
+ */
+const VOLUME_GROWTH_WAIT_MS = 300_000;
+/** The disk guard expands the claim of a new broker to the size of the others, which can take a cloud provider many minutes. */
+const GUARD_EXPANSION_WAIT_MS = 1_200_000;
+/** Volumes of the same requested size can report slightly different sizes. */
+const SAME_SIZE_RATIO = 0.95;
+
+/** Deleting a topic is no remedy, because the list may contain Kafka's own topics or those of a component. */
+const TOO_FEW_BROKERS_REMEDY =
+  "keep more brokers, or first lower the replication factor in a separate deployment that allows the rule replication-factor-changed: " +
+  "Kafka's and the platform's own topics follow kafka.replicationFactor, and a topic that was created by hand must be declared in topics.items";
+
+/** Thrown if the requested reassignment cannot be done at all. */
+export class ImpossibleReassignmentError extends Error {}
+
+/**
+ * Moves every replica off the brokers whose id is `replicas` or higher, and waits until those brokers are empty.
+ * @returns the number of partitions that were moved
+ * @throws ImpossibleReassignmentError if too few brokers remain for a partition, if they lack disk space, or if the
+ * throttle is too low
+ * @throws TransientError at the deadline
+ */
+export async function drainBrokers(
+  cluster: KafkaClusterClient,
+  replicas: number,
+  options: BrokerDrainOptions,
+): Promise<number> {
+  const { lag = LAG_MS } = options;
+  const isLeaving = (id: number) => id >= replicas;
+  const startedMoves = new Map<string, readonly number[]>();
+  let idleSince = new Map<string, number>();
+  await runReassignmentLoop(cluster, options, async (state, run) => {
+    const pending = state.partitions.filter((entry) => entry.replicas.some(isLeaving) || entry.target.some(isLeaving));
+    idleSince = trackIdleSince(idleSince, pending);
+    // A broker may still list both the old and the new replicas of a move that the controller has finished. This run
+    // recognises its own moves, but for the moves of an earlier run it can only wait.
+    const now = Date.now();
+    const isKnown = ({ topic, partition, replicas: listed }: PartitionPlacement) => {
+      const name = formatTopicPartition(topic, partition);
+      const isLate = listed.some(isLeaving) && startedMoves.get(name)?.every((id) => listed.includes(id));
+      return !isLate && now - (idleSince.get(name) ?? 0) >= lag;
+    };
+    if (!pending.some((entry) => entry.target.some(isLeaving) && isKnown(entry))) return pending;
+    const { brokers, volumes, partitions } = await readLoadForMoves(cluster, state, options.throttle);
+    const cordoned = await findCordonedBrokers(
+      cluster,
+      state.brokers.filter(({ id }) => !isLeaving(id)),
+    );
+    const remaining = markCordonedBrokers(brokers, cordoned).filter(({ id }) => !isLeaving(id));
+    const { moves, impossible } = planDrain(remaining, partitions.filter(isKnown), isLeaving);
+    if (impossible.length > 0 && remaining.length < replicas && !options.asTheyAre) {
+      throw new TransientError(
+        `${remaining.length}/${replicas} brokers that stay are up, too few for what others hold`,
+      );
+    }
+    if (impossible.length > 0) {
+      const names = impossible.map(
+        ({ topic, partition, replicas: all }) => `${formatTopicPartition(topic, partition)} × ${all.length}`,
+      );
+      const usable = pluralize(remaining.length - cordoned.length, "remaining usable broker");
+      const found = `${pluralize(impossible.length, "partition")} with more replicas than the ${usable}: ${summarizeList(names)}`;
+      throw new ImpossibleReassignmentError(
+        [found, TOO_FEW_BROKERS_REMEDY, ...cordoned.map(describeCordonedBroker)].join("; "),
+      );
+    }
+    const full = options.asTheyAre ? [] : findDiskSpaceShortages(volumes, moves, options.keepFree);
+    if (full.length > 0) {
+      const remedy =
+        "grow kafka.storage.data in an `up` before, keep more brokers, or shorten retention; where that disk holds other things as well, allow the rule preflight";
+      throw new ImpossibleReassignmentError(`too little room on brokers that stay: ${summarizeList(full)}; ${remedy}`);
+    }
+    const tooSlow = options.asTheyAre ? undefined : new ThrottleBudget(partitions).problem(moves, options.throttle);
+    if (tooSlow !== undefined) throw new ImpossibleReassignmentError(tooSlow);
+    await announceAndStart(cluster, state, moves, options, run);
+    for (const { topic, partition, replicas: target } of moves) {
+      startedMoves.set(formatTopicPartition(topic, partition), target);
+      idleSince.delete(formatTopicPartition(topic, partition));
+    }
+    return pending;
+  });
+  return startedMoves.size;
+}
+
+/** Returns, for each partition that is not being reassigned, the time at which it was first seen idle. */
+function trackIdleSince(
+  before: ReadonlyMap<string, number>,
+  partitions: ClusterState["partitions"],
+): Map<string, number> {
+  const names = partitions
+    .filter(({ moving }) => !moving)
+    .map(({ topic, partition }) => formatTopicPartition(topic, partition));
+  return new Map(names.map((name) => [name, before.get(name) ?? Date.now()]));
+}
+
+/**
+ * Moves a fair share of replicas onto the new brokers, using a single plan. It waits for a while if their volumes are
+ * about to be expanded.
+ * @returns the number of partitions that were moved
+ * @throws TransientError if the brokers lack disk space for the moves, or at the deadline
+ * @throws ImpossibleReassignmentError if the throttle is too low for a single partition
+ */
+export async function spreadOntoNewBrokers(
+  cluster: KafkaClusterClient,
+  replicas: number,
+  joined: readonly number[],
+  options: ReassignmentOptions,
+): Promise<number> {
+  const { retry } = options;
+  const start = Date.now();
+  const growth = { ...retry, deadline: Math.min(retry.deadline, start + VOLUME_GROWTH_WAIT_MS) };
+  const batches = await retryUntilDeadline("room on brokers that joined", growth, async () => {
+    const state = await readClusterState(cluster);
+    const { brokers, volumes, partitions } = await readClusterLoad(cluster, state);
+    const remaining = markCordonedBrokers(brokers, await findCordonedBrokers(cluster, state.brokers)).filter(
+      ({ id }) => id < replicas,
+    );
+    if (remaining.length < replicas) throw new TransientError(`${remaining.length}/${replicas} brokers are up`);
+    const planned = planScaleUp(withExpandedCapacity(remaining, joined), partitions, joined);
+    // The new brokers are already running, so failing now would leave the deployment half applied. Busy partitions move
+    // in batches instead.
+    const writes = new ThrottleBudget(partitions);
+    const orderedBatches = writes.batches(planned, options.throttle);
+    const [tooSlow] = orderedBatches.flatMap((batch) => writes.problem(batch, options.throttle) ?? []);
+    if (tooSlow !== undefined) throw new ImpossibleReassignmentError(tooSlow);
+    const full = findDiskSpaceShortages(volumes, planned, options.keepFree);
+    if (full.length === 0) return orderedBatches;
+    const size = pendingSize(volumes, joined);
+    if (size !== undefined) growth.deadline = Math.min(retry.deadline, start + GUARD_EXPANSION_WAIT_MS);
+    const remedy =
+      size === undefined
+        ? "grow kafka.storage.data"
+        : `the new volumes have not been expanded to the ${formatBytes(size)} of the others yet. If that does not happen, ` +
+          "read the log of kafka-disk-guard and the events of the claims, raise kafka.storage.data to that size";
+    throw new TransientError(
+      `too little room for an even share: ${summarizeList(full)}; ${remedy}, or set kafka.rebalance.onScaleUp=leave`,
+    );
+  });
+  for (const batch of batches) await reassignAndWait(cluster, batch, options);
+  return sum(batches.map(({ length }) => length));
+}
+
+/** A new broker's volume starts with the size that the StatefulSet was created with, and may not have been expanded yet. */
+function withExpandedCapacity(brokers: readonly BrokerCapacity[], joined: readonly number[]): BrokerCapacity[] {
+  const least = Math.min(...brokers.filter(({ id }) => !joined.includes(id)).map(({ capacity }) => capacity));
+  return brokers.map((broker) => ({ ...broker, capacity: Math.max(broker.capacity, least) }));
+}
+
+/** The size that the volumes of new brokers have yet to be expanded to; undefined if they are as large as the others. */
+function pendingSize(volumes: readonly BrokerVolume[], joined: readonly number[]): number | undefined {
+  const others = volumes.filter(({ id }) => !joined.includes(id));
+  const least = Math.min(...others.map(({ total }) => total));
+  const isPending = volumes.some(({ id, total }) => joined.includes(id) && total < SAME_SIZE_RATIO * least);
+  return others.length > 0 && isPending ? least : undefined;
+}
+
+/** Starts the moves and waits until no partition is moving, including reassignments that were already running. */
+export async function reassignAndWait(
+  cluster: KafkaClusterClient,
+  moves: readonly PartitionMove[],
+  options: ReassignmentOptions,
+): Promise<void> {
+  let waiting = moves;
+  await runReassignmentLoop(cluster, options, async (state, run) => {
+    await announceAndStart(cluster, state, waiting, options, run);
+    const pending = [...waiting, ...state.partitions.filter(({ moving }) => moving)];
+    waiting = [];
+    return pending;
+  });
+}
+
+async function announceAndStart(
+  cluster: KafkaClusterClient,
+  state: ClusterState,
+  moves: readonly PartitionMove[],
+  { retry, throttle = null }: ReassignmentOptions,
+  run: ThrottleContext,
+): Promise<void> {
+  if (moves.length === 0) return;
+  const limit = throttle === null ? "" : `, at most ${formatBytes(throttle)}/s a broker`;
+  retry.say(
+    `moving ${pluralize(moves.length, "partition")}, ${formatBytes(sum(moves.map(({ bytes }) => bytes)))}${limit}`,
+  );
+  await startReassignments(cluster, state, moves, throttle, run);
+}

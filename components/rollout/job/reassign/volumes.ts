@@ -1,0 +1,92 @@
+/** Reads the size and usage of the brokers' data volumes from the brokers themselves (KIP-827). */
+
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { reservedDiskPercent } from "../../../../kafka/diskHeadroom.ts";
+import { sum } from "../../../../kafka/values/lists.ts";
+import { formatBytes } from "../../../../kafka/values/units.ts";
+import {
+  type BrokerCapacity,
+  type BrokerLocation,
+  incomingBytesByBroker,
+  type PartitionMove,
+} from "../planner/model.ts";
+import { formatTopicPartition, type LiveBroker } from "./state.ts";
+
+export interface BrokerVolume {
+  readonly id: number;
+  /** The size of the file system in bytes. The file system may also hold other data. */
+  readonly total: number;
+  readonly free: number;
+  /** The size of each of the broker's replicas in bytes, by partition name. It is empty if sizes were not requested. */
+  readonly sizes: ReadonlyMap<string, number>;
+}
+
+/**
+ * Reads a broker's data volume.
+ * @param withSizes whether to list the replica sizes. Without them, the response stays small for any number of
+ * partitions.
+ * @returns undefined if the log directory is offline or Kafka is older than 3.3
+ */
+export async function readBrokerVolume(
+  cluster: KafkaClusterClient,
+  { id, host, port }: Omit<LiveBroker, "rack">,
+  withSizes: boolean,
+): Promise<BrokerVolume | undefined> {
+  const { results } = await cluster.call({ host, port }, "DescribeLogDirs", withSizes ? null : []);
+  // Brokers of this platform have one log directory.
+  const directory = results.find(({ errorCode, totalBytes }) => errorCode === 0 && totalBytes > 0n);
+  if (!directory) return undefined;
+  const sizes = directory.topics.flatMap(({ name, partitions }) =>
+    partitions.map((entry) => [formatTopicPartition(name, entry.partitionIndex), Number(entry.partitionSize)] as const),
+  );
+  return { id, total: Number(directory.totalBytes), free: Number(directory.usableBytes), sizes: new Map(sizes) };
+}
+
+export const totalReplicaBytes = ({ sizes }: BrokerVolume): number => sum([...sizes.values()]);
+
+/**
+ * Returns the capacity of each broker. A directory on a larger shared disk, such as a hostPath volume, counts as a
+ * volume of the declared size, and so does a volume that a broker does not report. If that size is needed but unknown,
+ * all volumes count as equal.
+ */
+export function computeBrokerCapacities(
+  brokers: readonly BrokerLocation[],
+  volumes: readonly BrokerVolume[],
+  declared?: number,
+): BrokerCapacity[] {
+  const measured = new Map(
+    volumes.map((volume) => {
+      const other = Math.max(0, volume.total - volume.free - totalReplicaBytes(volume));
+      // Even a dedicated volume has a few percent of other data, such as ext4's reserved blocks, indexes and the
+      // reserved space.
+      const isShared = volume.total > 1.25 * (declared ?? 0) && other > 0.15 * volume.total;
+      return [volume.id, isShared ? undefined : { capacity: volume.total, other }];
+    }),
+  );
+  const assumed = { capacity: declared ?? Math.max(1, ...volumes.map(({ total }) => total)), other: 0 };
+  if (declared === undefined && brokers.some(({ id }) => !measured.get(id))) measured.clear();
+  return brokers.map(({ id, rack }) => ({ id, rack, ...(measured.get(id) ?? assumed) })).sort((a, b) => a.id - b.id);
+}
+
+/**
+ * Checks that the volumes have room for the moves.
+ * @param keepFree the fraction of a volume that must stay free for new records, and to keep the disk guard from
+ * throttling producers
+ * @returns a message for each broker that would be too full if all moves started at once
+ */
+export function findDiskSpaceShortages(
+  volumes: readonly BrokerVolume[],
+  moves: readonly PartitionMove[],
+  keepFree: number = reservedDiskPercent(null) / 100,
+): string[] {
+  const incomingBytes = incomingBytesByBroker(moves);
+  const reason = keepFree > reservedDiskPercent(null) / 100 ? " because of kafka.diskGuard.free" : "";
+  const reserve = `${Number((100 * keepFree).toFixed(1))} % must stay free${reason}`;
+  return volumes.flatMap(({ id, total, free }) => {
+    const addedBytes = incomingBytes.get(id) ?? 0;
+    const usedBytes = total - free + addedBytes;
+    return addedBytes > 0 && usedBytes > (1 - keepFree) * total
+      ? [`broker ${id} would hold ${formatBytes(usedBytes)} of ${formatBytes(total)} (${reserve})`]
+      : [];
+  });
+}

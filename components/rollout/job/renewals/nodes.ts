@@ -1,0 +1,188 @@
+/**
+ * Pure functions that find the nodes that still use an old certificate, and choose which node to restart next. The
+ * start time of a server shows which certificate it uses, because a Kafka node's connection to the controllers, and
+ * every connection of a ZooKeeper member, keep the certificate that was current at startup.
+ */
+import { renewalRestartDelays } from "./restarts.ts";
+
+/** The fields of a cert-manager Certificate that this module reads. */
+export interface CertManagerCertificate {
+  readonly status?: {
+    /** The time from which the newest certificate is valid. */
+    readonly notBefore?: string;
+    readonly notAfter?: string;
+    readonly renewalTime?: string;
+    /** The number of certificates issued so far, starting at 1. */
+    readonly revision?: number;
+    readonly conditions?: readonly Condition[];
+  };
+}
+
+/** The fields of a Pod that this module reads. */
+export interface PodWithStartTime {
+  readonly metadata?: { readonly uid?: string; readonly deletionTimestamp?: string };
+  readonly status?: {
+    readonly conditions?: readonly Condition[];
+    readonly containerStatuses?: readonly {
+      readonly name: string;
+      readonly state?: { readonly running?: { readonly startedAt?: string } };
+    }[];
+  };
+}
+
+interface Condition {
+  readonly type: string;
+  readonly status: string;
+  readonly message?: string;
+}
+
+/** The observed state of a node set that shares one certificate. A missing Certificate or pod is undefined. */
+export interface ObservedCertificateNodeSet {
+  readonly certificate: { readonly name: string; readonly found: CertManagerCertificate | undefined };
+  readonly nodes: readonly { readonly name: string; readonly pod: PodWithStartTime | undefined }[];
+}
+
+/** All times are in milliseconds. */
+export interface CertificateRestartTiming {
+  /** How long to wait after a certificate becomes valid, in case the nodes restart for another reason. */
+  readonly grace: number;
+  /** How long after a certificate becomes valid a starting server may still have loaded the previous certificate. */
+  readonly settle: number;
+}
+
+export interface StaleCertificateNode {
+  readonly name: string;
+  readonly uid: string;
+  /** The time at which the server started, in milliseconds since the epoch. */
+  readonly started: number;
+  /** The name of the renewed Certificate that the node has not loaded yet. */
+  readonly certificate: string;
+  /** The time from which the node should be restarted, in milliseconds since the epoch. */
+  readonly due: number;
+}
+
+export interface CertificateFindings {
+  readonly nodes: number;
+  /** The nodes that use an old certificate, in restart order. */
+  readonly older: readonly StaleCertificateNode[];
+  /** The nodes that are unavailable, each with the reason. */
+  readonly away: ReadonlyMap<string, string>;
+  /** A message for each Certificate whose state cannot be determined. */
+  readonly unknown: readonly string[];
+}
+
+export type CertificateRestartStep =
+  | { readonly kind: "done" }
+  | { readonly kind: "wait"; readonly why: string }
+  | { readonly kind: "restart"; readonly node: StaleCertificateNode }
+  /** Waiting cannot resolve this state. */
+  | { readonly kind: "stuck"; readonly why: string };
+
+/**
+ * @param evictedUids the uids of evicted pods, which count as stopping even if the API server does not show that yet
+ */
+export function findStaleCertificates(
+  sets: readonly ObservedCertificateNodeSet[],
+  timing: CertificateRestartTiming,
+  evictedUids: ReadonlySet<string> = new Set(),
+): CertificateFindings {
+  const away = new Map<string, string>();
+  const older: StaleCertificateNode[] = [];
+  const unknown: string[] = [];
+  for (const { certificate, nodes } of sets) {
+    const issued = newestCertificateStart(certificate);
+    if (typeof issued === "string") unknown.push(issued);
+    const times = scaleTimingToLifetime(timing, certificate.found);
+    // Start with the highest ordinal, as a StatefulSet does.
+    for (const { name, pod } of [...nodes].reverse()) {
+      const stopping = pod?.metadata?.deletionTimestamp !== undefined || evictedUids.has(pod?.metadata?.uid ?? "");
+      if (!pod) away.set(name, "does not exist");
+      else if (stopping) away.set(name, "is about to stop");
+      else if (!hasTrueCondition(pod.status?.conditions, "Ready")) away.set(name, "is not Ready");
+      const started = serverStartTime(pod);
+      const uid = pod?.metadata?.uid;
+      if (stopping || started === undefined || uid === undefined || typeof issued === "string") continue;
+      // The first certificate has no predecessor that a node could have loaded.
+      const settle = issued.first ? 0 : times.settle;
+      if (started >= issued.at + settle) continue;
+      // Never restart before the settle time has passed, because the restarted node would count as stale again.
+      const due = issued.at + Math.max(times.grace, settle);
+      older.push({ name, uid, started, certificate: certificate.name, due });
+    }
+  }
+  return { nodes: sets.flatMap(({ nodes }) => nodes).length, older, away, unknown };
+}
+
+/**
+ * Chooses the next step. Nodes restart one at a time, and only while all other nodes are Ready. The chosen node does
+ * not have to be Ready, because its old certificate may be the cause.
+ * @param restarted the names of the nodes that this run has restarted
+ */
+export function nextCertificateRestartStep(
+  { older, away, unknown }: CertificateFindings,
+  now: number,
+  restarted: ReadonlySet<string>,
+): CertificateRestartStep {
+  const due = older.filter((node) => node.due <= now);
+  const again = due.find(({ name }) => restarted.has(name));
+  if (again) return { kind: "stuck", why: `${again.name} was restarted and counts as old still: clocks differ` };
+  if (unknown.length > 0) return { kind: "wait", why: unknown.join("; ") };
+  const isRestartPending = [...away.keys()].some((name) => restarted.has(name));
+  if (due.length === 0 && !isRestartPending) return { kind: "done" };
+  const node = due.find(({ name }) => [...away.keys()].every((other) => other === name));
+  if (node) return { kind: "restart", node };
+  return { kind: "wait", why: [...away].map(([name, why]) => `${name} ${why}`).join("; ") };
+}
+
+/**
+ * Shortens the timing if the issuer granted a shorter lifetime than requested. In that case the previous certificate
+ * expires sooner after a renewal, or the next renewal comes sooner. A renewal within the grace period would postpone
+ * the restart forever.
+ */
+function scaleTimingToLifetime(
+  configured: CertificateRestartTiming,
+  certificate: CertManagerCertificate | undefined,
+): CertificateRestartTiming {
+  const { notBefore = "", notAfter = "", renewalTime = "" } = certificate?.status ?? {};
+  const left = Date.parse(notAfter) - Date.parse(renewalTime);
+  const untilRenewal = Date.parse(renewalTime) - Date.parse(notBefore);
+  if (!(left > 0 && untilRenewal > 0)) return configured;
+  return {
+    grace: Math.min(configured.grace, renewalRestartDelays(Math.min(left, untilRenewal)).grace),
+    settle: Math.min(configured.settle, renewalRestartDelays(left).settle),
+  };
+}
+
+/** Returns the time from which the newest certificate is valid, or a message that explains why that is unknown. */
+function newestCertificateStart({
+  name,
+  found,
+}: ObservedCertificateNodeSet["certificate"]): { at: number; first: boolean } | string {
+  if (!found) return `certificate ${name} does not exist`;
+  const { notBefore, revision, conditions } = found.status ?? {};
+  if (!hasTrueCondition(conditions, "Ready")) {
+    const message = conditions?.find(({ type }) => type === "Ready")?.message;
+    return `certificate ${name} is not Ready${message ? `: ${message}` : ""}`;
+  }
+  const at = Date.parse(notBefore ?? "");
+  return Number.isNaN(at) ? `certificate ${name} does not tell its start` : { at, first: revision === 1 };
+}
+
+function serverStartTime(pod: PodWithStartTime | undefined): number | undefined {
+  const server = pod?.status?.containerStatuses?.find(({ name }) => SERVER_CONTAINERS.has(name));
+  const at = Date.parse(server?.state?.running?.startedAt ?? "");
+  return Number.isNaN(at) ? undefined : at;
+}
+
+const SERVER_CONTAINERS: ReadonlySet<string> = new Set(["kafka", "zookeeper"]);
+const hasTrueCondition = (conditions: readonly Condition[] | undefined, wanted: string): boolean =>
+  (conditions ?? []).some(({ type, status }) => type === wanted && status === "True");
+
+/** A node set whose pods must restart after their certificate is renewed. */
+export interface CertificateNodeSet {
+  /** The name of the StatefulSet. Its pods are `<name>-0` to `<name>-<replicas - 1>`. */
+  readonly name: string;
+  readonly replicas: number;
+  /** The name of the node set's Certificate. */
+  readonly certificate: string;
+}

@@ -1,0 +1,110 @@
+/**
+ * The `renew` agent command, which restarts nodes that still use an old certificate. Listeners reload a renewed
+ * certificate while they run. A node's connection to the controllers, however, keeps the certificate that the server
+ * started with in all releases up to 4.3.1 (KAFKA-20025), and cannot reconnect once that certificate has expired.
+ * ZooKeeper members have the same limitation.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { retryUntilDeadline } from "../../../../kafka/client/retry.ts";
+import { pluralize } from "../../../../kafka/values/messageText.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
+import type { Reporter } from "../../../shared/runtime/reporter.ts";
+import type { NodePodClient } from "./kubernetes.ts";
+import {
+  type CertificateFindings,
+  type CertificateNodeSet,
+  type CertificateRestartTiming,
+  findStaleCertificates,
+  nextCertificateRestartStep,
+  type StaleCertificateNode,
+} from "./nodes.ts";
+
+/** The report that `--json` prints. */
+export interface CertificateRestartReport {
+  readonly outcome: "restarted" | "unchanged" | "failed";
+  /** The nodes that were restarted, in restart order. */
+  readonly restarted: readonly string[];
+  /** The nodes that still use an old certificate, whether or not their restart is due. */
+  readonly older: readonly string[];
+  /** The reason why the run stopped early. */
+  readonly problem?: string;
+}
+
+export interface CertificateRestartOptions extends CertificateRestartTiming {
+  /** The deadline, in milliseconds since the epoch. */
+  readonly deadline: number;
+  /** The polling interval in milliseconds. */
+  readonly period?: number;
+}
+
+const POLL_INTERVAL_MS = 2_000;
+
+export async function restartForNewCertificates(
+  nodes: NodePodClient,
+  sets: readonly CertificateNodeSet[],
+  options: CertificateRestartOptions,
+  out: Reporter,
+): Promise<AgentExitCode> {
+  const { deadline, period = POLL_INTERVAL_MS } = options;
+  /** The nodes that this run has evicted, by name, with the uid of the evicted pod and the time of the eviction. */
+  const restarted = new Map<string, { readonly uid: string; readonly at: number }>();
+  const readyAgain = new Set<string>();
+  let lastReason = "";
+
+  const restart = async ({ name, uid, started, certificate }: StaleCertificateNode): Promise<string | undefined> => {
+    const evictionProblem = await nodes.evict(name, uid);
+    if (evictionProblem !== undefined) return evictionProblem;
+    restarted.set(name, { uid, at: Date.now() });
+    out.line(`~ restart ${name}  ${certificate} was renewed, and its server runs since ${formatTime(started)}`);
+    return undefined;
+  };
+
+  for (;;) {
+    const observed = await retryUntilDeadline("the API server", { deadline, say: out.progress }, () =>
+      nodes.look(sets),
+    );
+    const found = findStaleCertificates(observed, options, new Set([...restarted.values()].map(({ uid }) => uid)));
+    for (const [name, { at }] of restarted) {
+      if (readyAgain.has(name) || found.away.has(name)) continue;
+      readyAgain.add(name);
+      out.line(`  ${name} is Ready again after ${Math.round((Date.now() - at) / 1000)} s`);
+    }
+    const step = nextCertificateRestartStep(found, Date.now(), new Set(restarted.keys()));
+    const finish = (problem?: string) => reportResult(found, [...restarted.keys()], problem, out);
+    if (step.kind === "done") return finish();
+    if (step.kind === "stuck") return finish(step.why);
+    const reason = step.kind === "wait" ? step.why : await restart(step.node);
+    if (reason !== undefined && reason !== lastReason) out.progress(`waiting: ${reason}`);
+    lastReason = reason ?? "";
+    if (Date.now() + period > deadline) return finish(`time is up: ${reason ?? "a restart has only begun"}`);
+    await sleep(period);
+  }
+}
+
+function reportResult(
+  { older, nodes }: CertificateFindings,
+  restarted: readonly string[],
+  problem: string | undefined,
+  out: Reporter,
+): AgentExitCode {
+  const outcome = problem !== undefined ? "failed" : restarted.length > 0 ? "restarted" : "unchanged";
+  const report = { outcome, restarted, older: older.map(({ name }) => name) } as const;
+  out.document({ ...report, ...(problem === undefined ? {} : { problem }) } satisfies CertificateRestartReport);
+  if (problem !== undefined) {
+    const due = older.filter((node) => node.due <= Date.now());
+    for (const { name, certificate } of due) out.error(`x ${name} holds an older one than the newest ${certificate}`);
+    out.error(`failed: ${restarted.length} of ${pluralize(nodes, "node")} restarted; ${problem}`);
+    return AGENT_EXIT_CODES.failed;
+  }
+  const done =
+    restarted.length > 0 ? `${pluralize(restarted.length, "node")} of ${nodes} restarted` : "nothing to restart";
+  const [first] = older.map(({ due }) => due).sort((a, b) => a - b);
+  const rest =
+    first === undefined
+      ? `all ${nodes} have their newest certificate`
+      : `${older.length} of ${nodes} hold an older certificate, due from ${formatTime(first)}`;
+  out.line(`${done}: ${rest}`);
+  return AGENT_EXIT_CODES.ok;
+}
+
+const formatTime = (milliseconds: number): string => new Date(milliseconds).toISOString().replace(/\.\d+Z$/, "Z");

@@ -1,0 +1,152 @@
+/**
+ * The `settle` agent command, which runs after the brokers have changed. It waits until all replicas are in sync,
+ * spreads partitions onto new brokers, elects the preferred leaders and unregisters removed brokers.
+ */
+
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
+import { addQuorumVoters, type DesiredVoters, removeQuorumVoters } from "../../../../kafka/client/voters.ts";
+import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
+import type { Reporter } from "../../../shared/runtime/reporter.ts";
+import { describeCordonedBroker, findCordonedBrokers, uncordonBrokers } from "../reassign/cordon.ts";
+import { drainBrokers, reassignAndWait, spreadOntoNewBrokers } from "../reassign/reassign.ts";
+import { type ClusterState, formatTopicPartition, readClusterState } from "../reassign/state.ts";
+import { electPreferredLeaders } from "./leaders.ts";
+import { prepareDynamicQuorum } from "./prepareQuorum.ts";
+import { unregisterRemovedBrokers } from "./unregister.ts";
+
+export interface SettleOptions {
+  /** The desired number of brokers. Their ids range from 0 to `replicas - 1`. */
+  readonly replicas: number;
+  /** Whether to move partitions onto new brokers. */
+  readonly spread: boolean;
+  /** The replication throttle in bytes per second per broker, or null for no limit. */
+  readonly throttle: number | null;
+  /** The fraction of each volume that moves must leave free. Defaults to 0.1. */
+  readonly keepFree?: number | undefined;
+  /**
+   * The lowest id of the brokers that the deployment adds, or keeps after an interrupted scale-down. Omit it if there
+   * are none.
+   */
+  readonly joinedFrom?: number | undefined;
+  readonly deadline: number;
+  /** Whether to record the voters in the metadata log. Defaults to false. */
+  readonly prepareQuorum?: boolean;
+  /** The desired voters, if the quorum is dynamic. */
+  readonly voters?: DesiredVoters | undefined;
+}
+
+/** The report that `--json` prints. */
+export interface SettleReport {
+  readonly outcome: "settled";
+  /** The number of partitions that were moved off removed brokers. */
+  readonly rescued: number;
+  /** The number of partitions that were moved onto new brokers. */
+  readonly spread: number;
+  /** The number of partitions whose preferred leader was elected. */
+  readonly elected: number;
+  /** The ids of the brokers that were unregistered. */
+  readonly unregistered: readonly number[];
+  /** The ids of the nodes that became voters. It is absent if no voter was added. */
+  readonly voters?: readonly number[];
+}
+
+export async function settleCluster(
+  cluster: KafkaClusterClient,
+  options: SettleOptions,
+  out: Reporter,
+): Promise<AgentExitCode> {
+  const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
+  const moveOptions = { retry, throttle: options.throttle, keepFree: options.keepFree };
+  const { replicas, joinedFrom } = options;
+
+  await waitForAllBrokers(cluster, replicas, retry);
+  const voters = options.voters ? await addQuorumVoters(cluster, options.voters, retry) : [];
+  // Remove the brokers from the quorum if dedicated controllers have replaced them as voters.
+  const removedVoters = options.voters
+    ? await removeQuorumVoters(cluster, { stay: [...options.voters.keys()] }, retry)
+    : [];
+  await reassignAndWait(cluster, [], moveOptions);
+  // A remaining broker may be cordoned if its removal was cancelled, or if it reuses the id of a removed broker.
+  const cordoned = await retryUntilDeadline("brokers that stay", retry, async () => {
+    const remaining = (await readClusterState(cluster)).brokers.filter(({ id }) => id < replicas);
+    await uncordonBrokers(cluster, remaining, { joinedFrom, say: out.line });
+    return findCordonedBrokers(cluster, remaining);
+  });
+  for (const id of cordoned) out.line(describeCordonedBroker(id));
+  // A topic that was created between the preflight and the scale-down may have replicas on a removed broker.
+  const rescued = await drainBrokers(cluster, replicas, moveOptions);
+  await waitForInSyncReplicas(cluster, retry);
+  const state = await readClusterState(cluster);
+  const joined = findUnderfilledBrokers({
+    ...state,
+    brokers: state.brokers.filter(({ id }) => !cordoned.includes(id)),
+  });
+  let moved = 0;
+  if (joined.length > 0 && !options.spread)
+    out.line(`${formatBrokerIds(joined)} hold few replicas; kafka.rebalance.onScaleUp says to leave it so`);
+  if (joined.length > 0 && options.spread) {
+    out.progress(`spreading onto ${formatBrokerIds(joined)}`);
+    moved = await spreadOntoNewBrokers(cluster, replicas, joined, moveOptions);
+    await waitForInSyncReplicas(cluster, retry);
+  }
+  const elected = await electPreferredLeaders(cluster, retry);
+  const unregistered = await unregisterRemovedBrokers(cluster, replicas, retry);
+
+  if (removedVoters.length > 0) out.line(`nodes ${removedVoters.join(", ")} vote no more`);
+  const isPrepared = options.prepareQuorum === true && (await prepareDynamicQuorum(cluster, retry));
+
+  const done = [
+    ...(isPrepared ? ["the metadata log knows its voters"] : []),
+    ...(voters.length > 0
+      ? [`${voters.length === 1 ? "controller" : "controllers"} ${voters.join(", ")} vote from now on`]
+      : []),
+    ...(rescued > 0 ? [`${pluralize(rescued, "partition")} moved away from brokers that are gone`] : []),
+    ...(moved > 0 ? [`${pluralize(moved, "partition")} moved onto ${formatBrokerIds(joined)}`] : []),
+    ...(elected > 0 ? [`${pluralize(elected, "partition")} led by their preferred leader again`] : []),
+    ...(unregistered.length > 0 ? [`${formatBrokerIds(unregistered)} unregistered`] : []),
+  ];
+  out.line(
+    `settled: ${pluralize(replicas, "broker")}, every replica in sync${done.map((action) => `; ${action}`).join("")}`,
+  );
+  out.document({
+    outcome: "settled",
+    rescued,
+    spread: moved,
+    elected,
+    unregistered,
+    ...(voters.length > 0 ? { voters } : {}),
+  } satisfies SettleReport);
+  return AGENT_EXIT_CODES.ok;
+}
+
+const formatBrokerIds = (ids: readonly number[]) => `${ids.length === 1 ? "broker" : "brokers"} ${ids.join(", ")}`;
+
+async function waitForAllBrokers(cluster: KafkaClusterClient, replicas: number, retry: RetryOptions): Promise<void> {
+  await retryUntilDeadline(pluralize(replicas, "broker"), retry, async () => {
+    const up = (await cluster.call("any", "Metadata", [], false, false)).brokers.filter(
+      ({ nodeId }) => nodeId < replicas,
+    );
+    if (up.length < replicas) throw new TransientError(`${up.length}/${replicas} brokers are up`);
+  });
+}
+
+async function waitForInSyncReplicas(cluster: KafkaClusterClient, retry: RetryOptions): Promise<void> {
+  await retryUntilDeadline("replicas in sync", retry, async () => {
+    const { partitions } = await readClusterState(cluster);
+    const behind = partitions.filter(({ replicas, isr, moving }) => !moving && isr.length < replicas.length);
+    const names = behind.map(({ topic, partition }) => formatTopicPartition(topic, partition));
+    if (behind.length > 0)
+      throw new TransientError(`${pluralize(behind.length, "partition")} under-replicated: ${summarizeList(names)}`);
+  });
+}
+
+/** Returns the ids of the brokers that hold fewer than half the average number of replicas. */
+export function findUnderfilledBrokers(state: ClusterState): number[] {
+  const load = new Map(state.brokers.map(({ id }) => [id, 0]));
+  for (const id of state.partitions.flatMap(({ target }) => target))
+    if (load.has(id)) load.set(id, (load.get(id) ?? 0) + 1);
+  const mean = [...load.values()].reduce((sum, replicaCount) => sum + replicaCount, 0) / Math.max(1, load.size);
+  return [...load].filter(([, replicaCount]) => replicaCount < mean / 2).map(([id]) => id);
+}

@@ -1,0 +1,54 @@
+/** Pure functions that decide the next step for expanding a PersistentVolumeClaim. */
+import { formatBytes, parseQuantityBytes } from "../../../../kafka/values/units.ts";
+
+/** The fields of a PersistentVolumeClaim that volume expansion reads. */
+export interface VolumeClaim {
+  readonly metadata?: { readonly creationTimestamp?: string | Date; readonly deletionTimestamp?: string | Date };
+  readonly spec?: { readonly resources?: { readonly requests?: { readonly storage?: string } } };
+  readonly status?: {
+    readonly phase?: string;
+    readonly capacity?: { readonly storage?: string };
+    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
+  };
+}
+
+export interface DesiredClaimSize {
+  readonly name: string;
+  /** A Kubernetes quantity, such as `500Gi`. */
+  readonly size: string;
+}
+
+export type ClaimExpansionStep =
+  | { readonly kind: "done" }
+  /** The claim requests less than the desired size and must be patched. */
+  | { readonly kind: "grow"; readonly from: string }
+  /** The claim is not ready yet, and `why` gives the reason. */
+  | { readonly kind: "wait"; readonly why: string };
+
+/** Returns the next step for a claim. The claim is undefined if it does not exist yet. A claim never shrinks. */
+export function nextClaimExpansionStep({ size }: DesiredClaimSize, claim: VolumeClaim | undefined): ClaimExpansionStep {
+  if (!claim) return { kind: "wait", why: "it does not exist yet" };
+  const desiredBytes = parseClaimBytes(size);
+  const requested = claim.spec?.resources?.requests?.storage ?? "0";
+  if (claim.status?.phase !== "Bound") {
+    return {
+      kind: "wait",
+      why: `it is ${claim.status?.phase ?? "not bound"}, and only a bound PersistentVolumeClaim can be expanded`,
+    };
+  }
+  if (parseClaimBytes(requested) < desiredBytes) return { kind: "grow", from: requested };
+  const capacityBytes = parseClaimBytes(claim.status.capacity?.storage ?? "0");
+  if (capacityBytes >= desiredBytes) return { kind: "done" };
+  const conditions = (claim.status.conditions ?? [])
+    .filter(({ status }) => status === "True")
+    .map(({ type, message }) => (message ? `${type}: ${message}` : type));
+  const why = conditions.length > 0 ? conditions.join("; ") : "its storage class's provisioner has not answered";
+  return { kind: "wait", why: `it has ${formatBytes(capacityBytes)} of ${size}, ${why}` };
+}
+
+/**
+ * Parses a claim size. Kubernetes stores a size that is not a whole number of bytes, such as 1.2Ti, in thousandths of a
+ * byte.
+ */
+export const parseClaimBytes = (quantity: string): number =>
+  /^\d+m$/.test(quantity) ? Math.ceil(Number(quantity.slice(0, -1)) / 1000) : (parseQuantityBytes(quantity) ?? 0);

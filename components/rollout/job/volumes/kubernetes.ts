@@ -1,0 +1,22 @@
+/** Reads and patches PersistentVolumeClaims in this pod's namespace through the API server. */
+import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
+import type { VolumeClaim } from "./claims.ts";
+
+export interface VolumeClaimClient {
+  /** @returns undefined if the claim does not exist */
+  read(name: string): Promise<VolumeClaim | undefined>;
+  /** @throws Error with the API server's message if it rejects the patch, for example because of the storage class */
+  grow(name: string, size: string): Promise<void>;
+}
+
+const claimPath = (name: string) => ({ api: "api/v1", plural: "persistentvolumeclaims", name });
+
+export function createVolumeClaimClient({ send }: ApiServerClient): VolumeClaimClient {
+  return {
+    read: async (name) => bodyOrUndefined(await send<VolumeClaim>("GET", claimPath(name)), `claim ${name}`),
+    grow: async (name, size) => {
+      const patch = { spec: { resources: { requests: { storage: size } } } };
+      bodyOrThrow(await send("PATCH", claimPath(name), patch), `claim ${name}`);
+    },
+  };
+}

@@ -1,0 +1,41 @@
+/**
+ * Restores the values that are generated only once: the cluster id and the passwords. They are stored in the state, and
+ * also in the cluster next to the volumes, because the volumes contain the cluster id and hashes of the passwords. A
+ * stack that was destroyed can therefore start again with its previous values.
+ */
+import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+
+/** Generated values by resource name. */
+export type GeneratedValues = Readonly<Record<string, string>>;
+
+const RANDOM_RESOURCE_TYPE = "random:index/randomId:RandomId";
+
+/** A random provider that prefers a stack's previously generated values to newly generated ones. */
+export class RestoringRandomProvider extends random.Provider {
+  /** The values in use, by resource name. */
+  public readonly used = new Map<string, pulumi.Output<string>>();
+  private readonly former: GeneratedValues;
+
+  constructor(name: string, previous: GeneratedValues = {}, opts?: pulumi.ResourceOptions) {
+    super(name, undefined, opts);
+    this.former = previous;
+  }
+
+  public use(name: string, generated: pulumi.Output<string>): pulumi.Output<string> {
+    const value = this.former[name];
+    const used = value === undefined ? generated : pulumi.output(value);
+    this.used.set(name, used);
+    return used;
+  }
+}
+
+/** Returns the previous value of a random resource if its provider has one, and otherwise `generated`. */
+export function restoredOrGeneratedValue(
+  name: string,
+  generated: pulumi.Output<string>,
+  parent: pulumi.Resource,
+): pulumi.Output<string> {
+  const provider = parent.getProvider(RANDOM_RESOURCE_TYPE);
+  return provider instanceof RestoringRandomProvider ? provider.use(name, generated) : generated;
+}

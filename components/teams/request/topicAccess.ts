@@ -1,0 +1,66 @@
+/**
+ * Checks a user's access to topics. Access to another team's topic needs both sides to agree: the owner lists the team,
+ * and the team lists the topic.
+ */
+import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { createTeamOwnerLookup, type Team } from "./owner.ts";
+import { type RequestProblem, requestProblem } from "./problem.ts";
+import type { RequestedTopic } from "./request.ts";
+import { contactPlatformOwnerHint, contactTeamHint, includesTeam, type RequestValidationContext } from "./rule.ts";
+
+export const TOPIC_NOT_SHARED_RULE_ID = "team-topic-not-shared";
+export const UNKNOWN_TOPIC_RULE_ID = "user-topic-unknown";
+export const TEAM_TOPIC_ACCESS_RULES: Readonly<Record<string, string>> = {
+  [TOPIC_NOT_SHARED_RULE_ID]:
+    "To read or write another team's topic takes both: its owner lists the team, the team lists the topic.",
+  [UNKNOWN_TOPIC_RULE_ID]: "A role names declared topics.",
+};
+
+const ACCESS_TERMS = {
+  reads: { list: "readers", verb: "read" },
+  writes: { list: "writers", verb: "write" },
+} as const;
+
+/**
+ * Returns the reason why a user may not read or write a topic, or undefined if it may.
+ * @param teamTopics the team's own valid or existing topics
+ */
+export function topicAccessProblem(
+  topic: string,
+  at: readonly ["users", string, keyof typeof ACCESS_TERMS],
+  team: Team,
+  teamTopics: Readonly<Record<string, RequestedTopic>>,
+  context: RequestValidationContext,
+): RequestProblem | undefined {
+  if (Object.hasOwn(teamTopics, topic) && teamTopics[topic]?.state !== "absent") return undefined;
+  const { list, verb } = ACCESS_TERMS[at[2]];
+  const shared = context.topics.get(topic);
+  if (shared && shared.team !== team.name) {
+    if (includesTeam(shared[list], team.name)) return undefined;
+    // This is only a warning, because an owner who removes a reader must not block everyone's changes.
+    return {
+      ...requestProblem(TOPIC_NOT_SHARED_RULE_ID, at, {
+        found: `${topic}, which is ${shared.team}'s`,
+        expected: `${team.name} among its ${list}`,
+        remedy: `have ${shared.team} add ${list}: [${team.name}] to ${topic} (${contactTeamHint(context, shared.team)}); until then the user has no right to it`,
+      }),
+      severity: "warning",
+    };
+  }
+  if (context.platform.topics.has(topic)) {
+    return requestProblem(TOPIC_NOT_SHARED_RULE_ID, at, {
+      found: `${topic}, which the platform's owner declares`,
+      expected: "a topic of a team",
+      remedy: `${contactPlatformOwnerHint(context)} for a user that may ${verb} it`,
+    });
+  }
+  const owner = context.elsewhere && createTeamOwnerLookup(context.teams)(topic);
+  // The owner is a self-service team, so the request server decides, because only it knows that team's topics.
+  if (owner && owner.name !== team.name && context.elsewhere.has(owner.name)) return undefined;
+  const [guess] = suggestSimilarWords(topic, [...Object.keys(teamTopics), ...context.topics.keys()]);
+  return requestProblem(UNKNOWN_TOPIC_RULE_ID, at, {
+    found: JSON.stringify(topic),
+    expected: "a topic that its owner declares",
+    remedy: guess === undefined ? "declare it, or correct the name" : `did you mean ${guess}?`,
+  });
+}

@@ -1,0 +1,45 @@
+/** The agent command that verifies a running cluster. */
+
+import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
+import { parsePositiveIntegerFlag } from "../../shared/runtime/flags.ts";
+import { parseInputFile, rethrowAsUsageError } from "../../shared/runtime/input.ts";
+import { type HealthCheckExpectations, VERIFY_HEALTH_FLAG } from "../health.ts";
+import { parseVerifySpec } from "../spec.ts";
+
+export interface VerifyInput {
+  /** The path of the file that describes the expected cluster (see components/verify/spec.ts). */
+  readonly spec: string;
+  /** The directory of the declared topics. If it is omitted, the topic check is skipped. */
+  readonly topics?: string;
+  /** A topic to write records to and read them back from. By default there is none. */
+  readonly roundTrip?: string;
+  /** The expected values for the `--health` checks. */
+  readonly health?: HealthCheckExpectations;
+}
+
+export const verifyCommand = defineJsonCommand<VerifyInput, { roundTrip?: string; records: number; health?: boolean }>({
+  name: "verify",
+  description: "Check the running cluster against what is declared, one line a check",
+  // deploy/cluster/roundTrip.ts adds these flags to the pod of a running stack, whose agent may be from an earlier
+  // release.
+  flags: (command) =>
+    command
+      .option("--round-trip <topic>", "write records to this topic, not to that of the order, and read them back")
+      .option("--records <n>", "how many records", parsePositiveIntegerFlag, 10)
+      .option(VERIFY_HEALTH_FLAG, "also check disk space, the disk guard and internal topics"),
+  async run({ topics: folder, ...input }, { connected, retry, out }, flags) {
+    const { roundTrip: topic = input.roundTrip, records } = flags;
+    const { VERIFY_CHECKS } = await import("./checks.ts");
+    const { createHealthChecks } = await import("./healthChecks.ts");
+    const { runVerifyChecks } = await import("./verify.ts");
+    const { readTopicFolder } = await import("../../topics/job/topicFolder.ts");
+    const spec = parseInputFile(input.spec, parseVerifySpec);
+    const topics = folder === undefined ? undefined : rethrowAsUsageError(() => readTopicFolder(folder));
+    const roundTrip = topic === undefined ? undefined : { topic, records };
+    const checks =
+      flags.health && input.health ? [...VERIFY_CHECKS, ...createHealthChecks(input.health)] : VERIFY_CHECKS;
+    return connected((cluster, options) =>
+      runVerifyChecks({ cluster, options, spec, topics, retry: retry() }, roundTrip, out, checks),
+    );
+  },
+});

@@ -1,0 +1,137 @@
+/**
+ * Finds components that do not work although the platform is deployed and healthy. Some are waiting for a setting,
+ * which rules report. Others have a problem that only their pods can detect, such as a missing Secret or a bucket that
+ * denies access.
+ */
+
+import type { V1PodSpec } from "@kubernetes/client-node";
+import { findMissingBackupSetting } from "../../components/backup/location.ts";
+import { alertReceiverSecrets } from "../../components/monitoring/alerts/receivers.ts";
+import type { Settings } from "../../components/settings.ts";
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import type { EngineOptions } from "../engine/engine.ts";
+import { replaceAgentCommand } from "./agentCommand.ts";
+import { hasSecretKey, listCronJobPodSpecs, type PodRunResult, runOneOffJob } from "./cluster.ts";
+import { describeRejectedRoutes } from "./rejectedRoutes.ts";
+import { resolveStackAccess } from "./stackAccess.ts";
+
+/** Matches warnings from the rules that report a waiting component. */
+const WAITING_RULE = /^\[(?:[a-z-]+-waits|mirror-maker-without-cluster)\] /;
+
+/** Returns the warnings about waiting components, which still apply after the deployment has finished. */
+export const filterWaitingWarnings = (warnings: readonly string[]): string[] =>
+  warnings.filter((text) => WAITING_RULE.test(text));
+
+interface ComponentProbe {
+  /** Describes what does not work if the probe's pod fails. */
+  readonly failure: string;
+  readonly isEnabled: (settings: Settings) => boolean;
+  /** Describes further consequences, in a sentence that is appended to the message. */
+  readonly consequences?: (settings: Settings) => string | undefined;
+  /** The agent command of the CronJob whose pod is copied. `role` is the read-only command that the copy runs. */
+  readonly cronJobCommand: string;
+  readonly role: string;
+}
+
+const PROBES: readonly ComponentProbe[] = [
+  {
+    failure: "Backups cannot be made",
+    isEnabled: ({ backup }) => backup.enabled && findMissingBackupSetting(backup) === undefined,
+    consequences: ({ schemaRegistry }) =>
+      schemaRegistry.enabled
+        ? "Where records of a lost cluster are to come back, their schemas come first: see docs/backup.md before applications write"
+        : undefined,
+    cronJobCommand: "backup",
+    role: "backup-list",
+  },
+];
+
+const PROBE_DEADLINE_SECONDS = 90;
+const PROBE_TIMEOUT_ARGS = ["--timeout", "30s"];
+
+/** The cluster operations that the probes use. Tests replace them. */
+export interface ComponentProbeClient {
+  readonly findPodSpec: (access: KubeconfigSource, namespace: string, host: string) => Promise<V1PodSpec | undefined>;
+  readonly run: (...args: Parameters<typeof runOneOffJob>) => Promise<PodRunResult>;
+  readonly hasKey: typeof hasSecretKey;
+}
+const DEFAULT_CLIENT: ComponentProbeClient = {
+  findPodSpec: async (...args) => (await listCronJobPodSpecs(...args))[0],
+  run: runOneOffJob,
+  hasKey: hasSecretKey,
+};
+
+/**
+ * Reports missing Secrets of alert receivers. If any is missing, Prometheus Operator ignores all receivers and reports
+ * this only in its own log.
+ */
+async function checkAlertReceiverSecrets(
+  access: KubeconfigSource,
+  settings: Settings,
+  hasKey: ComponentProbeClient["hasKey"],
+): Promise<string[]> {
+  const { enabled, operator, notify } = settings.monitoring;
+  const namespace = settings.namespace.name;
+  const what = "Nobody hears of alerts";
+  try {
+    const wanted = enabled && operator ? alertReceiverSecrets(notify) : [];
+    const found = await Promise.all(wanted.map((secretKey) => hasKey(access, { namespace, ...secretKey })));
+    return wanted
+      .filter((_, index) => !found[index])
+      .map(
+        ({ secret, key }) =>
+          `${what}: namespace ${namespace} has no Secret ${secret} with the key ${key}, so Prometheus Operator leaves out all of monitoring.notify`,
+      );
+  } catch (error) {
+    return [describeFailedProbe(what, error)];
+  }
+}
+
+const describeFailedProbe = (what: string, error: unknown): string =>
+  `${what}, or it could not be seen: ${getErrorMessage(error)}`;
+
+/** Probes each enabled component, and returns the reasons for any that do not work. */
+export async function findFailingComponents(
+  stack: string,
+  options: EngineOptions,
+  { findPodSpec: podOf, run, hasKey }: ComponentProbeClient = DEFAULT_CLIENT,
+): Promise<string[]> {
+  const { access, settings } = resolveStackAccess(stack, options);
+  const namespace = settings.namespace.name;
+  const probes = PROBES.filter(({ isEnabled: isOn }) => isOn(settings)).map(
+    async ({ failure: what, cronJobCommand: host, role, consequences: harm }) => {
+      try {
+        const pod = await podOf(access, namespace, host);
+        const [container] = pod?.containers ?? [];
+        if (!pod || !container) return [`${what}: namespace ${namespace} has no CronJob for them`];
+        container.command = replaceAgentCommand(container.command ?? [], role, PROBE_TIMEOUT_ARGS);
+        const { succeeded, log } = await run(access, {
+          namespace,
+          name: role,
+          pod,
+          seconds: PROBE_DEADLINE_SECONDS,
+          remove: true,
+        });
+        return succeeded ? [] : [[`${what}: ${lastLine(log)}`, harm?.(settings) ?? []].flat().join(". ")];
+      } catch (error) {
+        return [describeFailedProbe(what, error)];
+      }
+    },
+  );
+  // A deployment waits only for new routes, because a changed route still has its old status when the provider checks
+  // it.
+  const routes = settings.externalAccess.gateway
+    ? describeRejectedRoutes(access, [namespace]).catch((error: unknown) => [
+        describeFailedProbe("The gateway refuses routes", error),
+      ])
+    : [];
+  return (await Promise.all([...probes, checkAlertReceiverSecrets(access, settings, hasKey), routes])).flat();
+}
+
+const lastLine = (log: string): string =>
+  (log.trim().split("\n").at(-1) ?? "its pod said nothing").replace(/^failed: /, "");
+
+/** Formats the problems as the last section of a command's output. */
+export const formatComponentProblems = (problems: readonly string[]): string =>
+  problems.length === 0 ? "" : `\nDoes not work yet:\n${problems.map((problem) => `  ! ${problem}`).join("\n")}`;

@@ -1,0 +1,131 @@
+/**
+ * Explains why pods cannot start or respond, for example because they are unschedulable or their Kubernetes node is
+ * dead. The Kubernetes provider waits silently for their Job or StatefulSet, because it forwards only pod warnings and
+ * errors, and treats these states as neither.
+ */
+import type { CoreV1Api, V1ContainerStatus } from "@kubernetes/client-node";
+import { IMAGE_CHECK_LABEL } from "../../components/rollout/job/preflight/images.ts";
+import { platformPodSelector } from "../../components/shared/labels.ts";
+import { reconcileCommand } from "../../components/topics/job/index.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { findRemediesForError } from "../engine/remedies.ts";
+import { diagnoseContainers } from "./failingContainers.ts";
+import { describeWaitingServers } from "./waitingNodes.ts";
+
+export interface PodDiagnosis {
+  /**
+   * One line with a remedy for each dead Kubernetes node with pods, unscheduled pod, failing container, and server that
+   * is waiting to start, for example for disk space.
+   */
+  readonly stuck: readonly string[];
+  /** The lines of `stuck` that are reported at once, because waiting rarely helps. */
+  readonly urgent?: readonly string[];
+  /** The platform's pods that are not ready, as `namespace/name`. */
+  readonly unready: readonly string[];
+  /** The progress of the Job that creates topics and users, while it is running. */
+  readonly progress?: string | undefined;
+}
+
+interface Condition {
+  readonly type: string;
+  readonly status: string;
+  readonly message?: string;
+  readonly lastTransitionTime?: Date;
+}
+/** The fields of a Pod that this file reads. */
+interface Pod {
+  readonly metadata?: {
+    readonly namespace?: string;
+    readonly name?: string;
+    readonly labels?: Readonly<Record<string, string>>;
+  };
+  readonly spec?: { readonly nodeName?: string };
+  readonly status?: {
+    readonly phase?: string;
+    readonly conditions?: readonly Condition[];
+    readonly containerStatuses?: readonly Pick<V1ContainerStatus, "name" | "state">[];
+  };
+}
+/** The fields of a Kubernetes Node that this file reads. */
+interface KubernetesNode {
+  readonly metadata?: { readonly name?: string };
+  readonly status?: { readonly conditions?: readonly Condition[] };
+}
+
+export async function diagnosePods(access: KubeconfigSource, namespaces: readonly string[]): Promise<PodDiagnosis> {
+  const { core } = createKubernetesClient(access);
+  const lists = await Promise.all(namespaces.map((namespace) => core.listNamespacedPod({ namespace })));
+  // The pod of the image check is never meant to start, and the preflight reports its result.
+  const pods = lists.flatMap(({ items }) => items).filter(({ metadata }) => !metadata?.labels?.[IMAGE_CHECK_LABEL]);
+  const unready = pods.filter((pod) => !isReady(pod));
+  const names = new Set(unready.map(({ spec }) => spec?.nodeName).filter((name) => name !== undefined));
+  // A namespace-scoped account is not allowed to read Nodes.
+  const read = [...names].map((name) => core.readNode({ name }).catch(() => undefined));
+  const nodes = (await Promise.all(read)).filter((node) => node !== undefined);
+  // Some accounts are not allowed to read logs.
+  const waiting = await describeWaitingServers(access, namespaces).catch(() => []);
+  const failing = unready.filter(isPlatformPod).flatMap(diagnoseContainers);
+  return {
+    stuck: [
+      ...describeDeadNodes(unready, nodes),
+      ...unready.flatMap(describeUnscheduledPod),
+      ...waiting,
+      ...failing.map(({ text }) => text),
+    ],
+    urgent: failing.filter(({ isUrgent }) => isUrgent).map(({ text }) => text),
+    unready: unready.filter(isPlatformPod).map(qualifiedName),
+    progress: await readReconcileProgress(core, pods).catch(() => undefined),
+  };
+}
+
+/**
+ * Returns the last log line of the running reconcile Job, which shows its plan, its progress or what it is waiting for.
+ */
+export async function readReconcileProgress(
+  core: Pick<CoreV1Api, "readNamespacedPodLog">,
+  pods: readonly Pod[],
+): Promise<string | undefined> {
+  const container = reconcileCommand.name;
+  const isReconciling = ({ status }: Pod) =>
+    status?.containerStatuses?.some(
+      (containerStatus) => containerStatus.name === container && containerStatus.state?.running,
+    );
+  const { name, namespace } = pods.filter(isPlatformPod).find(isReconciling)?.metadata ?? {};
+  if (name === undefined || namespace === undefined) return undefined;
+  return (await core.readNamespacedPodLog({ name, namespace, container, tailLines: 1 })).trim() || undefined;
+}
+
+const qualifiedName = ({ metadata }: Pod): string => `${metadata?.namespace}/${metadata?.name}`;
+const isPlatformPod = ({ metadata }: Pod): boolean =>
+  Object.entries(platformPodSelector({})).every(([key, value]) => metadata?.labels?.[key] === value);
+/** A finished pod counts as ready, because nothing needs to wait for it. */
+const isReady = ({ status }: Pod): boolean =>
+  ["Succeeded", "Failed"].includes(status?.phase ?? "") ||
+  (status?.conditions ?? []).some((condition) => condition.type === "Ready" && condition.status === "True");
+
+/** Returns one line that explains why a pod is unscheduled, or no lines if the pod is scheduled. */
+export function describeUnscheduledPod(pod: Pod): string[] {
+  const scheduled = pod.status?.conditions?.find(({ type }) => type === "PodScheduled");
+  if (scheduled?.status !== "False" || !scheduled.message) return [];
+  // Only the first sentence is kept, because the rest is about claims and preemption.
+  const [why = ""] = scheduled.message.split(/(?<=\.)\s/);
+  return [[`No node for pod ${qualifiedName(pod)}: ${why}`, ...findRemediesForError(why)].join(" ")];
+}
+
+/** Returns one line for each dead Kubernetes node that hosts any of the given pods. */
+export function describeDeadNodes(pods: readonly Pod[], nodes: readonly KubernetesNode[]): string[] {
+  return nodes.flatMap(({ metadata, status }) => {
+    const name = metadata?.name ?? "";
+    const ready = status?.conditions?.find(({ type }) => type === "Ready");
+    const affectedPods = pods.filter(({ spec }) => spec?.nodeName === name).map(qualifiedName);
+    if (!ready || ready.status === "True" || affectedPods.length === 0) return [];
+    const since = ready.lastTransitionTime?.toISOString().replace(/\.\d+/, "") ?? "its start";
+    const why = (ready.message ?? "it does not say why").replace(/\.$/, "");
+    return [
+      `Node ${name} is not Ready since ${since}, and with it ${affectedPods.sort().join(", ")}: ${why}. They come back with the node. If it is lost, ` +
+        `make sure that it is off and run \`kubectl taint nodes ${name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute\`; ` +
+        "docs/runbooks/troubleshooting.md, “A lost host”, has the steps after it.",
+    ];
+  });
+}

@@ -1,0 +1,293 @@
+/**
+ * Lists the changes that take several deployments, and the next step of each. A step consists of stack file values that
+ * the change rules accept.
+ */
+
+import { nextCaRotationStates } from "../../components/certificates/caRotation.ts";
+import type { Settings } from "../../components/settings.ts";
+import { nextPasswordRotationSteps } from "../../kafka/access/platformLogins.ts";
+import {
+  currentMigrationStage,
+  formatStageSetting,
+  MIGRATION_TRANSITIONS,
+  type MigrationStage,
+} from "../../kafka/coordination.ts";
+import { metadataVersionLevel } from "../../kafka/features.ts";
+import { currentPasswordRotation, type SecurityMode, usesSasl, usesTls } from "../../kafka/security/modes.ts";
+import { formatRotationState, generationSuffix, type RotationState } from "../../kafka/security/rotation.ts";
+import { type ListenerModeState, listenerModeState, nextSecurityStep } from "../../kafka/security/steps.ts";
+import { defaultKafkaVersion, requireKafkaVersionInfo } from "../../kafka/versions.ts";
+
+/**
+ * The path of a setting under `kafka-platform:` and its new value. An undefined value removes the setting from the
+ * stack file.
+ */
+export type SettingChange = readonly [path: readonly [string, ...string[]], value: unknown];
+
+export interface ProcedureStep {
+  /** A description of what deploying this step does. */
+  readonly does: string;
+  readonly changes: readonly SettingChange[];
+  /** Set if the step cannot be undone. */
+  readonly forGood?: true;
+}
+
+/** A change that takes several deployments. */
+export interface MultiStepProcedure {
+  /** The name as typed on the command line, such as `security` or `user/billing`. */
+  readonly name: string;
+  /** A description of the stack's current stage. */
+  readonly now: string;
+  /** Whether the procedure has started but not finished. */
+  readonly isUnderWay: boolean;
+  /** The next step, or undefined if there is nothing to do. */
+  readonly forward?: ProcedureStep | undefined;
+  readonly back?: ProcedureStep | undefined;
+}
+
+/**
+ * The security modes from weakest to strongest. If the user specifies no target, the procedure moves to a stronger
+ * mode.
+ */
+const MODES: readonly SecurityMode[] = ["plaintext", "scram", "scram-tls"];
+const strongest = (modes: readonly SecurityMode[]): SecurityMode =>
+  modes.reduce((best, mode) => (MODES.indexOf(mode) > MODES.indexOf(best) ? mode : best));
+
+/**
+ * Lists the procedures that apply to a stack.
+ * @param targetMode the security mode to move to. The default is the strongest mode or, if two are open, the stronger
+ * of those.
+ */
+export function listMultiStepProcedures(settings: Settings, targetMode?: SecurityMode): readonly MultiStepProcedure[] {
+  return [
+    securityProcedure(settings, targetMode),
+    ...(usesTls(settings) && settings.certificates.issuer === null ? [caProcedure(settings)] : []),
+    ...(usesSasl(settings) ? [passwordsProcedure(settings), ...userProcedures(settings)] : []),
+    ...(settings.coordination.mode === "zookeeper"
+      ? [kraftProcedure(settings)]
+      : [...quorumProcedures(settings), ...controllerProcedures(settings)]),
+    upgradeProcedure(settings),
+  ];
+}
+
+function securityProcedure(settings: Settings, targetMode?: SecurityMode): MultiStepProcedure {
+  const open = listenerModeState(settings);
+  const { used, alongside } = open;
+  const target = targetMode ?? strongest(alongside === null ? MODES : [used.mode, alongside.mode]);
+  const isAtTarget = used.mode === target && alongside === null;
+  return {
+    name: "security",
+    now: alongside === null ? used.mode : `${used.mode}, with additional listeners for ${alongside.mode}`,
+    isUnderWay: alongside !== null,
+    forward: isAtTarget ? undefined : listenerStep(open, nextSecurityStep(open, target)),
+    back:
+      alongside === null
+        ? undefined
+        : listenerStep(open, nextSecurityStep(open, used.mode === target ? alongside.mode : used.mode)),
+  };
+}
+
+function listenerStep(before: ListenerModeState, { used, alongside }: ListenerModeState): ProcedureStep {
+  const ports = ({ client }: ListenerModeState["used"]["listeners"]) => `port ${client.port}`;
+  const does =
+    used.mode !== before.used.mode
+      ? `nodes and the platform use ${used.mode}; clients may use either`
+      : alongside === null
+        ? `closes the listeners for ${before.alongside?.mode ?? ""}: clients that still use them are disconnected`
+        : `adds listeners for ${alongside.mode}, for clients on ${ports(alongside.listeners)}`;
+  return {
+    does,
+    changes: [
+      [["security", "mode"], used.mode],
+      ...(["client", "replication", "controller"] as const).map(
+        (listener): SettingChange => [["listeners", listener, "port"], used.listeners[listener].port],
+      ),
+      [["security", "alongside"], alongside],
+    ],
+  };
+}
+
+/** Describes the three steps in which a new CA or password replaces the previous one. */
+function rotationProcedure<State extends RotationState<string>>(
+  name: string,
+  path: SettingChange[0],
+  {
+    now,
+    next,
+    does,
+  }: { readonly now: State; readonly next: readonly State[]; readonly does: Readonly<Record<string, string>> },
+): MultiStepProcedure {
+  const step = (state: State | undefined): ProcedureStep | undefined =>
+    state && {
+      does: does[state.rotation] ?? "",
+      changes: [[path, { generation: state.generation, rotation: state.rotation }]],
+      ...(state.rotation === "done" && state.generation === now.generation ? { forGood: true as const } : {}),
+    };
+  const [forward, back] = next;
+  return {
+    name,
+    now: formatRotationState(now),
+    isUnderWay: now.rotation !== "done",
+    forward: step(forward),
+    back: step(back),
+  };
+}
+
+const caProcedure = ({ certificates: { authority } }: Settings): MultiStepProcedure =>
+  rotationProcedure("ca", ["certificates", "authority"], {
+    now: authority,
+    next: nextCaRotationStates(authority),
+    does: {
+      trust: "creates another CA, which all nodes and clients trust too",
+      sign: "issues the nodes' certificates by the new CA",
+      done: "removes the other CA: clients must have the newer ca.crt",
+    },
+  });
+
+const passwordsProcedure = (settings: Settings): MultiStepProcedure => {
+  const now = currentPasswordRotation(settings);
+  return rotationProcedure("passwords", ["security", "platformPasswords"], {
+    now,
+    next: nextPasswordRotationSteps(now),
+    does: {
+      trust: "creates new passwords for the platform's own users; those in use stay valid",
+      use: "makes nodes and Jobs use the new passwords",
+      done: "revokes the other passwords",
+    },
+  });
+};
+
+const userProcedures = ({ users: { items } }: Settings): MultiStepProcedure[] =>
+  Object.entries(items)
+    // Skip the teams' users, because they are declared in the teams' own files.
+    .filter(([, { state, team }]) => state === "present" && team === undefined)
+    .map(([user, { credential }]) => {
+      const { generation, keepPrevious } = credential;
+      const credentialChange = (value: typeof credential): SettingChange[] => [
+        [["users", "items", user, "credential"], value],
+      ];
+      return {
+        name: `user/${user}`,
+        now: `password${generationSuffix(generation)}${keepPrevious ? ", the former one is still valid" : ""}`,
+        isUnderWay: keepPrevious,
+        forward: keepPrevious
+          ? {
+              does: "revokes the former password: clients must have the newer Secret",
+              changes: credentialChange({ generation, keepPrevious: false }),
+              forGood: true,
+            }
+          : {
+              does: "creates a new password; the former one stays valid",
+              changes: credentialChange({ generation: generation + 1, keepPrevious: true }),
+            },
+      };
+    });
+
+const STAGE_DESCRIPTIONS: Readonly<Record<MigrationStage, string>> = {
+  zookeeper: "removes the controllers again",
+  controllers: "starts the KRaft controllers, which wait",
+  "dual-write": "copies the metadata to the controllers, which lead from then on and keep ZooKeeper up to date",
+  "brokers-kraft": "restarts the brokers on KRaft",
+  kraft: "detaches the controllers from ZooKeeper",
+  rollback: "gives the cluster back to ZooKeeper",
+  done: "removes ZooKeeper; its volumes stay",
+};
+
+function kraftProcedure({ coordination }: Settings): MultiStepProcedure {
+  const stage = currentMigrationStage(coordination);
+  const { forward, back, forGood } = MIGRATION_TRANSITIONS[stage];
+  const step = (to: MigrationStage | undefined): ProcedureStep | undefined =>
+    to && {
+      does: STAGE_DESCRIPTIONS[to],
+      changes: [
+        [["coordination", "mode"], to === "done" ? "kraft" : "zookeeper"],
+        [["coordination", "phase"], to === "done" ? undefined : to],
+      ],
+    };
+  const next = step(forward);
+  return {
+    name: "kraft",
+    now: formatStageSetting(stage),
+    isUnderWay: stage !== "zookeeper",
+    forward: next && forGood ? { ...next, forGood } : next,
+    back: step(back),
+  };
+}
+
+/** Returns the procedure that makes the quorum dynamic, or nothing if the Kafka release does not support that. */
+function quorumProcedures({ coordination, kafka }: Settings): MultiStepProcedure[] {
+  const now = coordination.quorum ?? "static";
+  if (!requireKafkaVersionInfo(kafka.version).dynamicQuorum) return [];
+  if (now === "dynamic") return [{ name: "quorum", now, isUnderWay: false }];
+  const isPrepared = now === "prepared";
+  return [
+    {
+      name: "quorum",
+      now: isPrepared ? "the metadata log knows its voters" : "static",
+      isUnderWay: isPrepared,
+      forward: isPrepared
+        ? {
+            does: "restarts all nodes, which ask the metadata log for the voters",
+            changes: [[["coordination", "quorum"], "dynamic"]],
+          }
+        : {
+            does: "has the metadata log know its voters, so that their number can change",
+            changes: [[["coordination", "quorum"], "prepared"]],
+            forGood: true,
+          },
+    },
+  ];
+}
+
+/**
+ * Returns the procedure that moves the quorum from brokers to dedicated controllers, which requires a dynamic quorum.
+ */
+function controllerProcedures({ coordination, controllers: { mode, joining } }: Settings): MultiStepProcedure[] {
+  const isJoining = joining === true;
+  if (coordination.quorum !== "dynamic" || (mode === "dedicated" && !isJoining)) return [];
+  return [
+    {
+      name: "controllers",
+      now: isJoining ? "dedicated controllers vote; brokers are controllers, too" : "combined",
+      isUnderWay: isJoining,
+      forward: {
+        does: isJoining
+          ? "restarts all nodes; brokers are brokers alone from then on"
+          : "starts dedicated controllers, which take over from the brokers",
+        changes: [
+          [["controllers", "mode"], "dedicated"],
+          [["controllers", "joining"], isJoining ? undefined : true],
+        ],
+      },
+    },
+  ];
+}
+
+/** Upgrades the binaries first and then the metadata version, which cannot be downgraded. */
+function upgradeProcedure({
+  kafka: { version, metadataVersion },
+  coordination: { mode },
+}: Settings): MultiStepProcedure {
+  const [release, newest] = [requireKafkaVersionInfo(version), defaultKafkaVersion(mode)];
+  const level = (name: string) => metadataVersionLevel(name) ?? 0;
+  const isBehind = mode === "kraft" && level(metadataVersion) < level(release.metadataVersion);
+  const isOlder = version.localeCompare(newest, "en", { numeric: true }) < 0;
+  const binaries = (): ProcedureStep => ({
+    does: `restarts all nodes on Kafka ${newest}`,
+    changes: [
+      [["kafka", "version"], newest],
+      ...(mode === "kraft" ? [[["kafka", "metadataVersion"], metadataVersion] as SettingChange] : []),
+    ],
+  });
+  const finalise = (): ProcedureStep => ({
+    does: `raises the metadata version to ${release.metadataVersion}`,
+    changes: [[["kafka", "metadataVersion"], release.metadataVersion]],
+    forGood: true,
+  });
+  return {
+    name: "upgrade",
+    now: `Kafka ${version}${mode === "kraft" ? `, metadata version ${metadataVersion}` : ""}`,
+    isUnderWay: isBehind,
+    forward: isBehind ? finalise() : isOlder ? binaries() : undefined,
+  };
+}

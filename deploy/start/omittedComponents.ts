@@ -1,0 +1,59 @@
+/**
+ * Decides which components the local cluster omits from a stack. It omits components whose images the embedded cluster
+ * cannot build, and on a small machine also components that need gigabytes of memory. A component that the stack file
+ * enables explicitly is always kept.
+ */
+import { totalmem } from "node:os";
+import { getAtPath, type JsonObject } from "../../components/shared/settings/path.ts";
+import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { buildSettingsLayers } from "../../stacks/settings/layers.ts";
+import { mergeSettingsLayers } from "../../stacks/settings/merge.ts";
+
+const COMPONENTS_WITHOUT_IMAGE = ["ksqldb", "ui"];
+const LARGE_COMPONENTS = ["schemaRegistry", "connect"];
+/**
+ * This leaves 8 GiB in addition to Kubernetes and the brokers. It is compared with total memory, because free memory
+ * depends on what is running.
+ */
+const MIN_MEMORY_BYTES = 12 * 2 ** 30;
+
+/**
+ * Returns the components to omit. Only components that a preset enables, and the stack file does not, can be omitted.
+ * @param memory the machine's total memory in bytes
+ */
+export function selectOmittedComponents(stackFile: JsonObject, embedded: boolean, memory = totalmem()): string[] {
+  return [...(embedded ? COMPONENTS_WITHOUT_IMAGE : []), ...(memory < MIN_MEMORY_BYTES ? LARGE_COMPONENTS : [])].filter(
+    (component) => isEnabledOnlyByPreset(stackFile, component),
+  );
+}
+
+/** Returns the memory-intensive components that a stack enables. */
+export const enabledLargeComponents = (stackFile: JsonObject): string[] =>
+  LARGE_COMPONENTS.filter(
+    (component) => getAtPath(mergeSettingsLayers(buildSettingsLayers(stackFile)), [component, "enabled"]) === true,
+  );
+
+function isEnabledOnlyByPreset(stackFile: JsonObject, component: string): boolean {
+  const path = [component, "enabled"];
+  return (
+    getAtPath(mergeSettingsLayers(buildSettingsLayers(stackFile)), path) === true && getAtPath(stackFile, path) !== true
+  );
+}
+
+/** Returns the stack file's text with the given components disabled. */
+export function disableComponentsInYaml(text: string, components: readonly string[]): string {
+  if (components.length === 0) return text;
+  const copy = parsePulumiYaml(text);
+  for (const component of components) {
+    const key = copy.hasIn(["config", component]) ? component : `kafka-platform:${component}`;
+    if (copy.hasIn(["config", key])) copy.setIn(["config", key, "enabled"], false);
+    else copy.setIn(["config", key], copy.createNode({ enabled: false }));
+  }
+  return copy.toString();
+}
+
+/** Returns one line that lists the omitted components and how to enable them, or undefined if none are omitted. */
+export const describeOmittedComponents = (stack: string, components: readonly string[]): string | undefined =>
+  components.length === 0
+    ? undefined
+    : `Left out on this machine: ${components.join(", ")}. \`kafka-platform:${components[0]}: { enabled: true }\` in Pulumi.${stack}.yaml brings it.`;

@@ -1,0 +1,146 @@
+/**
+ * Patches that are applied to third-party sources before they are compiled. They backport fixes from later releases and
+ * remove code that this project does not need.
+ */
+
+/** Replaces `text` with `instead` in one file of a module. If `text` is omitted, the file is deleted. */
+export interface SourcePatch {
+  readonly file: string;
+  readonly text?: string;
+  readonly instead?: string;
+}
+
+const removeTexts = (file: string, ...texts: readonly string[]): SourcePatch[] =>
+  texts.map((text) => ({ file, text, instead: "" }));
+
+/**
+ * By default cert-manager retries a failed certificate request after an hour, which is too long for a cluster that has
+ * just started.
+ */
+export const CERT_MANAGER_PATCHES: readonly SourcePatch[] = [
+  ["maxDelay = 32 * time.Hour", "maxDelay = time.Minute"],
+  ["initialDelay := time.Hour", "initialDelay := 5 * time.Second"],
+  ["delay = time.Hour * time.Duration(", "delay = initialDelay * time.Duration("],
+].map(([text = "", instead = ""]) => ({
+  file: "pkg/controller/certificates/trigger/trigger_controller.go",
+  text,
+  instead,
+}));
+
+/**
+ * Removes the cloud clients, which make up more than a third of the code to compile. They provide cloud state backends,
+ * cloud secrets providers and function logs. Without them, state is stored in files or in Pulumi's service.
+ */
+export const PULUMI_CLI_PATCHES: readonly SourcePatch[] = [
+  ...removeTexts(
+    "backend/diy/backend.go",
+    '\t_ "gocloud.dev/blob/azureblob" // driver for azblob://\n',
+    '\t"gocloud.dev/blob/gcsblob"     // driver for gs://\n',
+    '\t_ "gocloud.dev/blob/s3blob"    // driver for s3://\n',
+    '\t_ "github.com/pulumi/pulumi/pkg/v3/backend/diy/postgres" // driver for postgres://\n',
+    '\t"github.com/pulumi/pulumi/pkg/v3/authhelpers"\n',
+    `	if p.Scheme == gcsblob.Scheme {
+		blobmux, err = authhelpers.GoogleCredentialsMux(ctx)
+		if err != nil {
+			return nil, err
+		}
+	}
+`,
+  ),
+  ...removeTexts(
+    "secrets/cloud/manager.go",
+    '\t_ "gocloud.dev/secrets/awskms"        // support for awskms://\n',
+    '\t_ "gocloud.dev/secrets/azurekeyvault" // support for azurekeyvault://\n',
+    '\t"gocloud.dev/secrets/gcpkms"          // support for gcpkms://\n',
+    '\t_ "gocloud.dev/secrets/hashivault"    // support for hashivault://\n',
+    '\t"google.golang.org/api/cloudkms/v1"\n',
+    '\t"github.com/pulumi/pulumi/pkg/v3/authhelpers"\n',
+    `	case gcpkms.Scheme:
+		credentials, err := authhelpers.ResolveGoogleCredentials(ctx, cloudkms.CloudkmsScope)
+		if err != nil {
+			return nil, fmt.Errorf("missing google credentials: %w", err)
+		}
+
+		kmsClient, _, err := gcpkms.Dial(ctx, credentials.TokenSource)
+		if err != nil {
+			return nil, fmt.Errorf("failed to connect to gcpkms: %w", err)
+		}
+		opener := gcpkms.URLOpener{
+			Client: kmsClient,
+		}
+
+		return opener.OpenKeeperURL(ctx, u)
+`,
+  ),
+  ...["aws", "cloud_aws", "gcp"].map((cloud) => ({ file: `operations/operations_${cloud}.go` })),
+  ...removeTexts(
+    "operations/resources.go",
+    ...["Cloud", "AWS", "GCP"].map(
+      (cloud) => `	case "${cloud.toLowerCase()}":\n\t\treturn ${cloud}OperationsProvider(ops.config, ops.resource)\n`,
+    ),
+  ),
+];
+
+/**
+ * The two options that pulumi-kubernetes 4.29 added, which is newer than the newest Go module. Since that release, creating an object
+ * that exists fails unless `upsertExistingObjects` is set, and `enablePatchForce` overwrites fields that another manager owns.
+ */
+const BACKPORTED_PROVIDER_OPTIONS: readonly SourcePatch[] = [
+  {
+    file: "pkg/provider/provider.go",
+    text: "\tenableSecretMutable := func() bool {",
+    instead: `\tisEnabled := func(option, variable string) bool {
+		if value, exists := vars["kubernetes:config:"+option]; exists {
+			return value == trueStr
+		}
+		return os.Getenv(variable) == trueStr
+	}
+	await.UpsertExistingObjects = isEnabled("upsertExistingObjects", "PULUMI_K8S_UPSERT_EXISTING_OBJECTS")
+	await.EnablePatchForce = isEnabled("enablePatchForce", "PULUMI_K8S_ENABLE_PATCH_FORCE")
+	enableSecretMutable := func() bool {`,
+  },
+  ...[
+    // Each provider resource has its own process, so package variables are enough.
+    [
+      "type ProviderConfig struct {",
+      "var UpsertExistingObjects, EnablePatchForce bool\n\ntype ProviderConfig struct {",
+    ],
+    [
+      "\t\t\tif c.ServerSideApply {\n",
+      "\t\t\tif c.ServerSideApply && (UpsertExistingObjects || kinds.IsPatchResource(c.URN, c.Inputs.GetKind())) {\n",
+    ],
+    [
+      "metav1.CreateOptions{\n\t\t\t\t\tFieldManager: c.FieldManager,",
+      'metav1.CreateOptions{\n\t\t\t\t\tFieldManager: "pulumi-kubernetes",',
+    ],
+    [
+      '\tif enabled, exists := os.LookupEnv("PULUMI_K8S_ENABLE_PATCH_FORCE"); exists {\n\t\treturn enabled == "true"',
+      "\tif EnablePatchForce {\n\t\treturn true",
+    ],
+    ['\t"os"\n', ""],
+  ].map(([text = "", instead = ""]) => ({ file: "pkg/await/await.go", text, instead })),
+];
+
+export const KUBERNETES_PROVIDER_PATCHES: readonly SourcePatch[] = [
+  ...BACKPORTED_PROVIDER_OPTIONS,
+  // Fixes pulumi-kubernetes#4094. Right after a change the status is still the old one, so a deployment continued in
+  // the middle of a rolling restart.
+  {
+    file: "pkg/await/statefulset.go",
+    text: "\tif sia.currentGeneration == 0 {",
+    instead: `\tobserved, _, _ := unstructured.NestedInt64(statefulset.Object, "status", "observedGeneration")
+\tif sia.currentGeneration == 0 || observed < sia.currentGeneration {`,
+  },
+  // Remove support for Helm charts and YAML folders. The program uses neither, and they would require compiling the
+  // whole Go SDK for Kubernetes.
+  ...removeTexts(
+    "pkg/provider/provider_construct.go",
+    '\tproviderhelmv4 "github.com/pulumi/pulumi-kubernetes/provider/v4/pkg/provider/helm/v4"\n',
+    '\tproviderkustomizev2 "github.com/pulumi/pulumi-kubernetes/provider/v4/pkg/provider/kustomize/v2"\n',
+    '\tprovideryamlv2 "github.com/pulumi/pulumi-kubernetes/provider/v4/pkg/provider/yaml/v2"\n',
+    '\t"kubernetes:yaml/v2:ConfigFile":     provideryamlv2.NewConfigFileProvider,\n',
+    '\t"kubernetes:yaml/v2:ConfigGroup":    provideryamlv2.NewConfigGroupProvider,\n',
+    '\t"kubernetes:helm.sh/v4:Chart":       providerhelmv4.NewChartProvider,\n',
+    '\t"kubernetes:kustomize/v2:Directory": providerkustomizev2.NewDirectoryProvider,\n',
+  ),
+];

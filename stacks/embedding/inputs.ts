@@ -1,0 +1,57 @@
+/**
+ * Resolves the settings that a calling program passes. Any value may be an Output or a promise, but the rules need
+ * plain values.
+ */
+import * as pulumi from "@pulumi/pulumi";
+import type { SettingsInput } from "../../components/schema.ts";
+import { formatSettingPath, isJsonObject } from "../../components/shared/settings/path.ts";
+import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { isOutputKnown } from "../state/engineCalls.ts";
+
+type DeepInput<T> = unknown extends T ? T : pulumi.Input<T extends object ? { [K in keyof T]: DeepInput<T[K]> } : T>;
+
+/** The settings of a platform. They have the keys of a stack file, and any value may be a Pulumi input. */
+export type KafkaPlatformArgs = { [K in keyof SettingsInput]: DeepInput<SettingsInput[K]> };
+
+const SECRET_PROBLEM = {
+  rule: "setting-is-secret",
+  found: "a secret",
+  expected: "a plain value, as settings become ConfigMaps and outputs",
+  remedy: "put it into a Kubernetes Secret and name that; if it is not confidential, pass pulumi.unsecret(value)",
+};
+const UNKNOWN_PROBLEM = {
+  rule: "setting-not-known",
+  found: "an output that is not known yet",
+  expected: "a value, as the rules check it before anything changes",
+  remedy:
+    "pass a plain value, or first create the resource that it comes from (pulumi up --skip-preview --target <its URN>)",
+};
+
+/**
+ * Waits for every Output and promise in the settings, and returns the plain values.
+ * @throws SettingsError that lists each value that is secret or not known yet
+ */
+export async function resolveSettingInputs(args: KafkaPlatformArgs): Promise<SettingsInput> {
+  const problems: SettingsProblem[] = [];
+  async function unwrap(input: unknown, path: readonly string[]): Promise<unknown> {
+    // When the platform runs as a plugin, an unknown value arrives without an Output around it.
+    const value: unknown = pulumi.isUnknown(input) ? pulumi.output(input) : await input;
+    if (pulumi.Output.isInstance(value)) {
+      const problem = (await pulumi.isSecret(value))
+        ? SECRET_PROBLEM
+        : (await isOutputKnown(value))
+          ? undefined
+          : UNKNOWN_PROBLEM;
+      if (problem === undefined) return unwrap(await new Promise((resolve) => void value.apply(resolve)), path);
+      problems.push({ ...problem, severity: "error", path: formatSettingPath(path) || "settings" });
+      return undefined;
+    }
+    if (Array.isArray(value)) return Promise.all(value.map((item, index) => unwrap(item, [...path, String(index)])));
+    if (!isJsonObject(value)) return value;
+    const entries = Object.entries(value).map(async ([key, item]) => [key, await unwrap(item, [...path, key])]);
+    return Object.fromEntries(await Promise.all(entries));
+  }
+  const settings = await unwrap(args, []);
+  if (problems.length > 0) throw new SettingsError(problems);
+  return settings as SettingsInput;
+}

@@ -1,0 +1,85 @@
+/**
+ * Connects the checks to a platform's cluster, which comes either from the settings or from the Kubernetes provider
+ * that the calling program passed.
+ */
+import { isDeepStrictEqual } from "node:util";
+import * as pulumi from "@pulumi/pulumi";
+import type { Settings } from "../../components/settings.ts";
+import { loadKubeconfigLazily } from "../apiServer/lazyClient.ts";
+import type { ProviderConfig } from "../state/engineCalls.ts";
+import { findVolumesInCluster, type VolumeLookup } from "../state/existingVolumes.ts";
+import { findOwnersInCluster, type OwnerLookup } from "../state/foreignObjects.ts";
+import { type LiveObjectLookup, listLiveObjectsInCluster } from "../state/manualChanges.ts";
+import { findGatewayResourcesInCluster, type GatewayResourceLookup } from "../state/rules/gatewayApi.ts";
+import { findBrokersInCluster, type RunningBrokersLookup } from "../state/runningPlatform.ts";
+
+/** The queries that the checks send to the cluster. */
+export interface ClusterLookups {
+  /** Finds the volumes and the identity Secret that an earlier stack left. */
+  readonly findVolumes: VolumeLookup;
+  /** Finds the owners of objects that already exist. */
+  readonly findOwners: OwnerLookup;
+  readonly findBrokers: RunningBrokersLookup;
+  readonly findResources: GatewayResourceLookup;
+  readonly listLiveObjects: LiveObjectLookup;
+}
+export type LookupOverrides = { readonly [K in keyof ClusterLookups]?: ClusterLookups[K] | undefined };
+
+/**
+ * Returns the lookups for the cluster of `provider`, or for the cluster in the settings if there is no provider.
+ * @param overrides lookups to use instead of querying the cluster
+ */
+export function createClusterLookups(provider: ProviderConfig | undefined, overrides: LookupOverrides): ClusterLookups {
+  const withProviderCluster = <S>(settings: S): S =>
+    provider ? { ...settings, kubernetes: clusterSettings(provider) } : settings;
+  return {
+    findVolumes:
+      overrides.findVolumes ??
+      (async (settings, secret) => findVolumesInCluster(withProviderCluster(settings), secret)),
+    findOwners:
+      overrides.findOwners ??
+      (async (settings, objects) => findOwnersInCluster(withProviderCluster(settings), objects)),
+    findBrokers: overrides.findBrokers ?? (async (settings) => findBrokersInCluster(withProviderCluster(settings))),
+    findResources:
+      overrides.findResources ?? (async (settings) => findGatewayResourcesInCluster(withProviderCluster(settings))),
+    listLiveObjects:
+      overrides.listLiveObjects ??
+      (async (settings) =>
+        provider?.["renderYamlToDirectory"] ? [] : listLiveObjectsInCluster(withProviderCluster(settings))),
+  };
+}
+
+/** The provider options that select a cluster. */
+const CLUSTER_KEYS = ["kubeconfig", "context", "cluster", "renderYamlToDirectory"];
+const clusterKeyValues = (config: ProviderConfig): unknown[] =>
+  CLUSTER_KEYS.map((key): unknown => pulumi.runtime.unwrapRpcSecret(config[key]) || null);
+
+/**
+ * Returns the kubeconfig and context with which the checks reach a provider's cluster.
+ * @throws Error with the reason if the checks cannot reach it
+ */
+function clusterSettings(config: ProviderConfig): Settings["kubernetes"] {
+  const values = clusterKeyValues(config);
+  if (values.some(pulumi.isUnknown)) throw new Error("the provider's cluster is not known before the up");
+  const [kubeconfig = null, context = null, cluster, folder] = values as (string | null)[];
+  if (folder) throw new Error("the provider writes files and has no cluster");
+  if (cluster) throw new Error("the provider sets `cluster`; the checks follow only `kubeconfig` and `context`");
+  return { kubeconfig, context };
+}
+
+/**
+ * Compares two clusters by the address of their API server. A cluster that is still unknown in a preview counts as
+ * different, and the deployment compares again.
+ */
+export async function isSameCluster(config: ProviderConfig, otherConfig: ProviderConfig): Promise<boolean> {
+  const keyValues = [config, otherConfig].map(clusterKeyValues);
+  if (keyValues.flat().some(pulumi.isUnknown)) return false;
+  if (isDeepStrictEqual(keyValues[0], keyValues[1])) return true;
+  const [first, second] = await Promise.all(
+    [config, otherConfig].map((config) => serverAddress(config).catch(() => undefined)),
+  );
+  return first !== undefined && first === second;
+}
+
+const serverAddress = async (config: ProviderConfig): Promise<string | undefined> =>
+  (await loadKubeconfigLazily(clusterSettings(config))).getCurrentCluster()?.server;

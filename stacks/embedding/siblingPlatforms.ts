@@ -1,0 +1,116 @@
+/**
+ * Compares the platforms of one program with each other. An object that two of them would both create is not in the
+ * cluster yet, so no lookup would find it.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import * as pulumi from "@pulumi/pulumi";
+import type { Settings } from "../../components/settings.ts";
+import { type RuleFinding, SettingsError } from "../../components/shared/settings/problem.ts";
+import { certManagerDependency } from "../access.ts";
+import type { ProviderConfig } from "../state/engineCalls.ts";
+import { objectRefKey, objectsOutsideOwnNamespace, settingPathForObject } from "../state/foreignObjects.ts";
+import { isSameCluster } from "./lookups.ts";
+
+export interface SiblingPlatform {
+  /** The platform's name, or undefined for the unnamed platform. */
+  readonly name: string | undefined;
+  readonly settings: Settings;
+  readonly cluster: ProviderConfig;
+}
+
+interface ProgramRegistry {
+  readonly names: Set<string | undefined>;
+  readonly platforms: SiblingPlatform[];
+  readonly checks: Promise<unknown>[];
+}
+
+/**
+ * The registries are keyed by the stack resource, because the Automation API runs many programs in one process. A
+ * plugin has no stack resource, but it serves only one run.
+ */
+const programs = new WeakMap<object, ProgramRegistry>();
+
+function currentProgram(): ProgramRegistry {
+  const key = pulumi.runtime.getStackResource() ?? programs;
+  const program = programs.get(key) ?? { names: new Set(), platforms: [], checks: [] };
+  programs.set(key, program);
+  return program;
+}
+
+export const describePlatform = (name: string | undefined): string =>
+  name === undefined ? "the platform without a name" : `platform "${name}"`;
+
+/**
+ * @throws RunError if the program already has a platform with this name, or if the name would make its URNs impossible
+ * to parse
+ */
+export function reservePlatformName(name: string | undefined): void {
+  if (name?.includes("::"))
+    throw new pulumi.RunError(
+      `[platform-name] name: found "${name}", expected a name without "::", which separates the parts of a URN — choose another`,
+    );
+  const { names } = currentProgram();
+  if (names.has(name))
+    throw new pulumi.RunError(
+      `[platform-twice] name: found ${describePlatform(name)} twice in this program, expected each once — give the new one another name`,
+    );
+  names.add(name);
+}
+
+/**
+ * How long a deployment waits for another platform to start its checks. The wait is limited because that platform may
+ * be waiting for this one, for example through `dependsOn`.
+ */
+const CHECK_START_TIMEOUT_MS = 10_000;
+
+/**
+ * Waits for a platform's checks and for the checks of all other platforms, because a refusal ends the program and would
+ * interrupt the others' deployments.
+ */
+export async function awaitAllPlatformChecks<T>(check: Promise<T>): Promise<T> {
+  const { checks, names } = currentProgram();
+  checks.push(check);
+  const result = await check;
+  const deadline = Date.now() + (pulumi.runtime.isDryRun() ? 0 : CHECK_START_TIMEOUT_MS);
+  while (checks.length < names.size && Date.now() < deadline) await sleep(50);
+  await Promise.all(checks);
+  return result;
+}
+
+/** @throws SettingsError if another platform of this program creates the same object in the same cluster */
+export async function assertNoPlatformCollision(platform: SiblingPlatform): Promise<void> {
+  const { platforms } = currentProgram();
+  const others = [...platforms];
+  platforms.push(platform);
+  for (const other of others) {
+    const findings = findCollisions(platform.settings, other);
+    if (findings.length > 0 && (await isSameCluster(platform.cluster, other.cluster)))
+      throw new SettingsError(
+        findings.map((finding) => ({ rule: "platforms-collide", severity: "error", ...finding })),
+      );
+  }
+}
+
+function findCollisions(ownSettings: Settings, { name, settings: other }: SiblingPlatform): RuleFinding[] {
+  const finding = (path: string, description: string, remedy: string): RuleFinding => ({
+    path,
+    found: `${description}, which ${describePlatform(name)} has in the same cluster`,
+    expected: "only one of them to have it",
+    remedy,
+  });
+  if (ownSettings.namespace.name === other.namespace.name)
+    return [finding("namespace.name", `namespace ${ownSettings.namespace.name}`, "choose another namespace.name")];
+  const taken = new Set(objectsOutsideOwnNamespace(other).map(objectRefKey));
+  const findings = objectsOutsideOwnNamespace(ownSettings)
+    .filter((object) => taken.has(objectRefKey(object)))
+    .map((object) => {
+      const path = settingPathForObject(object, ownSettings);
+      const remedy = object.kind === "Namespace" ? `set ${path}=false for one of them` : `choose another ${path}`;
+      return finding(path, `${object.kind} ${object.name}`, remedy);
+    });
+  if ([ownSettings, other].every((settings) => certManagerDependency(settings).length > 0)) {
+    const remedy = "set certificates.certManager=present for one of them, and let it depend on the other (dependsOn)";
+    findings.push(finding("certificates.certManager", "a release of cert-manager", remedy));
+  }
+  return [...new Map(findings.map((collision) => [collision.path, collision])).values()];
+}

@@ -1,0 +1,52 @@
+/**
+ * Adds up the resource requests of a stack. A ResourceQuota must allow these totals, and a cloud provider charges for
+ * them.
+ */
+import { sizeInBytes } from "../components/rule.ts";
+import type { Settings } from "../components/settings.ts";
+import { IMAGE_CHECK_APP } from "../components/shared/labels.ts";
+import { listWorkloads, type WorkloadSummary } from "../components/shared/objects.ts";
+import { parseCpuCores } from "../kafka/values/units.ts";
+import { componentSpecsForSettings } from "./contents.ts";
+
+export interface ResourceDemand {
+  readonly pods: number;
+  /** The requested CPU, in cores. */
+  readonly cpu: number;
+  /** The requested memory, in bytes. */
+  readonly memory: number;
+  /** The requested storage, in bytes. */
+  readonly storage: number;
+}
+
+const sum = <T>(items: readonly T[], valueOf: (item: T) => number): number =>
+  items.reduce((total, item) => total + valueOf(item), 0);
+
+function sumRequests(sets: readonly WorkloadSummary[]): ResourceDemand {
+  const total = (perPod: (set: WorkloadSummary) => number) => sum(sets, (set) => set.replicas * perPod(set));
+  const requested = (name: "cpu" | "memory", parseAmount: (text: string) => number) =>
+    total(({ template }) => sum(template.spec.containers, ({ resources }) => parseAmount(resources.requests[name])));
+  return {
+    pods: total(() => 1),
+    cpu: requested("cpu", (text) => parseCpuCores(text) ?? 0),
+    memory: requested("memory", sizeInBytes),
+    storage: total(({ claims }) => sum(claims, ({ spec }) => sizeInBytes(spec.resources.requests.storage))),
+  };
+}
+
+/**
+ * Returns the requests of all pods and claims, in total and by `app` label. The Jobs of an app count as one pod,
+ * because only one runs at a time.
+ */
+export function stackResourceDemand(settings: Settings): {
+  readonly total: ResourceDemand;
+  readonly byApp: ReadonlyMap<string, ResourceDemand>;
+} {
+  const specs = componentSpecsForSettings(settings);
+  const jobs = new Map(listWorkloads(specs, "Job").map((pods) => [pods.app, pods]));
+  // The image check requests nothing, and has a pod only for a few seconds.
+  const longRunning = listWorkloads(specs, "StatefulSet", "Deployment").filter(({ app }) => app !== IMAGE_CHECK_APP);
+  const all = [...longRunning, ...jobs.values()];
+  const byApp = new Map(all.map(({ app }) => [app, sumRequests(all.filter((pods) => pods.app === app))]));
+  return { total: sumRequests(all), byApp };
+}

@@ -1,0 +1,59 @@
+/** Rewrites problems with the teams' topics and users so that they refer to the file that the team edits. */
+
+import type { Settings } from "../../../components/settings.ts";
+import { formatSettingPath } from "../../../components/shared/settings/path.ts";
+import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import { createTeamOwnerLookup, type Team } from "../../../components/teams/request/owner.ts";
+
+/** Matches paths such as `topics.items["shop.orders"].retention` and `topics.items.old_orders.retention`. */
+const ITEM_PATH = /^(topics|users)\.items(?:\[("(?:[^"\\]|\\.)*")\]|\.([\w-]+))(.*)$/;
+
+export interface TopicOrUserRef {
+  readonly map: "topics" | "users";
+  /** The full name, as it appears in Kafka. */
+  readonly name: string;
+}
+
+/**
+ * Rewrites a problem's path and remedy for the team's file.
+ * @param teamOf returns the team that owns an item, or undefined if the stack file declares it
+ * @param locate returns the file that declares an item, given its keys in that file
+ */
+export function relocateProblemToTeamFile(
+  problem: SettingsProblem,
+  teamOf: (item: TopicOrUserRef) => Team | undefined,
+  locate: (team: Team, keys: readonly string[]) => string,
+): SettingsProblem {
+  const [, map, quoted = '""', plain, rest = ""] = ITEM_PATH.exec(problem.path) ?? [];
+  if (map !== "topics" && map !== "users") return problem;
+  const name = plain ?? (JSON.parse(quoted) as string);
+  const team = teamOf({ map, name });
+  if (team === undefined) return problem;
+  const keys = [map, map === "topics" ? name : name.slice(team.name.length + 1)];
+  const [from, to] = [formatSettingPath([map, "items", name]), formatSettingPath(keys)];
+  return { ...problem, path: `${locate(team, keys)} ${to}${rest}`, remedy: problem.remedy.replaceAll(from, to) };
+}
+
+/**
+ * Returns a function that rewrites the problems of change rules for the teams' files. An item that is no longer
+ * declared is attributed to a team by its name.
+ */
+export function teamProblemRelocator({
+  teams,
+  topics,
+  users,
+}: Pick<Settings, "teams" | "topics" | "users">): (problem: SettingsProblem) => SettingsProblem {
+  if (teams === undefined) return (problem) => problem;
+  const owners = createTeamOwnerLookup(Object.values(teams.items));
+  const teamOf = ({ map, name }: TopicOrUserRef): Team | undefined => {
+    if (map === "users") {
+      const [team = "", user] = name.split(".");
+      const belongsToStack = Object.hasOwn(users.items, name) && users.items[name]?.team === undefined;
+      return user === undefined || belongsToStack ? undefined : teams.items[team];
+    }
+    const team = owners(name);
+    const belongsToTeam = team !== undefined && Object.hasOwn(teams.items[team.name]?.topics ?? {}, name);
+    return belongsToTeam || !topics.items.some((topic) => topic.name === name) ? team : undefined;
+  };
+  return (problem) => relocateProblemToTeamFile(problem, teamOf, ({ name }) => `teams/${name}.yaml`);
+}

@@ -1,0 +1,188 @@
+/**
+ * Stores the settings of a stack's previous deployment in its state, so that the next run can compare against them.
+ * They are plain values without secrets. The output `appliedShape` lists the same settings, one per line, so that
+ * Pulumi's preview shows exactly which settings a change edits.
+ */
+
+import { DEFAULT_SETTINGS } from "../../components/defaults.ts";
+import { type Settings, settingsToJsonObject, type TopicSettings } from "../../components/settings.ts";
+import { shortDigest } from "../../components/shared/digest.ts";
+import { memoize } from "../../components/shared/memoize.ts";
+import {
+  formatSettingPath,
+  getAtPath,
+  isJsonObject,
+  type JsonObject,
+  listLeafValues,
+  parseSettingPath,
+} from "../../components/shared/settings/path.ts";
+import { redactSecretsInText } from "../../kafka/values/redaction.ts";
+import { redactSettingValue } from "../settings/redactSetting.ts";
+import { canBeUnsetWithNull } from "../settings/schemaKeys.ts";
+
+/**
+ * The `kubernetes` section is not stored, because it does not describe the platform and differs from machine to
+ * machine.
+ */
+const EXCLUDED_SECTION = "kubernetes";
+export type AppliedSettings = Omit<Settings, typeof EXCLUDED_SECTION>;
+
+/**
+ * The settings as a map from path to JSON text, in which a topic is a single value. The values are text because the
+ * engine sorts the keys of stored objects, and the same settings in a different order would produce different pods.
+ */
+export type AppliedValues = Readonly<Record<string, string>>;
+
+export const toAppliedValues = memoize((settings: AppliedSettings): AppliedValues => {
+  const { topics, ...others } = settingsToJsonObject(settings);
+  const { items, ...topicOptions } = topics as JsonObject;
+  const values = [
+    ...listLeafValues({ ...others, topics: topicOptions }).filter(([[first]]) => first !== EXCLUDED_SECTION),
+    ...Object.entries(items as JsonObject).map(([name, topic]) => [["topics", "items", name], topic] as const),
+  ].map(([path, value]) => [formatSettingPath(path), JSON.stringify(value)] as const);
+  return Object.fromEntries(values);
+});
+
+/** Returns the applied value at a path, or null if it is missing or unreadable. */
+export function readAppliedValue(values: AppliedValues | undefined, path: string): unknown {
+  try {
+    return JSON.parse(values?.[path] ?? "null") as unknown;
+  } catch {
+    return null;
+  }
+}
+
+/** Formats a changed setting for a plan, for example `kafka.heap: "2g" → "3g"`. */
+export const formatSettingChange = (path: string, before: AppliedValues, after: AppliedValues): string =>
+  `${path}: ${displayValue(path, before[path])} → ${displayValue(path, after[path])}`;
+
+function displayValue(path: string, value: string | undefined): string {
+  if (value === undefined) return "none";
+  try {
+    return JSON.stringify(redactSettingValue(parseSettingPath(path), JSON.parse(value)));
+  } catch {
+    // The value is not valid JSON, so it is shown as text. Nothing is compared with it.
+    return redactSecretsInText(value);
+  }
+}
+
+/**
+ * Formats the settings as sorted `path = JSON value` lines. The format is deliberately not YAML, because Pulumi would
+ * print YAML text in full.
+ */
+export const formatAppliedSettings = (settings: AppliedSettings): string =>
+  formatAppliedValues(toAppliedValues(settings));
+
+/** Returns a digest that changes whenever any setting changes. */
+export const settingsDigest = (settings: AppliedSettings): string => shortDigest(formatAppliedSettings(settings));
+
+export const formatAppliedValues = (values: AppliedValues): string =>
+  Object.entries(values)
+    .map(([path, value]) => `${path} = ${value}\n`)
+    .sort()
+    .join("");
+
+/** Matches one `path = value` line. A quoted key may contain any character. */
+const LINE = /^((?:[^\s"]|"(?:[^"\\]|\\.)*")+) = (.+)$/;
+
+/**
+ * Parses the `appliedShape` output, which is the only form in which the first two releases stored the settings. A
+ * malformed line is kept, so that {@link toAppliedSettings} can reject it.
+ */
+export function parseAppliedValues(text: string): AppliedValues {
+  const lines = text.split("\n").filter((line) => line !== "");
+  return Object.fromEntries(lines.map((line) => [LINE.exec(line)?.[1] ?? line, LINE.exec(line)?.[2] ?? NO_VALUE]));
+}
+const NO_VALUE = "";
+
+/**
+ * Rebuilds the settings from their stored values.
+ * @throws Error that quotes the first line that was not `path = JSON value`
+ */
+export function toAppliedSettings(values: AppliedValues): AppliedSettings {
+  const tree: JsonObject = { topics: { items: {} } };
+  for (const [path, value] of Object.entries(values)) {
+    if (value === NO_VALUE) throw new Error(`${JSON.stringify(path)}, which is no "path = JSON value"`);
+    setAtPath(tree, parseSettingPath(path), JSON.parse(value) as unknown);
+  }
+  const topics = tree["topics"] as JsonObject;
+  const items = Object.entries(topics["items"] as JsonObject).map(([name, topic]) => ({
+    name,
+    ...(topic as Omit<TopicSettings, "name">),
+  }));
+  return { ...tree, topics: { ...topics, items } } as unknown as AppliedSettings;
+}
+
+/**
+ * Adds the settings that were introduced after `values` was stored. A new setting whose default is null is added as
+ * null. Any other gets its value from `next`, so that it does not count as a change. Missing map entries and optional
+ * values are not added, because they were omitted on purpose.
+ */
+export function fillInNewSettings(values: AppliedValues, next: AppliedSettings): AppliedValues {
+  const before: JsonObject = {};
+  for (const [path, value] of Object.entries(values)) setAtPath(before, parseSettingPath(path), value);
+  const added = findNewValues(before, settingsToJsonObject(next));
+  return {
+    ...values,
+    ...Object.fromEntries(added.map(([path, value]) => [formatSettingPath(path), JSON.stringify(value)])),
+  };
+}
+
+type PathValue = readonly [path: readonly string[], value: unknown];
+
+/**
+ * Returns the values in `next` that `before` could not have contained.
+ * @param before undefined if the whole subtree is new
+ */
+function findNewValues(
+  before: JsonObject | undefined,
+  next: JsonObject,
+  parentPath: readonly string[] = [],
+): readonly PathValue[] {
+  return Object.entries(next).flatMap(([key, value]) => {
+    const path = [...parentPath, key];
+    const previousValue = before !== undefined && Object.hasOwn(before, key) ? before[key] : undefined;
+    if (isNeverNew(path) || (previousValue !== undefined && !isJsonObject(previousValue))) return [];
+    if (previousValue === undefined) {
+      if (before !== undefined && canBeUnsetWithNull(path)) return [];
+      if (getAtPath(DEFAULT_SETTINGS, path) === null) return [[path, null] as const];
+      if (formatSettingPath(path) === "additions") return [[path, {}] as const];
+      if (!isJsonObject(value) || Object.keys(value).length === 0) return [[path, value] as const];
+    }
+    return isJsonObject(value) ? findNewValues(previousValue, value, path) : [];
+  });
+}
+
+/**
+ * Whether a path must never be filled in. A topic is a single value. A user without a team belonged to the stack file,
+ * and must not silently become a team's user.
+ */
+const isNeverNew = ([first, second, , fourth, ...below]: readonly string[]): boolean =>
+  first === EXCLUDED_SECTION ||
+  (first === "topics" && second === "items") ||
+  (first === "users" && fourth === "team" && below.length === 0);
+
+/**
+ * Returns the settings that a stack runs with, including settings introduced since then, or an Error if the stored
+ * values are unreadable.
+ */
+export function restoreAppliedSettings(values: AppliedValues, next: AppliedSettings): AppliedSettings | Error {
+  try {
+    return toAppliedSettings(fillInNewSettings(values, next));
+  } catch (error) {
+    return error instanceof Error ? error : new Error(String(error));
+  }
+}
+
+function setAtPath(tree: JsonObject, path: readonly string[], value: unknown): void {
+  const keys = [...path];
+  const lastKey = keys.pop() ?? "";
+  let parent = tree;
+  for (const key of keys) {
+    const child = Object.hasOwn(parent, key) ? parent[key] : undefined;
+    const next = isJsonObject(child) ? child : {};
+    Object.defineProperty(parent, key, { value: next, enumerable: true, configurable: true, writable: true });
+    parent = next;
+  }
+  Object.defineProperty(parent, lastKey, { value, enumerable: true, configurable: true, writable: true });
+}

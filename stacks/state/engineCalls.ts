@@ -1,0 +1,153 @@
+/**
+ * Wraps each use of the Pulumi engine that goes beyond the documented API, so that a new Pulumi release can break only
+ * this file.
+ *
+ * | call | purpose |
+ * |---|---|
+ * | `readStackOutputs` | reads the previous outputs like a StackReference, but leaves nothing in the state |
+ * | `readStackResourceOutputs` | reads the records of the previous deployment (stacks/state/read.ts) |
+ * | `getResource` | reads the configuration of a provider that a program passes to a platform |
+ * | `__protect` of a resource | shows whether a platform inherits `protect` from its parent |
+ * | `rpcKeepAlive` | keeps a program running until a component has registered its children |
+ * | `isKnown` of an Output | shows whether a deployment skipped a resource (stacks/state/write.ts) |
+ */
+import * as pulumi from "@pulumi/pulumi";
+import resourcePb from "@pulumi/pulumi/proto/resource_pb.js";
+import structPb from "google-protobuf/google/protobuf/struct_pb.js";
+
+/**
+ * The first Pulumi release whose version a program can check. The Stash resource, which this program needs, was added
+ * in 3.208.
+ */
+export const MIN_PULUMI_VERSION = "3.217.0";
+/** The newest Pulumi release that this program was tested with. It matches `.pulumi.version`. */
+export const TESTED_PULUMI_VERSION = "3.230.0";
+
+/** Matches the messages with which the SDK and the engine report an old version. */
+const TOO_OLD = /does not support the `RequirePulumiVersion` RPC|does not satisfy the version range/;
+const NO_SUCH_CALL = /unrecognized function name/;
+
+/**
+ * Rejects a Pulumi CLI that is too old with a clear message, before anything is registered.
+ * @param isDeployed whether the stack has a finished deployment. Its engine is then accepted, because it already
+ * supports what the program has needed since the first release.
+ */
+export async function assertSupportedPulumi(isDeployed: boolean): Promise<void> {
+  try {
+    await pulumi.requirePulumiVersion(`>=${MIN_PULUMI_VERSION}`);
+  } catch (error) {
+    if (!(error instanceof Error && TOO_OLD.test(error.message))) throw error;
+    if (isDeployed) return;
+    throw new pulumi.RunError(
+      `The Pulumi CLI is too old: expected ${MIN_PULUMI_VERSION} or later. Upgrade it (pulumi.com/docs/install) and run the same again.`,
+    );
+  }
+}
+
+export const READ_STACK_OUTPUTS_TOKEN = "pulumi:pulumi:readStackOutputs";
+export const READ_STACK_RESOURCES_TOKEN = "pulumi:pulumi:readStackResourceOutputs";
+
+/** The outputs of the stack's resources, by URN. */
+export type StateResources = Readonly<Record<string, { readonly outputs?: Readonly<Record<string, unknown>> }>>;
+
+/**
+ * Reads the outputs of a stack from its state.
+ * @param stack `organization/project/stack`
+ */
+export async function fetchStackOutputs(stack: string): Promise<Readonly<Record<string, unknown>>> {
+  const response = pulumi.runtime.invoke(READ_STACK_OUTPUTS_TOKEN, { name: stack }) as Promise<{
+    outputs?: Record<string, unknown>;
+  }>;
+  return (await explainMissingCall(response, READ_STACK_OUTPUTS_TOKEN)).outputs ?? {};
+}
+
+interface InvokeResponse {
+  getReturn(): { toJavaScript(): unknown } | undefined;
+}
+interface Monitor {
+  invoke(request: object, callback: (error: Error | null, response: InvokeResponse | undefined) => void): void;
+}
+
+/**
+ * Reads the outputs of all resources of a stack from its state.
+ * @param stack `organization/project/stack`. The stack must have a state, or the engine crashes. `pulumi stack init`
+ * writes a state in every supported release.
+ * @throws the engine's error if it cannot read the state
+ */
+export async function fetchStateResources(stack: string): Promise<StateResources> {
+  const result = await invokeEngine(READ_STACK_RESOURCES_TOKEN, { stackName: stack });
+  return (result as { outputs?: StateResources }).outputs ?? {};
+}
+
+/**
+ * A provider's configuration as the engine stores it. Each value is a string, a wrapped secret or, in a preview,
+ * unknown.
+ */
+export type ProviderConfig = Readonly<Record<string, unknown>>;
+
+/**
+ * Reads a provider's configuration from the engine. This also works for a provider from a program in another language,
+ * for which the SDK knows only the URN.
+ */
+export async function readProviderConfig(provider: pulumi.ProviderResource): Promise<ProviderConfig> {
+  const { state = {} } = (await invokeEngine("pulumi:pulumi:getResource", { urn: await awaitUrn(provider) })) as {
+    state?: object;
+  };
+  const entries = Object.entries(state).filter(([key]) => !key.startsWith("__"));
+  return Object.fromEntries(entries.map(([key, value]) => [key, pulumi.runtime.deserializeProperty(value, true)]));
+}
+
+/** Resolves with the URN once the engine has registered the resource, and therefore all of its dependencies. */
+export const awaitUrn = ({ urn }: pulumi.Resource): Promise<string> =>
+  new Promise((resolve) => void urn.apply(resolve));
+
+/**
+ * Calls the engine directly. The SDK's `invoke` would look up every resource that appears in a component's outputs,
+ * although none is registered yet. It would also drop the markers of secrets.
+ */
+async function invokeEngine(call: string, args: Record<string, string>): Promise<unknown> {
+  const request = new resourcePb.ResourceInvokeRequest();
+  request.setTok(call);
+  request.setArgs(structPb.Struct.fromJavaScript(args));
+  request.setAcceptresources(false);
+  const monitor = pulumi.runtime.getMonitor() as unknown as Monitor;
+  const response = new Promise<InvokeResponse | undefined>((resolve, reject) => {
+    monitor.invoke(request, (error, result) => {
+      if (error) reject(error);
+      else resolve(result);
+    });
+  });
+  return (await explainMissingCall(response, call))?.getReturn()?.toJavaScript() ?? {};
+}
+
+/**
+ * If the engine lacks a call, it is newer than this program. This replaces its error with a message that lists the
+ * releases that have the call.
+ */
+const explainMissingCall = <T>(response: Promise<T>, call: string): Promise<T> =>
+  response.catch((error: unknown) => {
+    if (!(error instanceof Error && NO_SUCH_CALL.test(error.message))) throw error;
+    throw new pulumi.RunError(
+      `The Pulumi engine has no ${call}: expected a release that has it, as ${MIN_PULUMI_VERSION} to ${TESTED_PULUMI_VERSION} do. Install one of them, or upgrade kafka-platform.`,
+    );
+  });
+
+/**
+ * Keeps the program running until `work` settles, and fails the program if `work` fails. Otherwise an inline Automation
+ * API program would report that it is complete, even after an unhandled rejection, and the engine would delete every
+ * resource that was not registered yet.
+ */
+export function keepProgramAliveUntil(work: Promise<unknown>): void {
+  // A plugin has no stack resource, and it awaits the work itself.
+  if (pulumi.runtime.getStackResource() === undefined) return;
+  // `rpcKeepAlive` returns the `resolve` function of a promise that the SDK awaits before it exits.
+  const done: (after: Promise<unknown>) => void = pulumi.runtime.rpcKeepAlive();
+  done(work);
+}
+
+export const isProtectedResource = (resource: pulumi.Resource): boolean =>
+  (resource as { readonly __protect?: boolean }).__protect === true;
+
+/** Whether an Output has a value. The outputs of a resource that the engine skipped never become known. */
+export const isOutputKnown = (output: pulumi.Output<unknown>): Promise<boolean> =>
+  (output as unknown as { readonly isKnown: Promise<boolean> }).isKnown;

@@ -1,0 +1,267 @@
+/**
+ * Refuses a stack that would take over somebody else's objects. This can affect a namespace, an object in a namespace
+ * that the stack does not create, or a cluster-scoped object. The provider would adopt such an object (see
+ * stacks/provider.ts) and later delete it with the stack, so the program queries the API server first.
+ */
+
+import type { KubernetesObject } from "@kubernetes/client-node";
+import type { Settings } from "../../components/settings.ts";
+import { platformPodSelector } from "../../components/shared/labels.ts";
+import { filterByKind } from "../../components/shared/objects.ts";
+import { formatSettingPath } from "../../components/shared/settings/path.ts";
+import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
+import { componentSpecsForSettings, ignoreObjectGenerationError } from "../contents.ts";
+import { listNamedObjects, type NamedStackObject } from "../settings/rules/names.ts";
+import { restoreAppliedSettings, toAppliedValues } from "./appliedSettings.ts";
+import type { PreviousUpdate } from "./read.ts";
+
+export type KubernetesObjectRef = Pick<NamedStackObject, "kind" | "namespace" | "name">;
+/** The clues that an existing object gives about its owner. */
+export interface ObjectOwnership {
+  readonly labels: Readonly<Record<string, string>>;
+  /** The namespaces of the platforms that the object belongs to, as far as they can be read from it. */
+  readonly platforms: readonly string[];
+  /**
+   * Whether the stack's own namespace has no pod, Service or claim, for example because it was created only for the
+   * stack's Secrets.
+   */
+  readonly isEmpty?: boolean;
+}
+/** Looks up the owner of each object. The result is undefined for an object that does not exist. */
+export type OwnerLookup = (
+  settings: Settings,
+  objects: readonly KubernetesObjectRef[],
+) => Promise<readonly (ObjectOwnership | undefined)[]>;
+
+const RULE = "made-by-others";
+/** Users set this variable to adopt whatever is there, for example after the state was lost. */
+const ADOPT_EXISTING_ENV = "PULUMI_K8S_UPSERT_EXISTING_OBJECTS";
+const PLATFORM_LABELS = Object.entries(platformPodSelector({}));
+export const objectRefKey = ({ kind, namespace, name }: KubernetesObjectRef): string =>
+  [kind, namespace, name].join(" ");
+
+/**
+ * Checks that the objects which this deployment adds, and the namespaces which it deletes, don't belong to somebody
+ * else.
+ * @param apiServerResponded whether the API server responded to the volume lookup
+ * @returns warnings if the cluster could not be queried or an empty namespace is adopted
+ * @throws SettingsError that lists the objects that belong to somebody else
+ */
+export async function assertNoForeignObjects(
+  previous: PreviousUpdate,
+  next: Settings,
+  findOwners: OwnerLookup = findOwnersInCluster,
+  apiServerResponded = false,
+): Promise<SettingsProblem[]> {
+  if (process.env[ADOPT_EXISTING_ENV] === "true") return [];
+  const before = previousSettings(previous, next);
+  if (before !== undefined && hasSameValues(previous, next)) return [];
+  const [oldObjects, newObjects] = [
+    before ? ignoreObjectGenerationError(() => objectsToCheck(before)) : [],
+    objectsToCheck(next),
+  ];
+  const known = new Set(oldObjects.map(objectRefKey));
+  const added = newObjects.filter((object) => !known.has(objectRefKey(object)));
+  // A namespace that stays in the settings with `create: false` is released, not deleted.
+  const remainingNamespaces = new Set([next.namespace.name, ...Object.keys(next.clients.namespaces)]);
+  const deleted = oldObjects.filter(({ kind, name }) => kind === "Namespace" && !remainingNamespaces.has(name));
+  if (added.length + deleted.length === 0) return [];
+  let found: readonly (ObjectOwnership | undefined)[];
+  try {
+    found = await findOwners(next, [...added, ...deleted]);
+  } catch (error) {
+    // If the volume lookup before a first deployment got no response either, it has already warned.
+    return before || apiServerResponded ? [lookupFailedWarning(getErrorMessage(error))] : [];
+  }
+  const problems = [
+    ...added.flatMap((object, index) => ownershipProblems(object, found[index], next)),
+    ...deleted.flatMap(({ name }, index) => sharedNamespaceProblems(name, found[added.length + index], next)),
+  ];
+  // Report one problem per setting, because the contents of another platform's namespace belong to that platform too.
+  const firstPerSetting = problems.filter(
+    ({ path }, index) => problems.findIndex((other) => other.path === path) === index,
+  );
+  if (firstPerSetting.some(({ severity }) => severity === "error")) throw new SettingsError(firstPerSetting);
+  return firstPerSetting;
+}
+
+const hasSameValues = ({ applied = {} }: PreviousUpdate, next: Settings): boolean => {
+  const values = toAppliedValues(next);
+  const paths = Object.keys(values);
+  return paths.length === Object.keys(applied).length && paths.every((path) => values[path] === applied[path]);
+};
+
+function previousSettings({ applied }: PreviousUpdate, next: Settings): Settings | undefined {
+  const before = applied && restoreAppliedSettings(applied, next);
+  return before === undefined || before instanceof Error ? undefined : { ...before, kubernetes: next.kubernetes };
+}
+
+/**
+ * Returns the objects that may already exist. In a namespace that the stack does not create, another Kafka cluster may
+ * use the same names.
+ */
+function objectsToCheck(settings: Settings): NamedStackObject[] {
+  if (settings.namespace.create) return objectsOutsideOwnNamespace(settings);
+  // The other Secrets are issued by cert-manager, so they don't have the platform's labels.
+  const secrets = new Set(filterByKind(componentSpecsForSettings(settings), "Secret").map(({ name }) => name));
+  const inOwnNamespace = listNamedObjects(settings).filter(
+    ({ kind, namespace, name }) =>
+      namespace === settings.namespace.name && !kind.startsWith("Cluster") && (kind !== "Secret" || secrets.has(name)),
+  );
+  return [...objectsOutsideOwnNamespace(settings), ...inOwnNamespace];
+}
+
+/** Returns the stack's cluster-scoped objects and its objects in client namespaces. */
+export function objectsOutsideOwnNamespace(settings: Settings): NamedStackObject[] {
+  const { namespace, clients } = settings;
+  const isCreated = (name: string) => (name === namespace.name ? namespace : clients.namespaces[name])?.create === true;
+  return listNamedObjects(settings)
+    .map((object) => (object.kind.startsWith("Cluster") ? { ...object, namespace: "" } : object))
+    .filter((object) => (object.kind === "Namespace" ? isCreated(object.name) : object.namespace !== namespace.name));
+}
+
+/** Returns the path of the setting that makes the stack create an object. */
+export function settingPathForObject({ kind, namespace, name, path }: NamedStackObject, settings: Settings): string {
+  if (kind === "Namespace")
+    return name === settings.namespace.name
+      ? "namespace.create"
+      : formatSettingPath(["clients", "namespaces", name, "create"]);
+  if (namespace === settings.namespace.name) return path ?? "namespace.name";
+  // The names of cluster-scoped objects start with the namespace. That must not change, so suggest `names.brokers`
+  // instead.
+  return path ?? (namespace === "" ? "names.brokers" : formatSettingPath(["clients", "namespaces", namespace]));
+}
+
+function ownershipProblems(
+  object: NamedStackObject,
+  found: ObjectOwnership | undefined,
+  settings: Settings,
+): SettingsProblem[] {
+  if (found === undefined) return [];
+  const path = settingPathForObject(object, settings);
+  const [other] = found.platforms.filter((name) => name !== settings.namespace.name);
+  if (other === undefined && PLATFORM_LABELS.every(([key, value]) => found.labels[key] === value)) return [];
+  const { kind, name } = object;
+  const location = object.namespace === "" ? "" : ` in ${object.namespace}`;
+  const owner = other === undefined ? "that somebody else has made" : `of the platform in namespace ${other}`;
+  const problem = { rule: RULE, severity: "error", found: `a ${kind} ${name}${location} ${owner}` } as const;
+  if (kind === "Namespace") {
+    const expected = "false, by which it is used as it is and never deleted";
+    const refusal = { ...problem, path, expected, remedy: `set ${path}=false` };
+    // A recovery creates the namespace in advance for the bucket's keys, and users do so for other Secrets that the
+    // first pods need.
+    return found.isEmpty === true
+      ? [
+          {
+            ...refusal,
+            severity: "warning",
+            found: `an empty Namespace ${name}, which the stack takes over and deletes with itself`,
+          },
+        ]
+      : [refusal];
+  }
+  return [{ ...problem, path, expected: "a name that nobody else has there", remedy: `choose another ${path}` }];
+}
+
+/** Refuses to delete a namespace in which another platform keeps objects for its clients. */
+function sharedNamespaceProblems(name: string, found: ObjectOwnership | undefined, next: Settings): SettingsProblem[] {
+  const [other] = found?.platforms.filter((platform) => platform !== next.namespace.name) ?? [];
+  const path = formatSettingPath(["clients", "namespaces", name]);
+  if (other === undefined) return [];
+  return [
+    {
+      rule: RULE,
+      severity: "error",
+      path,
+      found: `nothing, which deletes namespace ${name}, while the platform in namespace ${other} has clients there`,
+      expected: "the namespace to stay",
+      remedy: `set ${path}={ create: false } now, and take it out in the next up`,
+    },
+  ];
+}
+
+const lookupFailedWarning = (reason: string): SettingsProblem => ({
+  rule: "owners-not-seen",
+  severity: "warning",
+  path: "clients.namespaces",
+  found: `objects to make, where nobody could look whether others have them (${reason})`,
+  expected: "an answer of the API server",
+  remedy: "check the kubeconfig and its context",
+});
+
+/** Reads a platform's namespace from the bootstrap address in its client ConfigMap. */
+const platformNamespaces = (data: Readonly<Record<string, string>> = {}): string[] =>
+  (/^[^.]+\.([^.]+)\.svc\b/.exec(data["KAFKA_BOOTSTRAP_SERVERS"] ?? "") ?? []).slice(1);
+
+export const findOwnersInCluster: OwnerLookup = async (settings, objects) => {
+  const { apps, batch, core, networking, policy, rbac, ignoreStatus } = await loadKubernetesClient(settings.kubernetes);
+  const labelSelector = PLATFORM_LABELS.map((label) => label.join("=")).join();
+  const isEmpty = async (namespace: string): Promise<boolean> => {
+    const query = { namespace, limit: 1 };
+    const lists = await Promise.all([
+      core.listNamespacedPod(query),
+      core.listNamespacedService(query),
+      core.listNamespacedPersistentVolumeClaim(query),
+    ]);
+    return lists.every(({ items }) => items.length === 0);
+  };
+  const readers: Readonly<Record<string, (object: KubernetesObjectRef) => Promise<ObjectOwnership>>> = {
+    Namespace: async ({ name }) => {
+      const found = await core.readNamespace({ name });
+      const [configMaps, services] = await Promise.all([
+        core.listNamespacedConfigMap({ namespace: name, labelSelector }),
+        core.listNamespacedService({ namespace: name, labelSelector }),
+      ]);
+      const ownPlatform = services.items.length > 0 ? [name] : [];
+      const platforms = [...ownPlatform, ...configMaps.items.flatMap(({ data }) => platformNamespaces(data))];
+      const mayBeEmpty = name === settings.namespace.name && platforms.length === 0;
+      return { ...toOwnership(found, platforms), isEmpty: mayBeEmpty && (await isEmpty(name)) };
+    },
+    ConfigMap: async (object) => {
+      const found = await core.readNamespacedConfigMap(object);
+      return toOwnership(found, platformNamespaces(found.data));
+    },
+    Secret: async (object) => toOwnership(await core.readNamespacedSecret(object)),
+    Service: async (object) => toOwnership(await core.readNamespacedService(object)),
+    StatefulSet: async (object) => toOwnership(await apps.readNamespacedStatefulSet(object)),
+    Deployment: async (object) => toOwnership(await apps.readNamespacedDeployment(object)),
+    CronJob: async (object) => toOwnership(await batch.readNamespacedCronJob(object)),
+    PodDisruptionBudget: async (object) => toOwnership(await policy.readNamespacedPodDisruptionBudget(object)),
+    NetworkPolicy: async (object) => toOwnership(await networking.readNamespacedNetworkPolicy(object)),
+    ServiceAccount: async (object) => toOwnership(await core.readNamespacedServiceAccount(object)),
+    Role: async (object) => toOwnership(await rbac.readNamespacedRole(object)),
+    RoleBinding: async (object) => toOwnership(await rbac.readNamespacedRoleBinding(object)),
+    ClusterRole: async (object) => toOwnership(await rbac.readClusterRole(object)),
+    ClusterRoleBinding: async (object) => {
+      const found = await rbac.readClusterRoleBinding(object);
+      return toOwnership(
+        found,
+        (found.subjects ?? []).flatMap(({ namespace }) => namespace ?? []),
+      );
+    },
+  };
+  const missingNamespaces = new Set<string>();
+  const readOwnership = async (object: KubernetesObjectRef): Promise<ObjectOwnership | undefined> => {
+    const read = readers[object.kind];
+    // Skip missing namespaces, because a new stack may have thousands of objects in namespaces that it has yet to
+    // create.
+    if (read === undefined || missingNamespaces.has(object.namespace)) return undefined;
+    const found = await read(object).catch(ignoreStatus(403, 404));
+    if (found === undefined && object.kind === "Namespace") missingNamespaces.add(object.name);
+    return found;
+  };
+  // The first request runs alone, because each request that has no token yet starts the credential plugin, for example
+  // on EKS.
+  const found = await Promise.all(objects.slice(0, 1).map(readOwnership));
+  for (let start = 1; start < objects.length; start += MAX_PARALLEL_REQUESTS)
+    found.push(...(await Promise.all(objects.slice(start, start + MAX_PARALLEL_REQUESTS).map(readOwnership))));
+  return found;
+};
+const MAX_PARALLEL_REQUESTS = 20;
+
+const toOwnership = ({ metadata }: KubernetesObject, platforms: readonly string[] = []): ObjectOwnership => ({
+  labels: metadata?.labels ?? {},
+  platforms,
+});

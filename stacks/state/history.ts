@@ -1,0 +1,73 @@
+/**
+ * Tracks what the cluster may contain in addition to the last applied settings: the changes of interrupted deployments,
+ * and topics that stayed in Kafka after their entries were removed. Only the plan reads this history. A run with the
+ * same settings must write the same values again, or a preview after a finished deployment would show a change.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { shortDigest } from "../../components/shared/digest.ts";
+import { type AppliedValues, formatAppliedValues, readAppliedValue } from "./appliedSettings.ts";
+import type { PreviousUpdate, RolloutRecord } from "./read.ts";
+
+/** Marks a setting that an edit removes. It cannot be confused with a value, because JSON text is never empty. */
+const REMOVED = "";
+
+const valuesDigest = (values: AppliedValues): string => shortDigest(formatAppliedValues(values));
+
+/** A deployment that changes no pods keeps the number of the previous record, so only the digest shows that it began. */
+function isInterrupted({ applied, record, stepsFinished }: PreviousUpdate): boolean {
+  if (applied === undefined || record === undefined) return false;
+  return (
+    record.number !== stepsFinished || (record.settings !== undefined && record.settings !== valuesDigest(applied))
+  );
+}
+
+const unfinishedEdits = (previous: PreviousUpdate): readonly AppliedValues[] =>
+  isInterrupted(previous) ? (previous.record?.edits ?? []) : [];
+
+/**
+ * Returns the settings of each deployment that began after the last finished deployment. Any part of them may be in
+ * effect.
+ */
+export function interruptedDeploymentSettings(previous: PreviousUpdate): AppliedValues[] {
+  return unfinishedEdits(previous).map((edit) =>
+    Object.fromEntries(Object.entries({ ...previous.applied, ...edit }).filter(([, value]) => value !== REMOVED)),
+  );
+}
+
+/** Adds the topics that earlier deployments left in Kafka, each with its last entry. */
+export const withUnmanagedTopics = (values: AppliedValues, { record }: PreviousUpdate): AppliedValues => ({
+  ...record?.leftOut,
+  ...values,
+});
+
+function unmanagedTopics({ applied = {}, record }: PreviousUpdate, next: AppliedValues): AppliedValues {
+  const removed = Object.entries(applied).filter(([path]) => /^topics\.items[.[]/.test(path) && !(path in next));
+  const all = { ...record?.leftOut, ...Object.fromEntries(removed) };
+  const exists = (path: string): boolean =>
+    (readAppliedValue(all, path) as { state?: string } | null)?.state === "present";
+  return Object.fromEntries(Object.entries(all).filter(([path]) => exists(path)));
+}
+
+function collectEdits(previous: PreviousUpdate, applied: AppliedValues, next: AppliedValues): readonly AppliedValues[] {
+  const paths = Object.keys({ ...applied, ...next }).filter((path) => applied[path] !== next[path]);
+  const edit = Object.fromEntries(paths.map((path) => [path, next[path] ?? REMOVED]));
+  const unfinished = unfinishedEdits(previous);
+  return paths.length === 0 || unfinished.some((earlier) => isDeepStrictEqual(earlier, edit))
+    ? unfinished
+    : [...unfinished, edit];
+}
+
+/** Adds the history to the record of a deployment that leads to the settings `next`. */
+export function withDeploymentHistory(
+  record: RolloutRecord,
+  previous: PreviousUpdate,
+  next: AppliedValues,
+): RolloutRecord {
+  const { applied } = previous;
+  if (applied === undefined || (record === previous.record && record.settings === valuesDigest(next))) return record;
+  const [edits, leftOut] = [collectEdits(previous, applied, next), unmanagedTopics(previous, next)];
+  const updated: { -readonly [Key in keyof RolloutRecord]: RolloutRecord[Key] } = { ...record, edits, leftOut };
+  if (edits.length === 0) delete updated.edits;
+  if (Object.keys(leftOut).length === 0) delete updated.leftOut;
+  return updated;
+}

@@ -1,0 +1,252 @@
+/**
+ * Lets a destroyed stack reuse its volumes. The stack's generated values, such as the cluster id and passwords, are
+ * stored twice: in the state, which `destroy` removes, and in the identity Secret, which is deleted only with the
+ * namespace. If the state lacks any of these values, the stack reads the Secret first.
+ */
+import * as pulumi from "@pulumi/pulumi";
+import { CLUSTER_ID_COMPONENT, clusterIdResourceName } from "../../components/brokers/clusterIdObjects.ts";
+import { voterPodNames } from "../../components/brokers/votingPods.ts";
+import type { Settings } from "../../components/settings.ts";
+import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
+import { createSecretPatch } from "../../components/shared/register.ts";
+import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { isDynamicQuorum, listQuorumVoters, majoritySize, type QuorumKind } from "../../kafka/quorum.ts";
+import type { PlatformProviders } from "../provider.ts";
+import { isOutputKnown } from "./engineCalls.ts";
+import { type ExistingVolumes, findVolumesInCluster, type VolumeLookup } from "./existingVolumes.ts";
+import { IDENTITY_RESOURCE_NAME, type PreviousUpdate, type RolloutRecord } from "./read.ts";
+
+const CLUSTER_ID_KEY = clusterIdResourceName(CLUSTER_ID_COMPONENT);
+const CLUSTER_ID_PATH = "coordination.clusterId";
+/**
+ * The identity Secret has this key if the quorum is dynamic. Only the volumes of a dynamic quorum record its voters.
+ */
+const QUORUM_KIND_KEY = "quorum";
+
+const identitySecretName = (brokers: string): string => `${brokers}-identity`;
+
+export interface PlatformIdentity {
+  /** The values that were generated earlier and are reused. */
+  readonly former: GeneratedValues;
+  /** Whether the existing identity Secret belongs to a cluster that no longer owns any of these volumes. */
+  readonly isStale: boolean;
+  /** The lines of the plan that describe what happens to volumes that existed before the stack. */
+  readonly volumePlan: readonly string[];
+  /** Whether nothing is left of the cluster in the state, so that it starts from scratch. */
+  readonly isGone?: boolean;
+  /**
+   * The kind of quorum that the existing volumes were formatted for. It is undefined if there are none, or if the kind
+   * is unknown.
+   */
+  readonly quorum?: QuorumKind;
+  /** The nodes' claims that existed before the stack. It is undefined if the cluster could not be queried. */
+  readonly claims: readonly string[] | undefined;
+  readonly warnings: readonly SettingsProblem[];
+}
+
+/**
+ * Finds the cluster id and the other generated values to reuse, from the state and from the identity Secret.
+ * @throws SettingsError if the settings specify a different cluster id than the running cluster has, or a different
+ * kind of quorum than the volumes have
+ */
+export async function findClusterIdentity(
+  previous: PreviousUpdate,
+  settings: Settings,
+  findVolumes?: VolumeLookup,
+): Promise<PlatformIdentity> {
+  const { clusterId } = settings.coordination;
+  if (clusterId !== undefined && previous.clusterId !== undefined && clusterId !== previous.clusterId)
+    throw new SettingsError([clusterIdChangedError(clusterId, previous.clusterId)], "with the change");
+  const { hasClusterId: hasGeneratedId = false, hasSecret = false, storedValues = {} } = previous.drawn ?? {};
+  const id = clusterId ?? (hasGeneratedId ? undefined : previous.clusterId);
+  const explicitId = id === undefined ? {} : { [CLUSTER_ID_KEY]: id };
+  const former = { ...storedValues, ...explicitId };
+  const fromState = { former, isStale: false, volumePlan: [], claims: [], warnings: [] };
+  // The Secret depends on all generated values, so an interrupted `destroy` removes it from the state first. If it is
+  // still there, so are they.
+  if (hasSecret) return fromState;
+
+  const existing = await tryFindVolumes(settings, findVolumes);
+  if (existing instanceof Error)
+    return {
+      ...fromState,
+      claims: hasGeneratedId ? fromState.claims : undefined,
+      warnings: [lookupFailedWarning(settings, existing)],
+    };
+  const { drawn } = existing;
+  if (drawn !== undefined && previous.clusterId !== undefined && drawn[CLUSTER_ID_KEY] !== previous.clusterId)
+    return { ...fromState, isStale: true };
+  const knownValues: GeneratedValues = { ...former, ...drawn, ...explicitId };
+  const claims = nodeClaims(settings, existing);
+  const isGone = drawn === undefined && claims.length === 0;
+  if (hasGeneratedId || claims.length === 0) return { ...fromState, former: knownValues, isGone };
+  const quorum: QuorumKind = drawn?.[QUORUM_KIND_KEY] === "dynamic" ? "dynamic" : "static";
+  const requestedQuorum = settings.coordination.quorum;
+  if (drawn !== undefined && requestedQuorum !== null && requestedQuorum !== "prepared" && requestedQuorum !== quorum)
+    throw new SettingsError([quorumMismatchError(requestedQuorum, quorum)]);
+  const volumePlan = describeVolumeReuse(settings, claims, knownValues[CLUSTER_ID_KEY], drawn !== undefined);
+  const warnings =
+    knownValues[CLUSTER_ID_KEY] === undefined
+      ? [unknownClusterWarning(claims)]
+      : missingVoterWarnings(settings, claims);
+  return { ...fromState, former: knownValues, volumePlan, claims, quorum, warnings };
+}
+
+const tryFindVolumes = (
+  settings: Settings,
+  findVolumes: VolumeLookup = findVolumesInCluster,
+): Promise<ExistingVolumes | Error> =>
+  findVolumes(settings, identitySecretName(settings.names.brokers)).catch((error: unknown) =>
+    error instanceof Error ? error : new Error(String(error)),
+  );
+
+/**
+ * Chooses the voters with which a new dynamic quorum starts. If volumes exist already, a node without a volume must
+ * join the nodes that have the metadata, because several empty initial voters could elect a leader with an empty log.
+ * @param record the record of the previous deployment, even if it did not finish
+ * @returns the node ids, or undefined for a static quorum
+ */
+export function chooseInitialVoters(
+  settings: Settings,
+  { claims, isGone = false }: PlatformIdentity,
+  record: RolloutRecord | undefined,
+): readonly number[] | undefined {
+  if (!isDynamicQuorum(settings)) return undefined;
+  const allVoters = listQuorumVoters(settings);
+  if (claims !== undefined && claims.length > 0)
+    return allVoters.filter(({ pod }) => claims.some((claim) => claim.endsWith(`-${pod}`))).map(({ id }) => id);
+  // Reuse the recorded voters unless the cluster is gone, because a quorum that was converted from another kind would
+  // then have no voter to join.
+  if (record !== undefined && !isGone) return record.firstVoters ?? [];
+  // A user who sets a cluster id is assumed to have the volumes of that cluster.
+  return claims === undefined && settings.coordination.clusterId !== undefined ? [] : allVoters.map(({ id }) => id);
+}
+
+/**
+ * Writes the generated values to the identity Secret, so that a later state can reuse them.
+ * @param platform the platform's outputs, and the Stash of the reused values
+ * @returns the cluster id, which resolves only after the Secret is written, because the outputs record which cluster
+ * the Secret belongs to. If `--target` skips the Secret, it is the id from the previous deployment.
+ */
+export function writeIdentitySecret(
+  settings: Settings,
+  { isStale }: PlatformIdentity,
+  { random, kubernetes, scope }: PlatformProviders,
+  platform: {
+    readonly namespace: pulumi.Input<string>;
+    readonly clusterId: pulumi.Output<string>;
+    readonly stash: pulumi.Stash;
+  },
+  previous: PreviousUpdate,
+): pulumi.Output<string> {
+  const generated = [...random.used].map(([name, value]) => [name, value.apply(base64)] as const);
+  const kind = isDynamicQuorum(settings) ? { [QUORUM_KIND_KEY]: base64("dynamic") } : {};
+  const data = { ...Object.fromEntries(generated), ...kind };
+  // A patch adopts an existing Secret, but does not overwrite a value that another state wrote. That ends in a
+  // conflict, so nothing is lost.
+  const annotations = isStale ? { annotations: { "pulumi.com/patchForce": "true" } } : {};
+  const secret = createSecretPatch(
+    scope.prefix + IDENTITY_RESOURCE_NAME,
+    {
+      metadata: { namespace: platform.namespace, name: identitySecretName(settings.names.brokers), ...annotations },
+      type: "Opaque",
+      data: pulumi.secret(data),
+    },
+    { ...scope.options, provider: kubernetes, dependsOn: platform.stash, retainOnDelete: true },
+  );
+  // In a preview, the id of a resource that is not created yet is unknown.
+  const isSecretCreated = isOutputKnown(secret.id);
+  if (pulumi.runtime.isDryRun()) return platform.clusterId;
+  const idAfterSecret = pulumi.all([secret.id, platform.clusterId]).apply(([, value]) => value);
+  const { clusterId } = previous;
+  return pulumi
+    .output(isSecretCreated)
+    .apply((isCreated) => (isCreated || clusterId === undefined ? idAfterSecret : pulumi.output(clusterId)));
+}
+
+const base64 = (text: string): string => Buffer.from(text).toString("base64");
+
+/**
+ * Returns the claims of this stack's nodes. A claim's name consists of the volume, the StatefulSet and the pod's
+ * ordinal.
+ */
+function nodeClaims({ names }: Settings, { claims }: ExistingVolumes): string[] {
+  const sets = [names.brokers, names.controllers, names.zookeeper];
+  return claims.filter((claim) => sets.some((set) => new RegExp(`^[a-z]+-${set}-\\d+$`).test(claim))).sort();
+}
+
+function describeVolumeReuse(
+  { names }: Settings,
+  claims: readonly string[],
+  id: string | undefined,
+  hasIdentitySecret: boolean,
+): string[] {
+  const used = `there already: ${claims.join(", ")}`;
+  if (id === undefined) return [used, "of which cluster is not known: nodes refuse volumes of another one"];
+  const source = hasIdentitySecret
+    ? `and passwords as in Secret ${identitySecretName(names.brokers)}`
+    : `as ${CLUSTER_ID_PATH} says`;
+  return [`${used}; used again, with all records`, `cluster id ${id}, ${source}`];
+}
+
+/**
+ * Warns if a majority of the voters has no volume. The record of past voters was deleted with the stack, so nothing
+ * would stop those nodes from starting empty.
+ */
+function missingVoterWarnings(settings: Settings, claims: readonly string[]): SettingsProblem[] {
+  const pods = voterPodNames(settings);
+  const missing = pods.filter((pod) => !claims.some((claim) => claim.endsWith(`-${pod}`)));
+  if (missing.length < majoritySize(pods.length)) return [];
+  const consequence = isDynamicQuorum(settings)
+    ? "without them none can lead, and all nodes wait for one that does"
+    : "without them these elect an empty log, and every topic is gone";
+  const runbookHint = isDynamicQuorum(settings)
+    ? "; docs/runbooks/coordination.md says what to do where they are lost"
+    : "";
+  return [
+    {
+      rule: "voters-without-volumes",
+      severity: "warning",
+      path: "namespace.name",
+      found: `no claims of ${missing.join(", ")} beside those of other nodes`,
+      expected: `volumes of most voters: ${consequence}`,
+      remedy: `bring the volumes back first, unless an up of this stack that was cut short has made none yet${runbookHint}`,
+    },
+  ];
+}
+
+const clusterIdChangedError = (found: string, running: string): SettingsProblem => ({
+  rule: "cluster-id-changed",
+  severity: "error",
+  path: CLUSTER_ID_PATH,
+  found: `${found}, applied is ${running}`,
+  expected: `${running}: volumes are formatted with it`,
+  remedy: `leave ${CLUSTER_ID_PATH} out`,
+});
+
+const quorumMismatchError = (found: string, before: string): SettingsProblem => ({
+  rule: "quorum-of-volumes",
+  severity: "error",
+  path: "coordination.quorum",
+  found,
+  expected: `${before}: the volumes that are there are of such a quorum, and another finds no voters on them`,
+  remedy: `set coordination.quorum=${before}`,
+});
+
+const lookupFailedWarning = ({ namespace: { name } }: Settings, { message }: Error): SettingsProblem => ({
+  rule: "volumes-not-seen",
+  severity: "warning",
+  path: "namespace.name",
+  found: `${name}, where nobody could look for volumes (${message})`,
+  expected: "an answer of the API server, as volumes of before are opened by what was drawn for them alone",
+  remedy: "check the kubeconfig and its context; in a new namespace there is nothing to find",
+});
+
+const unknownClusterWarning = (claims: readonly string[]): SettingsProblem => ({
+  rule: "volumes-of-before",
+  severity: "warning",
+  path: CLUSTER_ID_PATH,
+  found: `nothing, and claims that are there already: ${claims.join(", ")}`,
+  expected: "the id of their cluster, unless an up of this stack that was cut short has made them",
+  remedy: `where a node refuses its volume, set ${CLUSTER_ID_PATH} to the cluster.id that it found; without need of the records, delete the claims`,
+});

@@ -1,0 +1,167 @@
+/**
+ * Handles a deployment that started but did not finish. It may have restarted some nodes and not others. The next
+ * change must therefore be valid both from the interrupted settings and from the last applied settings, and the Jobs
+ * that watch over the nodes must run again.
+ *
+ * For example, the first deployment finishes record 1. The second one opens TLS listeners (`security.alongside`),
+ * starts record 2 and is interrupted, so only some nodes have the listeners. The third one may open them everywhere or
+ * close them again. It may not start using them, because that is valid only if all nodes have them.
+ */
+import { isDeepStrictEqual } from "node:util";
+import * as pulumi from "@pulumi/pulumi";
+import type { Settings } from "../../components/settings.ts";
+import { isSharedByNodes } from "../settings/schemaKeys.ts";
+import { type AppliedValues, readAppliedValue, toAppliedValues } from "./appliedSettings.ts";
+import { withDeploymentHistory } from "./history.ts";
+import type { PreviousUpdate, RolloutRecord } from "./read.ts";
+import { formatPodSetLines } from "./restartPlan.ts";
+
+const isUnfinished = ({ record, stepsFinished }: PreviousUpdate): boolean =>
+  record !== undefined && record.number !== stepsFinished;
+
+/** Makes the next deployment send every object and run every Job again, so that the preflight Job drains nodes that were added by hand. */
+export const markAsUnfinished = (previous: PreviousUpdate): PreviousUpdate => ({ ...previous, stepsFinished: 0 });
+
+/** Returns the settings that all nodes must share or, if `shared` is false, all other settings. */
+const filterShared = (values: AppliedValues, shared: boolean): AppliedValues =>
+  Object.fromEntries(Object.entries(values).filter(([path, value]) => isSharedByNodes(path, value) === shared));
+
+const brokerCount = (values: AppliedValues | undefined): number => Number(readAppliedValue(values, "kafka.replicas"));
+
+function voterCount(values: AppliedValues | undefined): number {
+  if (readAppliedValue(values, "controllers.mode") !== "dedicated") return brokerCount(values);
+  const controllers = Number(readAppliedValue(values, "controllers.replicas"));
+  return readAppliedValue(values, "controllers.joining") === true ? controllers + brokerCount(values) : controllers;
+}
+
+/**
+ * Returns the other settings that nodes may be running with. Each result is the applied settings plus the changes of
+ * one unfinished deployment.
+ */
+export function unfinishedNodeSettings(previous: PreviousUpdate): AppliedValues[] {
+  const { applied, record } = previous;
+  if (applied === undefined || record === undefined || !isUnfinished(previous)) return [];
+  return record.begun.map((begun) => ({ ...filterShared(applied, false), ...begun }));
+}
+
+/**
+ * Returns the broker counts that an unfinished deployment may have left: its own target, and the lowest count of the
+ * unfinished deployments before it.
+ */
+function possibleBrokerCounts(record: RolloutRecord | undefined): number[] {
+  // The brokers are the last line that `formatPodSetLines` writes.
+  const recordedCount = / × (\d+):/.exec(record?.pods?.at(-1) ?? "")?.[1];
+  return record?.isNew
+    ? []
+    : [recordedCount, record?.joinedFrom].flatMap((count) => (count === undefined ? [] : [Number(count)]));
+}
+
+const joinIds = (voters: readonly number[] = []): string => voters.join();
+
+/**
+ * Returns the rollout record for a deployment of `settings`. The previous record is reused if its deployment finished
+ * and it describes the same nodes.
+ * @param pods the pod sets to create, see {@link RolloutRecord.pods}
+ * @param firstVoters see {@link RolloutRecord.firstVoters}
+ */
+export function nextRolloutRecord(
+  previous: PreviousUpdate,
+  settings: AppliedValues,
+  pods: readonly string[],
+  firstVoters?: readonly number[],
+): RolloutRecord {
+  const { applied, record, stepsFinished = 0 } = previous;
+  const unfinished = isUnfinished(previous);
+  const next = filterShared(settings, true);
+  const earlierSettings =
+    record !== undefined && unfinished ? record.begun : applied === undefined ? [] : [filterShared(applied, true)];
+  const isKnownState = earlierSettings.some((begun) => isDeepStrictEqual(begun, next));
+  const isSame = record?.pods?.join() === pods.join() && joinIds(record.firstVoters) === joinIds(firstVoters);
+  if (record !== undefined && !unfinished && isKnownState && isSame) return record;
+  const formerBrokers = brokerCount(applied);
+  const fewestBrokers = Math.min(
+    applied ? formerBrokers : Infinity,
+    ...(unfinished ? possibleBrokerCounts(record) : []),
+  );
+  return {
+    format: 2,
+    number: Math.max(record?.number ?? 0, stepsFinished) + 1,
+    begun: isKnownState ? earlierSettings : [...earlierSettings, next],
+    pods,
+    resumed: (record?.resumed ?? 0) + (unfinished ? 1 : 0),
+    ...(applied === undefined ? { isNew: true } : {}),
+    ...(formerBrokers > brokerCount(settings) ? { formerBrokers } : {}),
+    ...(fewestBrokers < brokerCount(settings) ? { joinedFrom: fewestBrokers } : {}),
+    ...(voterCount(applied) === 1 && voterCount(settings) > 1 ? { growsFromOne: true } : {}),
+    ...(firstVoters === undefined ? {} : { firstVoters }),
+  };
+}
+
+/**
+ * Returns the rollout record, including its history, for a deployment of these settings. Without `previous`, it is the
+ * record of a new stack.
+ */
+export const createRolloutRecord = (
+  settings: Settings,
+  previous: PreviousUpdate = {},
+  firstVoters?: readonly number[],
+): RolloutRecord =>
+  withDeploymentHistory(
+    nextRolloutRecord(previous, toAppliedValues(settings), formatPodSetLines(settings), firstVoters),
+    previous,
+    toAppliedValues(settings),
+  );
+
+type Metadata = { readonly name?: string; readonly annotations?: Readonly<Record<string, string>> };
+
+/**
+ * Returns a transformation that makes the deployment after an interrupted one send every object in full. A killed
+ * deployment may have changed objects without updating the state. If the next deployment wants the old values, Pulumi
+ * would see no difference, and a StatefulSet would keep rolling out a template that nobody wants any more.
+ * @param resumed how many deployments have found an unfinished predecessor. The count changes only after an
+ * interruption.
+ */
+export function forceFullUpdate(resumed: number): pulumi.ResourceTransformation {
+  const suffix = String(resumed);
+  return ({ type, props, opts }) => {
+    if (resumed === 0 || !type.startsWith("kubernetes:") || NEVER_FORCED_TYPES.includes(type)) return undefined;
+    const metadata = pulumi.output(props["metadata"] as pulumi.Input<Metadata | undefined>).apply((current = {}) => ({
+      ...current,
+      ...(type === JOB_TYPE
+        ? // The old Job may still be running, and a Job is immutable, so it gets a new name.
+          { name: `${current.name}-${suffix}` }
+        : { annotations: { ...current.annotations, "kafka-platform/resumed": suffix } }),
+    }));
+    return {
+      props: {
+        ...props,
+        metadata,
+        ...(WORKLOAD_TYPES.includes(type) ? { spec: withNewGeneration(props, resumed) } : {}),
+      },
+      opts,
+    };
+  };
+}
+
+/**
+ * Changes the spec of a StatefulSet or Deployment so that it gets a new generation. The provider stores what its watch
+ * shows once the pods are ready, and recognizes stale events only by their generation. Annotations don't change the
+ * generation, so the state would sometimes keep the old annotations and the next preview would show a change. Adding a
+ * second to `minReadySeconds` changes the generation without restarting a pod.
+ */
+const withNewGeneration = (props: Readonly<Record<string, unknown>>, resumed: number): pulumi.Output<object> =>
+  pulumi
+    .output(props["spec"] as pulumi.Input<{ readonly minReadySeconds?: number }>)
+    .apply((spec) => (resumed % 2 === 0 ? spec : { ...spec, minReadySeconds: (spec.minReadySeconds ?? 0) + 1 }));
+
+const WORKLOAD_TYPES: readonly string[] = ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
+
+/**
+ * Somebody may have relaxed the disruption budget by hand to drain a Kubernetes node, so resuming must not reset it. The patched Secret
+ * outlives the state, and an annotation would stay on it.
+ */
+const NEVER_FORCED_TYPES: readonly string[] = [
+  "kubernetes:policy/v1:PodDisruptionBudget",
+  "kubernetes:core/v1:SecretPatch",
+];
+const JOB_TYPE = "kubernetes:batch/v1:Job";

@@ -1,0 +1,113 @@
+/** Corrects the restart plan for what interrupted deployments may have done to the pods. */
+import { getAtPath, isJsonObject } from "../../components/shared/settings/path.ts";
+import { describePodSets, type PodSet } from "../podSets.ts";
+import {
+  type AppliedSettings,
+  type AppliedValues,
+  fillInNewSettings,
+  toAppliedSettings,
+  toAppliedValues,
+} from "./appliedSettings.ts";
+import { interruptedDeploymentSettings } from "./history.ts";
+import { type PlatformLocation, type PreviousUpdate, resourceNamePrefix, type StackState } from "./read.ts";
+import { findRestartCauses, podTemplateDigest } from "./restartCauses.ts";
+import { type PodSetChange, planPodChanges } from "./restartPlan.ts";
+
+/**
+ * The pod templates that were fully rolled out when Pulumi last saw their StatefulSets, by the name of the StatefulSet.
+ */
+export type RolledOutTemplates = Readonly<Record<string, unknown>>;
+
+export function readRolledOutTemplates(
+  { resources }: StackState,
+  { name, urnStart }: PlatformLocation,
+): RolledOutTemplates {
+  const sets = Object.entries(resources)
+    .filter(
+      ([urn]) => urn.startsWith(`${urnStart}kafka:index:`) && urn.includes(`:StatefulSet::${resourceNamePrefix(name)}`),
+    )
+    .map(
+      ([, { outputs = {} }]) =>
+        (path: string) =>
+          getAtPath(outputs, path.split(".")),
+    );
+  const rolledOut = sets.filter(
+    (read) =>
+      read("status.observedGeneration") === read("metadata.generation") &&
+      read("status.updatedReplicas") === read("spec.replicas"),
+  );
+  return Object.fromEntries(rolledOut.map((read) => [String(read("metadata.name")), read("spec.template")]));
+}
+
+/** Whether `found` has the values of `after` wherever `before` differs. The rest is not compared, because the API server adds defaults. */
+function hasChange(found: unknown, before: unknown, after: unknown): boolean {
+  const isNested = (value: unknown): value is Readonly<Record<string, unknown>> =>
+    isJsonObject(value) || Array.isArray(value);
+  if (!isNested(after)) return before === after || found === after;
+  const [foundChildren, beforeChildren] = [isNested(found) ? found : {}, isNested(before) ? before : {}];
+  return Object.keys({ ...beforeChildren, ...after }).every((key) =>
+    hasChange(foundChildren[key], beforeChildren[key], after[key]),
+  );
+}
+
+/** A template that an interrupted deployment was rolling out. Earlier releases recorded its digest, but not its settings. */
+interface RolloutAttempt {
+  readonly digest: string;
+  readonly values?: AppliedValues;
+}
+
+function interruptedAttempts(
+  { role, name }: PodSet,
+  previous: PreviousUpdate,
+  next: AppliedSettings,
+): RolloutAttempt[] {
+  const { record, stepsFinished } = previous;
+  if (record === undefined || record.number === stepsFinished) return [];
+  const known = interruptedDeploymentSettings(previous).flatMap((storedValues) => {
+    const values = fillInNewSettings(storedValues, next);
+    const digest = podTemplateDigest(values, role);
+    return digest === undefined ? [] : [{ digest, values }];
+  });
+  const recorded = record.pods?.find((line) => line.startsWith(`${name} × `))?.split(": ")[1];
+  return recorded === undefined || known.some(({ digest }) => digest === recorded)
+    ? known
+    : [...known, { digest: recorded }];
+}
+
+/**
+ * Like {@link planPodChanges}, but also takes into account the deployments that were interrupted since the settings
+ * were last applied.
+ */
+export function planPodChangesWithHistory(
+  previous: PreviousUpdate,
+  applied: AppliedValues,
+  next: AppliedSettings,
+  rolledOut: RolledOutTemplates = {},
+): PodSetChange[] {
+  const before = describePodSets(toAppliedSettings(fillInNewSettings(applied, next)));
+  return planPodChanges(applied, next, previous.podTemplates).map((change): PodSetChange => {
+    const { role, name } = change;
+    const [oldSet, newSet] = [before, describePodSets(next)].map((sets) =>
+      sets.find((candidate) => candidate.role === role),
+    );
+    if (!oldSet || !newSet) return change;
+    const running = previous.podTemplates?.[name] ?? oldSet.digest;
+    const attempts = interruptedAttempts(newSet, previous, next).filter(({ digest }) => digest !== running);
+    const others = attempts.filter(({ digest }) => digest !== newSet.digest);
+    if (change.restart) {
+      if (others.length === attempts.length) return change;
+      const isDone =
+        others.length === 0 &&
+        running === oldSet.digest &&
+        hasChange(rolledOut[name], oldSet.template, newSet.template);
+      return isDone ? { ...change, restart: false, interruption: "done" } : { ...change, interruption: "continued" };
+    }
+    if (others.length === 0) return change;
+    const because = others.flatMap(({ digest, values }) =>
+      values
+        ? findRestartCauses(values, toAppliedValues(next), role)
+        : [`the interrupted deployment had another pod template (${digest} → ${newSet.digest})`],
+    );
+    return { ...change, restart: true, reasons: [...new Set(because)], interruption: "undone" };
+  });
+}

@@ -1,0 +1,35 @@
+/**
+ * Detects changes between a preview and the deployment that follows it, which are possible because the engine locks the
+ * stack only during the deployment. The preview writes a digest of the state and the settings to a file. If either has
+ * changed, the deployment is refused before it registers anything.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import * as pulumi from "@pulumi/pulumi";
+import { shortDigest } from "../../components/shared/digest.ts";
+import type { AppliedValues } from "./appliedSettings.ts";
+import type { PreviousUpdate } from "./read.ts";
+
+/**
+ * The environment variable with the path of the digest file. The deploy library sets it for an approved deployment. A
+ * named platform adds a suffix to the path.
+ */
+export const PREVIEW_DIGEST_FILE_ENV = "KAFKA_PLATFORM_KEEPS_TO_PREVIEW";
+/** The id of the rule that refuses a deployment whose stack has changed since the preview. */
+export const CHANGED_SINCE_PREVIEW_RULE_ID = "changed-meanwhile";
+
+/**
+ * Writes the digest during a preview, and compares it during a deployment.
+ * @throws RunError if the state or the settings differ from those of the preview
+ */
+export function assertUnchangedSincePreview(previous: PreviousUpdate, settings: AppliedValues): void {
+  const path = process.env[PREVIEW_DIGEST_FILE_ENV];
+  if (!path) return;
+  const file = previous.name === undefined ? path : `${path}-${shortDigest(previous.name)}`;
+  // Leave out the values that come from providers, because a deployment that refreshes first may have newer ones.
+  const digest = shortDigest([{ ...previous, drawn: undefined }, settings]);
+  if (pulumi.runtime.isDryRun()) writeFileSync(file, digest);
+  else if (readFileSync(file, "utf8") !== digest)
+    throw new pulumi.RunError(
+      `[${CHANGED_SINCE_PREVIEW_RULE_ID}] stack: found a change since its preview, expected none — look at a new preview`,
+    );
+}

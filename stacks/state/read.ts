@@ -1,0 +1,325 @@
+/**
+ * Reads what the previous deployment left in the stack's state, in every format that a release has written. No other
+ * file reads the state. The stored names and formats must not change, because existing states contain them.
+ *
+ * | stored as | contents |
+ * |---|---|
+ * | Stash `steps` | the rollout that a deployment starts, written before any node is touched |
+ * | Stash `applied` | the settings and pod templates of the last deployment that finished |
+ * | Stash `identity-former` | values that an earlier state generated, and brokers that a first deployment found |
+ * | outputs `appliedShape`, `podTemplates`, `stepsFinished` | a readable copy of `applied` |
+ * | outputs `restartPlan`, `topicPlan`, `userPlan`, `volumePlan` | the effects of the last change |
+ *
+ * The first two releases stored the applied settings only in the outputs. For the brokers that a first deployment
+ * found, see stacks/state/runningPlatform.ts. A named platform prefixes each Stash with its name, and uses the outputs
+ * of its component.
+ */
+import * as pulumi from "@pulumi/pulumi";
+import { CLUSTER_ID_COMPONENT, clusterIdResourceName } from "../../components/brokers/clusterIdObjects.ts";
+import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
+import { getAtPath } from "../../components/shared/settings/path.ts";
+import { type AppliedValues, parseAppliedValues } from "./appliedSettings.ts";
+import {
+  assertSupportedPulumi,
+  fetchStackOutputs,
+  fetchStateResources,
+  type ProviderConfig,
+  type StateResources,
+} from "./engineCalls.ts";
+
+export const PLATFORM_RESOURCE_TYPE = "kafka-platform:index:KafkaPlatform";
+export const KUBERNETES_PROVIDER_NAME = "kubernetes";
+export const ROLLOUT_STASH_NAME = "steps";
+export const FINISHED_STASH_NAME = "applied";
+export const REUSED_VALUES_STASH_NAME = "identity-former";
+/** The Pulumi resource name of the identity Secret (see stacks/state/identity.ts). */
+export const IDENTITY_RESOURCE_NAME = "identity";
+
+/** The outputs that describe the effects of the last change, each as a list of lines. */
+export const PLAN_OUTPUT_NAMES = ["restartPlan", "topicPlan", "userPlan", "volumePlan"] as const;
+export type PlanOutputs = Readonly<Partial<Record<(typeof PLAN_OUTPUT_NAMES)[number], readonly string[]>>>;
+/** The outputs that the next deployment reads, except for the cluster id. */
+export const STATE_OUTPUT_NAMES: readonly string[] = [
+  "appliedShape",
+  "podTemplates",
+  "stepsFinished",
+  ...PLAN_OUTPUT_NAMES,
+];
+
+/**
+ * The digest of each pod template, by the name of its StatefulSet. It is stored to detect when a new release changes a
+ * template.
+ */
+export type PodTemplateDigests = Readonly<Record<string, string>>;
+
+/** The record that a deployment writes before it changes any node. */
+export interface RolloutRecord {
+  readonly format: 2;
+  /** The sequence number, which starts at 1 and increases whenever the record changes. */
+  readonly number: number;
+  /**
+   * Each combination of shared settings that some nodes may be running with. Shared settings are those on which all
+   * nodes must agree.
+   */
+  readonly begun: readonly AppliedValues[];
+  /**
+   * The digest of all settings. It makes an approved plan for different settings fail at this record, before anything
+   * changes.
+   */
+  readonly settings?: string;
+  /** The pod sets that the newest settings lead to, one per line. */
+  readonly pods?: readonly string[];
+  /** How many deployments have found an unfinished predecessor (see stacks/state/interrupted.ts). */
+  readonly resumed?: number;
+  /** Set if no deployment of the stack has finished yet. */
+  readonly isNew?: true;
+  /** The previous number of brokers, if the deployment scales down. */
+  readonly formerBrokers?: number;
+  /** The lowest id of the brokers that the deployment adds, or keeps after an interrupted scale-down. */
+  readonly joinedFrom?: number;
+  /** Set if a single voter had the metadata and other voters are about to join it. */
+  readonly growsFromOne?: true;
+  /**
+   * The node ids of the voters with which a dynamic quorum started. They stay the same in every record unless the
+   * cluster is lost.
+   */
+  readonly firstVoters?: readonly number[];
+  /**
+   * The setting changes of earlier interrupted deployments, followed by those of this deployment (see
+   * stacks/state/history.ts).
+   */
+  readonly edits?: readonly AppliedValues[];
+  /** The last entries of topics that were removed from the settings and stayed in Kafka. */
+  readonly leftOut?: AppliedValues;
+}
+
+/**
+ * The rollout record of the first two releases, which stored settings as lines in the format of the output
+ * `appliedShape`.
+ */
+type LegacyRolloutRecord = Omit<RolloutRecord, "format" | "begun"> & { readonly begun: readonly (readonly string[])[] };
+
+/**
+ * The record of a finished deployment. Up to format 1 the Stash contained only a digest, and the stack's outputs
+ * contained the rest.
+ */
+export interface FinishedUpdateRecord {
+  readonly format: 2;
+  /** The number of the deployment's rollout record. */
+  readonly number: number;
+  readonly settings: AppliedValues;
+  readonly podTemplates: PodTemplateDigests;
+}
+
+/**
+ * How far a deployment got. It is the number of the rollout record if the deployment was complete. Otherwise it is the
+ * record itself, because a deployment with `--target` may have changed nodes without updating the Stash.
+ */
+export type RolloutProgress = number | RolloutRecord;
+
+/**
+ * Everything that the state records about the previous deployment. A stack that was never deployed has none of these
+ * fields, and a stack from an older release has only some.
+ */
+export interface PreviousUpdate extends PlanOutputs {
+  /** The name of the platform, if it has one. */
+  readonly name?: string | undefined;
+  /** The applied settings, or undefined if no deployment has finished. */
+  readonly applied?: AppliedValues | undefined;
+  readonly podTemplates?: PodTemplateDigests | undefined;
+  /** The record of the most recent rollout, even if it did not finish. */
+  readonly record?: RolloutRecord | undefined;
+  /** The number of the rollout record of the last complete deployment. */
+  readonly stepsFinished?: number | undefined;
+  readonly clusterId?: string;
+  readonly drawn?: GeneratedState;
+}
+
+/** The state's information about the stack's generated values. */
+interface GeneratedState {
+  /** Whether this state generated the cluster id itself. */
+  readonly hasClusterId: boolean;
+  /** Whether this state contains the identity Secret. */
+  readonly hasSecret: boolean;
+  /** The values that an earlier state generated. */
+  readonly storedValues: GeneratedValues;
+}
+
+/** No rollout record has this number, because they count from 1. */
+const NONE_FINISHED = 0;
+
+interface StoredOutputs extends PlanOutputs {
+  readonly clusterId?: string;
+  readonly appliedShape?: string;
+  readonly podTemplates?: PodTemplateDigests;
+  readonly stepsFinished?: RolloutProgress;
+}
+
+export interface StackState {
+  readonly outputs: Readonly<Record<string, unknown>>;
+  readonly resources: StateResources;
+}
+
+/**
+ * Reads the stack's state from the engine, which works with every backend and in previews too. The cluster is not
+ * queried.
+ * @param returnsOutputs whether the program is known to return the platform's outputs, in which case a stack without
+ * outputs is new
+ */
+export async function readStackState(returnsOutputs: boolean): Promise<StackState> {
+  const name = `${pulumi.getOrganization()}/${pulumi.getProject()}/${pulumi.getStack()}`;
+  const outputs = await fetchStackOutputs(name);
+  const isNew = returnsOutputs && Object.keys(outputs).length === 0;
+  return { outputs, resources: isNew ? {} : await fetchStateResources(name) };
+}
+
+/** The location of a platform's resources in the state. */
+export interface PlatformLocation {
+  /** The platform's name, or undefined for the unnamed platform. */
+  readonly name: string | undefined;
+  /** The part of the resources' URNs that comes before their own types. */
+  readonly urnStart: string;
+}
+
+/**
+ * Returns the location of a platform in the state.
+ * @param component the URN of the platform's component, or undefined for the unnamed platform
+ */
+export function platformLocation(component?: string): PlatformLocation {
+  if (component === undefined)
+    return { name: undefined, urnStart: `urn:pulumi:${pulumi.getStack()}::${pulumi.getProject()}::` };
+  const separator = component.lastIndexOf("::");
+  return { name: component.slice(separator + 2), urnStart: `${component.slice(0, separator)}$` };
+}
+
+export const resourceNamePrefix = (name: string | undefined): string => (name === undefined ? "" : `${name}-`);
+
+/**
+ * Extracts a platform's previous deployment from the state.
+ * @throws RunError if the Pulumi CLI is too old for the program
+ */
+export async function readPreviousUpdate(state: StackState, location: PlatformLocation): Promise<PreviousUpdate> {
+  const { appliedShape, podTemplates, stepsFinished, ...others } = readStoredOutputs(state, location);
+  // If a first deployment left neither outputs nor its final Stash, start from scratch (see
+  // stacks/state/runningPlatform.ts).
+  const hasFinished = readStashInput(state.resources, location, FINISHED_STASH_NAME) !== undefined;
+  const resources = hasFinished || (appliedShape ?? others.clusterId) !== undefined ? state.resources : {};
+  const finished = parseFinishedRecord(readStashInput(resources, location, FINISHED_STASH_NAME));
+  const applied = finished?.settings ?? parseAppliedOutput(appliedShape);
+  await assertSupportedPulumi(applied !== undefined);
+  const begun = parseRolloutRecord(
+    readStashInput(resources, location, ROLLOUT_STASH_NAME) as RolloutRecord | undefined,
+  );
+  const former = (readStashInput(resources, location, REUSED_VALUES_STASH_NAME) ?? {}) as GeneratedValues;
+  const clusterIdResource =
+    resources[resourceUrn(location, RANDOM_ID_TYPE, clusterIdResourceName(CLUSTER_ID_COMPONENT))];
+  const clusterId =
+    others.clusterId ?? former[clusterIdResourceName(CLUSTER_ID_COMPONENT)] ?? clusterIdResource?.outputs?.["b64Url"];
+  return {
+    ...others,
+    name: location.name,
+    ...(typeof clusterId === "string" && { clusterId }),
+    applied,
+    podTemplates: finished?.podTemplates ?? podTemplates,
+    drawn: {
+      hasClusterId: clusterIdResource !== undefined,
+      hasSecret: resources[resourceUrn(location, SECRET_PATCH_TYPE, IDENTITY_RESOURCE_NAME)] !== undefined,
+      storedValues: former,
+    },
+    ...resolveProgress(begun, finished?.number, stepsFinished),
+  };
+}
+
+function readStoredOutputs({ outputs, resources }: StackState, { name, urnStart }: PlatformLocation): StoredOutputs {
+  if (name !== undefined) return resources[`${urnStart.slice(0, -1)}::${name}`]?.outputs ?? {};
+  // The stack's outputs are whatever the program returns, so they may belong to something else or to a named platform.
+  const { clusterId, appliedShape } = outputs;
+  const belongsToNamedPlatform = Object.entries(resources).some(
+    ([urn, resource]) =>
+      urn.includes(`${PLATFORM_RESOURCE_TYPE}::`) &&
+      clusterId !== undefined &&
+      resource.outputs?.["clusterId"] === clusterId,
+  );
+  return appliedShape === undefined || belongsToNamedPlatform ? {} : outputs;
+}
+
+export interface StoredPlatform extends PlatformLocation {
+  /** The platform's namespace, as each of its objects records it. */
+  readonly namespaces: readonly unknown[];
+  readonly cluster: ProviderConfig;
+}
+
+/** Lists the platforms in the state for which a deployment has started. */
+export function listStoredPlatforms({ resources }: StackState): StoredPlatform[] {
+  const urns = Object.keys(resources);
+  const namedStashUrns = urns.filter(
+    (urn) => urn.endsWith(`-${ROLLOUT_STASH_NAME}`) && urn.includes(`${PLATFORM_RESOURCE_TYPE}$${STASH_TYPE}::`),
+  );
+  const locations = namedStashUrns.map((urn) =>
+    platformLocation(urn.replace(`$${STASH_TYPE}`, "").slice(0, -`-${ROLLOUT_STASH_NAME}`.length)),
+  );
+  return [platformLocation(), ...locations].flatMap((location) => {
+    if (readStashInput(resources, location, ROLLOUT_STASH_NAME) === undefined) return [];
+    // Read both kinds of object, because the first release had no identity Secret, and a first deployment that failed
+    // early has no StatefulSet.
+    const sets = urns.filter(
+      (urn) =>
+        urn.startsWith(`${location.urnStart}kafka:index:`) &&
+        urn.includes(`:StatefulSet::${resourceNamePrefix(location.name)}`),
+    );
+    const namespaces = [resourceUrn(location, SECRET_PATCH_TYPE, IDENTITY_RESOURCE_NAME), ...sets].map((urn) =>
+      getAtPath(resources[urn]?.outputs ?? {}, ["metadata", "namespace"]),
+    );
+    const cluster =
+      resources[resourceUrn(location, "pulumi:providers:kubernetes", KUBERNETES_PROVIDER_NAME)]?.outputs ?? {};
+    return [{ ...location, namespaces, cluster }];
+  });
+}
+
+/** Parses the output `appliedShape`, which CLI commands read too. Returns undefined if the stack does not have it. */
+export const parseAppliedOutput = (appliedShape: unknown): AppliedValues | undefined =>
+  typeof appliedShape === "string" ? parseAppliedValues(appliedShape) : undefined;
+
+/** Parses the input of the `applied` Stash. Returns undefined if there is no input, or if it is older than format 2. */
+export const parseFinishedRecord = (stashInput: unknown): FinishedUpdateRecord | undefined =>
+  (stashInput as Partial<FinishedUpdateRecord> | null | undefined)?.format === 2
+    ? (stashInput as FinishedUpdateRecord)
+    : undefined;
+
+/** Parses the input of the `steps` Stash, and converts the legacy format. Returns undefined if there is no input. */
+export function parseRolloutRecord(
+  stashInput: RolloutRecord | LegacyRolloutRecord | undefined,
+): RolloutRecord | undefined {
+  if (stashInput === undefined || "format" in stashInput) return stashInput;
+  return { ...stashInput, format: 2, begun: stashInput.begun.map((lines) => parseAppliedValues(lines.join("\n"))) };
+}
+
+/**
+ * Works out how far the previous deployment got. A deployment with `--target` reports that in an output, because it
+ * leaves the Stashes unchanged.
+ */
+function resolveProgress(
+  begun: RolloutRecord | undefined,
+  finished: number | undefined,
+  output: RolloutProgress | undefined,
+) {
+  const targetedRecord = typeof output === "object" ? parseRolloutRecord(output) : undefined;
+  if (targetedRecord !== undefined && targetedRecord.number >= (finished ?? NONE_FINISHED)) {
+    const record = targetedRecord.number > (begun?.number ?? 0) ? targetedRecord : begun;
+    return { record, stepsFinished: NONE_FINISHED };
+  }
+  return { record: begun, stepsFinished: finished ?? (typeof output === "number" ? output : undefined) };
+}
+
+const STASH_TYPE = "pulumi:index:Stash";
+const SECRET_PATCH_TYPE = "kubernetes:core/v1:SecretPatch";
+const RANDOM_ID_TYPE = "kafka:index:KafkaClusterId$random:index/randomId:RandomId";
+
+const resourceUrn = ({ name, urnStart }: PlatformLocation, type: string, id: string): string =>
+  `${urnStart}${type}::${resourceNamePrefix(name)}${id}`;
+
+const readStashInput = (resources: StateResources, location: PlatformLocation, name: string): unknown =>
+  pulumi.runtime.unwrapRpcSecret(resources[resourceUrn(location, STASH_TYPE, name)]?.outputs?.["input"]);
+
+/** Whether a URN is that of the unnamed platform's `applied` Stash, which {@link parseFinishedRecord} reads. */
+export const isFinishedStashUrn = (urn: string): boolean => urn.endsWith(`::${STASH_TYPE}::${FINISHED_STASH_NAME}`);

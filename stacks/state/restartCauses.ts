@@ -1,0 +1,57 @@
+/** Works out which of the changed settings give a pod set a new template. */
+import { parseSettingPath } from "../../components/shared/settings/path.ts";
+import { describePodSets } from "../podSets.ts";
+import { type AppliedValues, formatSettingChange, toAppliedSettings } from "./appliedSettings.ts";
+
+const SECTIONS_WITHOUT_PODS: readonly string[] = ["topics", "users", "allowUnsafe"];
+
+/** The stored values of an empty map and of a disabled section. */
+const PLACEHOLDERS: readonly string[] = ["{}", "null"];
+
+/**
+ * Returns the digest of a pod set's template for unvalidated settings, or undefined if no template can be built from
+ * them.
+ */
+export function podTemplateDigest(values: AppliedValues, role: string): string | undefined {
+  try {
+    return describePodSets(toAppliedSettings(values)).find((set) => set.role === role)?.digest;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the settings `after`, with the values from `before` at the given paths. */
+function revertPaths(before: AppliedValues, after: AppliedValues, paths: readonly string[]): AppliedValues {
+  const mixed = { ...after, ...Object.fromEntries(paths.map((path) => [path, before[path]])) };
+  const entries = Object.entries(mixed).filter((entry): entry is [string, string] => entry[1] !== undefined);
+  const hasEntries = (path: string): boolean =>
+    entries.some(([other]) => other.startsWith(`${path}.`) || other.startsWith(`${path}[`));
+  return Object.fromEntries(entries.filter(([path, value]) => !(PLACEHOLDERS.includes(value) && hasEntries(path))));
+}
+
+/**
+ * Reverts each change that does not affect the new template, and returns the remaining changes as `setting: old → new`.
+ * Whole sections are tried before their keys, because some keys only make sense together.
+ */
+export function findRestartCauses(before: AppliedValues, after: AppliedValues, role: string): string[] {
+  const digest = podTemplateDigest(after, role);
+  const changed = Object.keys({ ...before, ...after })
+    .filter((path) => before[path] !== after[path] && !SECTIONS_WITHOUT_PODS.includes(parseSettingPath(path)[0] ?? ""))
+    .sort();
+  const irrelevant: string[] = [];
+  const findRelevant = (paths: readonly string[], depth: number): readonly string[] => {
+    if (podTemplateDigest(revertPaths(before, after, [...irrelevant, ...paths]), role) === digest) {
+      irrelevant.push(...paths);
+      return [];
+    }
+    if (paths.length <= 1) return paths;
+    const keys = paths.map((path) => parseSettingPath(path)[depth]);
+    const groups = [...new Set(keys)].map((key) => paths.filter((_, index) => keys[index] === key));
+    return groups.flatMap((group) => findRelevant(group, depth + 1));
+  };
+  const causes = findRelevant(changed, 0);
+  // Adding the first entry of a map, or removing the last, also shows up as a change of the empty map. Prefer the
+  // entry, which is more informative.
+  const informative = causes.filter((path) => ![before[path], after[path]].includes("{}"));
+  return (informative.length > 0 ? informative : causes).map((path) => formatSettingChange(path, before, after));
+}

@@ -1,0 +1,144 @@
+/**
+ * Predicts what a change does to the pods: which sets restart and why, which properties are updated live, and which
+ * sets are untouched.
+ */
+
+import { redactPropertyValue } from "../../kafka/values/redaction.ts";
+import { describePodSets, type PodSet } from "../podSets.ts";
+import {
+  type AppliedSettings,
+  type AppliedValues,
+  fillInNewSettings,
+  toAppliedSettings,
+  toAppliedValues,
+} from "./appliedSettings.ts";
+import type { PodTemplateDigests } from "./read.ts";
+import { findRestartCauses } from "./restartCauses.ts";
+
+export interface PodSetChange {
+  readonly role: string;
+  readonly name: string;
+  /** The number of pods before and after the change. It is 0 for a set that is added or removed. */
+  readonly replicas: readonly [before: number, after: number];
+  /** Whether every remaining pod is replaced, one at a time. */
+  readonly restart: boolean;
+  /**
+   * The settings that cause the restart. The list is empty if there is no restart, unless an interrupted deployment has
+   * already completed it.
+   */
+  readonly reasons: readonly string[];
+  /** The broker properties that are updated without a restart. */
+  readonly live: readonly string[];
+  /**
+   * Set if an interrupted deployment was restarting these pods. `done`: it finished that. `continued`: it may have restarted some of
+   * them. `undone`: the pods that it restarted go back to the previous template.
+   */
+  readonly interruption?: "done" | "continued" | "undone";
+}
+
+export const podTemplateDigests = (settings: AppliedSettings): PodTemplateDigests =>
+  Object.fromEntries(describePodSets(settings).map(({ name, digest }) => [name, digest]));
+
+/** Returns one line per pod set, with its name, its number of pods and the digest of its template. */
+export const formatPodSetLines = (settings: AppliedSettings): string[] =>
+  describePodSets(settings).map(({ name, replicas, digest }) => `${name} × ${replicas}: ${digest}`);
+
+/**
+ * Predicts what happens to each pod set.
+ * @param applied the settings of the previous deployment
+ * @param templates the template digests of the previous deployment. By default they are computed from `applied` with
+ * this release.
+ */
+export function planPodChanges(
+  applied: AppliedValues,
+  next: AppliedSettings,
+  templates?: PodTemplateDigests,
+): PodSetChange[] {
+  const previous = fillInNewSettings(applied, next);
+  const before = describePodSets(toAppliedSettings(previous));
+  const after = describePodSets(next);
+  const roles = [...new Set([...before, ...after].map(({ role }) => role))];
+  return roles.map((role): PodSetChange => {
+    const [oldSet, newSet] = [
+      before.find((candidate) => candidate.role === role),
+      after.find((candidate) => candidate.role === role),
+    ];
+    const replicas = [oldSet?.replicas ?? 0, newSet?.replicas ?? 0] as const;
+    const name = newSet?.name ?? oldSet?.name ?? role;
+    if (!oldSet || !newSet) return { role, name, replicas, restart: false, reasons: [], live: [] };
+    const running = templates?.[name] ?? oldSet.digest;
+    const restart = running !== newSet.digest;
+    const because = restart
+      ? [
+          ...(oldSet.digest === newSet.digest ? [] : findRestartCauses(previous, toAppliedValues(next), role)),
+          ...releaseCauses(running, oldSet),
+        ]
+      : [];
+    return {
+      role,
+      name,
+      replicas,
+      restart,
+      reasons: because,
+      live: restart ? [] : changedProperties(oldSet.live, newSet.live),
+    };
+  });
+}
+
+/**
+ * Reports a template that this release has changed. The line includes the digests so that it differs for every upgrade,
+ * because a preview hides an output that stays the same.
+ */
+const releaseCauses = (running: string, { digest }: PodSet): string[] =>
+  running === digest ? [] : [`this version of the program has another pod template (${running} → ${digest})`];
+
+function formatLiveValue(key: string, properties: ReadonlyMap<string, string>): string {
+  const value = properties.get(key);
+  return value === undefined ? "Kafka's default" : redactPropertyValue(key, value);
+}
+
+function changedProperties(before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): string[] {
+  return [...new Set([...before.keys(), ...after.keys()])]
+    .filter((key) => before.get(key) !== after.get(key))
+    .map((key) => `${key}: ${formatLiveValue(key, before)} → ${formatLiveValue(key, after)}`);
+}
+
+/** Formats the restart plan as lines of text. The list is empty if no pod is touched and nothing is updated live. */
+export function formatRestartPlan(changes: readonly PodSetChange[]): string[] {
+  const isUnchanged = ({ restart, live, interruption, replicas: [before, after] }: PodSetChange) =>
+    !restart && interruption === undefined && live.length === 0 && before === after;
+  return changes.every(isUnchanged) ? [] : changes.flatMap(formatPodSetChange);
+}
+
+const CONDITIONS = {
+  continued: ", unless the interrupted deployment has done so",
+  undone: ", if changed by the interrupted deployment",
+  done: "",
+} as const;
+
+function formatPodSetChange({
+  role,
+  name,
+  replicas: [before, after],
+  restart,
+  reasons: because,
+  live,
+  interruption,
+}: PodSetChange): string[] {
+  const podRange = (from: number, to: number) =>
+    to - from === 1 ? `${name}-${from}` : `${name}-${from} to ${name}-${to - 1}`;
+  const remaining = Math.min(before, after);
+  const how = remaining === 1 ? "restarts, with no other to serve meanwhile" : "restart, one at a time";
+  const condition = interruption === undefined ? "" : CONDITIONS[interruption];
+  const reasons = because.map((reason) => `  ${reason}`);
+  return [
+    ...(after > before ? [`${role}: ${podRange(before, after)} come up`] : []),
+    ...(after < before ? [`${role}: ${podRange(after, before)} go; their volumes stay`] : []),
+    ...(restart ? [`${role}: ${podRange(0, remaining)} ${how}${condition}, because of`, ...reasons] : []),
+    ...(interruption === "done"
+      ? [`${role}: no restart; the interrupted deployment has already applied`, ...reasons]
+      : []),
+    ...(live.length > 0 ? [`${role}: no restart (dynamic update)`, ...live.map((key) => `  ${key}`)] : []),
+    ...(!restart && !interruption && live.length === 0 && before === after ? [`${role}: no restart`] : []),
+  ];
+}

@@ -1,0 +1,23 @@
+/** Warns about choices that the first deployment makes permanent, while they can still be changed. */
+
+import type { Settings } from "../../../components/settings.ts";
+import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import { isDynamicQuorum } from "../../../kafka/quorum.ts";
+import { hasDedicatedControllers, hasKraftVoters } from "./rule.ts";
+
+/** @param isDeployed whether a deployment of the stack has finished */
+export function firstDeploymentWarnings(isDeployed: boolean, settings: Settings): SettingsProblem[] {
+  if (isDeployed || !hasKraftVoters(settings) || hasDedicatedControllers(settings) || isDynamicQuorum(settings))
+    return [];
+  const { replicas } = settings.kafka;
+  return [
+    {
+      rule: "voters-changed",
+      severity: "warning",
+      path: "controllers.mode",
+      found: `combined: ${replicas === 1 ? "one node is" : `${replicas} nodes are`} broker and controller`,
+      expected: "as many brokers as the stack will ever need, since their number cannot change after the first up",
+      remedy: "for one that is to grow set controllers.mode=dedicated and controllers.replicas=3 now; else go on",
+    },
+  ];
+}

@@ -1,0 +1,42 @@
+/**
+ * Change rules for broker memory. A restarted broker starts with the dynamic configuration that the cluster had before
+ * the deployment.
+ */
+import { LOG_CLEANER_BUFFER } from "../../../kafka/sizing.ts";
+import { cleanerBufferFindings } from "../../settings/rules/memory.ts";
+import {
+  ALWAYS_ERROR,
+  CHANGE_RULE_DEFAULTS,
+  type ChangeRule,
+  formatNewAndAppliedValue,
+  keepAppliedValueRemedy,
+} from "./rule.ts";
+
+const HEAP = "kafka.heap";
+
+export const MEMORY_CHANGE_RULES: readonly ChangeRule[] = [
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "heap-lowered-too-soon",
+    severity: ALWAYS_ERROR,
+    summary:
+      "A smaller heap is applied after the log cleaner's smaller buffer, which is a dynamic update after the restart.",
+    check: (previous, next) => {
+      const { config, heap } = previous.kafka;
+      const buffer = config[LOG_CLEANER_BUFFER.key];
+      const fits = (kafka: Parameters<typeof cleanerBufferFindings>[0]["kafka"]) =>
+        cleanerBufferFindings({ kafka }).length === 0;
+      // Another rule reports a buffer that does not fit its own heap.
+      if (buffer === undefined || !fits(previous.kafka) || !fits(next.kafka)) return [];
+      if (fits({ config, heap: next.kafka.heap })) return [];
+      return [
+        {
+          path: HEAP,
+          found: formatNewAndAppliedValue(next.kafka.heap, heap),
+          expected: `${heap} until ${LOG_CLEANER_BUFFER.key} is no longer ${buffer}`,
+          remedy: `${keepAppliedValueRemedy(HEAP, heap)} now, and lower it in the next up`,
+        },
+      ];
+    },
+  },
+];

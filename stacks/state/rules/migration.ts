@@ -1,0 +1,100 @@
+/** Change rules for the phases in which cluster metadata moves from ZooKeeper to KRaft. */
+
+import type { Settings } from "../../../components/settings.ts";
+import { formatSettingPath, getAtPath } from "../../../components/shared/settings/path.ts";
+import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
+import {
+  currentMigrationStage,
+  formatStageSetting,
+  MIGRATION_TRANSITIONS,
+  type MigrationPhase,
+  type MigrationStage,
+} from "../../../kafka/coordination.ts";
+import type { AppliedSettings } from "../appliedSettings.ts";
+import {
+  ALWAYS_ERROR,
+  CHANGE_RULE_DEFAULTS,
+  type ChangeRule,
+  formatNewAndAppliedValue,
+  formatSettingValue,
+  type ImmutableSetting,
+  immutableSettingFindings,
+  keepAppliedValueRemedy,
+} from "./rule.ts";
+
+const migrationStage = (settings: Pick<AppliedSettings | Settings, "coordination">): MigrationStage => {
+  const phase = getAtPath(settings, ["coordination", "phase"]) as MigrationPhase | undefined;
+  return currentMigrationStage({ mode: settings.coordination.mode, ...(phase === undefined ? {} : { phase }) });
+};
+
+const isUnderWay = (stage: MigrationStage): boolean => stage !== "zookeeper" && stage !== "done";
+
+/** Whether the previous or the next settings are in the middle of the migration from ZooKeeper to KRaft. */
+export const isMigrating = (previous: AppliedSettings, next: Settings): boolean =>
+  isUnderWay(migrationStage(previous)) || isUnderWay(migrationStage(next));
+
+const FROZEN_REASON =
+  "the way from ZooKeeper to KRaft goes through its phases with the same nodes and the same release";
+const frozenSetting = (...path: string[]): ImmutableSetting => ({
+  path,
+  why: FROZEN_REASON,
+  remedy: `keep it until coordination.mode=kraft is applied`,
+});
+
+/** Controllers are formatted for the brokers' protocol version, and reject a broker with a different version. */
+function protocolChangeFindings(previous: AppliedSettings, next: Settings): RuleFinding[] {
+  const { path: key, why, remedy } = frozenSetting("kafka", "config", "inter.broker.protocol.version");
+  const [before, after] = [previous, next].map(({ kafka }) => kafka.config["inter.broker.protocol.version"] ?? null);
+  if (before === after) return [];
+  const found = formatNewAndAppliedValue(after, before);
+  return [{ path: formatSettingPath(key), found, expected: `${formatSettingValue(before)}: ${why}`, remedy }];
+}
+
+export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "coordination-jump",
+    severity: ALWAYS_ERROR,
+    summary:
+      "Metadata moves from ZooKeeper to KRaft a phase at a time: a jump would start an empty cluster on full disks.",
+    check: (previous, next) => {
+      const [from, to] = [migrationStage(previous), migrationStage(next)];
+      const { forward, back } = MIGRATION_TRANSITIONS[from];
+      // Also allow a rollback from here, because an unfinished deployment of the next phase may have gone too far for a
+      // simple step back.
+      const extraStep: MigrationStage | undefined = from === "controllers" ? "rollback" : undefined;
+      const steps = [forward, back, extraStep].filter((step) => step !== undefined);
+      if (from === to || steps.includes(to)) return [];
+      const path = previous.coordination.mode === next.coordination.mode ? "coordination.phase" : "coordination.mode";
+      return [
+        {
+          path,
+          found: `${formatStageSetting(to)}, applied is ${formatStageSetting(from)}`,
+          expected: [from, ...steps].map(formatStageSetting).join(" or "),
+          remedy:
+            from === "done"
+              ? keepAppliedValueRemedy("coordination.mode", "kraft")
+              : `${next.coordination.mode === "kraft" ? "keep coordination.mode=zookeeper, and " : ""}set ${formatStageSetting(forward ?? from)}`,
+        },
+      ];
+    },
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "migration-not-alone",
+    severity: ALWAYS_ERROR,
+    summary: "During a migration from ZooKeeper to KRaft brokers, voters and release don't change.",
+    check: (previous, next) =>
+      isMigrating(previous, next)
+        ? [
+            ...immutableSettingFindings(previous, next, [
+              frozenSetting("kafka", "version"),
+              frozenSetting("kafka", "replicas"),
+              frozenSetting("zookeeper", "replicas"),
+              frozenSetting("zookeeper", "chroot"),
+            ]),
+            ...protocolChangeFindings(previous, next),
+          ]
+        : [],
+  },
+];

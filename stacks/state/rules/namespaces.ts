@@ -1,0 +1,35 @@
+/**
+ * Change rules for the namespace's quota and LimitRange. New limits apply from the start of a deployment, while the old
+ * pods still run.
+ */
+
+import type { Settings } from "../../../components/settings.ts";
+import { ignoreObjectGenerationError } from "../../contents.ts";
+import { limitRangeFindings, namespaceQuotaFindings } from "../../settings/rules/namespaces.ts";
+import { ALWAYS_ERROR, CHANGE_RULE_DEFAULTS, type ChangeRule } from "./rule.ts";
+
+const limitProblems = (settings: Settings) => [...namespaceQuotaFindings(settings), ...limitRangeFindings(settings)];
+
+export const NAMESPACE_CHANGE_RULES: readonly ChangeRule[] = [
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "ceiling-lowered-too-soon",
+    severity: ALWAYS_ERROR,
+    summary:
+      "A lower quota or LimitRange is applied after the smaller pods, not with them: until then no Job starts, and no lost pod is recreated.",
+    check: (previous, next) => {
+      const running: Settings = { ...next, ...previous };
+      // Another rule reports limits that are too low regardless of the change.
+      const known = new Set(
+        [...ignoreObjectGenerationError(() => limitProblems(running)), ...limitProblems(next)].map(({ path }) => path),
+      );
+      return ignoreObjectGenerationError(() => limitProblems({ ...running, namespace: next.namespace }))
+        .filter(({ path }) => !known.has(path))
+        .map((problem) => ({
+          ...problem,
+          expected: `${problem.expected} while the pods of before still run`,
+          remedy: "bring up the smaller nodes first, and lower it in the next up",
+        }));
+    },
+  },
+];

@@ -1,0 +1,90 @@
+/**
+ * Defines change rules and their helpers. A change rule is data plus a pure function that checks the new settings
+ * against the last applied settings.
+ */
+
+import type { SettingsRule } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { formatSettingPath, getAtPath } from "../../../components/shared/settings/path.ts";
+import { formatRedacted, type RuleFinding } from "../../../components/shared/settings/problem.ts";
+import { type MigrationPhase, migrationPhaseLayout } from "../../../kafka/coordination.ts";
+import type { AppliedSettings } from "../appliedSettings.ts";
+
+export { ALWAYS_ERROR, ALWAYS_WARNING, WARN_IN_DEV_ERROR_IN_PROD } from "../../../components/rule.ts";
+
+/**
+ * A rule about a change of settings. It works like a settings rule, except that an override must have an expiry date.
+ */
+export interface ChangeRule extends Omit<SettingsRule, "check"> {
+  readonly expires: true;
+  /** @param previous the settings of the previous deployment, without any setting that was introduced since then */
+  check(previous: AppliedSettings, next: Settings): readonly RuleFinding[];
+}
+
+/**
+ * The fields that all change rules share. A user who has done the step by hand may override the rule for a limited
+ * time.
+ */
+export const CHANGE_RULE_DEFAULTS = { overridable: true, expires: true } as const;
+
+/** Formats a value as it would appear in a stack file. */
+export const formatSettingValue = (value: unknown): string =>
+  typeof value === "string" ? value : value === null ? "null" : formatRedacted(value);
+
+/** Formats a new value together with the applied value, for example `3, applied is 5`. */
+export const formatNewAndAppliedValue = (next: unknown, previous: unknown): string =>
+  `${formatSettingValue(next)}, applied is ${formatSettingValue(previous)}`;
+
+/** Returns the remedy that always works, which is to keep the applied value. */
+export const keepAppliedValueRemedy = (path: string, value: unknown): string =>
+  `keep ${path}=${formatSettingValue(value)}`;
+
+/** A setting that must not change, with the reason and the remedy. */
+export interface ImmutableSetting {
+  readonly path: readonly string[];
+  readonly why: string;
+  readonly remedy: string;
+}
+
+/** Returns a finding for each immutable setting that has changed. */
+export function immutableSettingFindings(
+  previous: AppliedSettings,
+  next: Settings,
+  immutable: readonly ImmutableSetting[],
+): RuleFinding[] {
+  return immutable.flatMap(({ path, why, remedy }) => {
+    const [before, after] = [getAtPath(previous, path), getAtPath(next, path)];
+    if (before === undefined || before === after) return [];
+    return [
+      {
+        path: formatSettingPath(path),
+        found: formatNewAndAppliedValue(after, before),
+        expected: `${formatSettingValue(before)}: ${why}`,
+        remedy,
+      },
+    ];
+  });
+}
+
+type CoordinationSettings = Pick<Settings, "coordination" | "controllers">;
+/** A stack that predates the migration phases has no `coordination.phase`. */
+const coordinationFacts = (settings: CoordinationSettings) =>
+  migrationPhaseLayout({
+    mode: settings.coordination.mode,
+    phase: (getAtPath(settings, ["coordination", "phase"]) as MigrationPhase | undefined) ?? "zookeeper",
+  });
+/** Whether the cluster has dedicated controllers. */
+export const hasDedicatedControllers = (settings: CoordinationSettings): boolean =>
+  coordinationFacts(settings).controllers !== "none" && settings.controllers.mode === "dedicated";
+/** Whether the cluster has a ZooKeeper ensemble. */
+export const hasZooKeeperEnsemble = (settings: CoordinationSettings): boolean => coordinationFacts(settings).ensemble;
+/** Whether the cluster has KRaft voters, with or without a ZooKeeper ensemble. */
+export const hasKraftVoters = (settings: CoordinationSettings): boolean =>
+  coordinationFacts(settings).controllers !== "none";
+
+/**
+ * Returns the applied users. A stack that predates users has none. A user that only an interrupted deployment knows is
+ * omitted, because it has at most a password.
+ */
+export const appliedUsers = ({ users }: Partial<Pick<AppliedSettings, "users">>): Settings["users"]["items"] =>
+  Object.fromEntries(Object.entries(users?.items ?? {}).filter(([, user]) => Object.hasOwn(user, "state")));

@@ -1,0 +1,76 @@
+/** Change rules for tiered storage. The older records of a tiered topic exist only in the remote store. */
+
+import { listPresentTopics, topicSettingPath } from "../../../components/rule.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { type TieredStorageSettingsView, tieredObjectKeyPrefix } from "../../../components/tieredStorage/properties.ts";
+import { hasTieredStore } from "../../../components/tieredStorage/settings.ts";
+import { isTieredTopic, parseKafkaBoolean, TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
+import { summarizeList } from "../../../kafka/values/messageText.ts";
+import type { AppliedSettings } from "../appliedSettings.ts";
+import { ALWAYS_ERROR, CHANGE_RULE_DEFAULTS, type ChangeRule, formatNewAndAppliedValue } from "./rule.ts";
+
+const DELETE_ON_DISABLE = "remote.log.delete.on.disable";
+
+const tieredTopics = ({ topics }: AppliedSettings): string[] =>
+  topics.items.filter((topic) => topic.state === "present" && isTieredTopic(topic)).map(({ name }) => name);
+
+/** Describes where remote segments are stored, or returns `none` if there is no store. */
+function describeStore(settings: TieredStorageSettingsView): string {
+  const { bucket, claim, endpoint } = settings.tieredStorage;
+  if (!hasTieredStore(settings.tieredStorage)) return "none";
+  const server = endpoint?.replace(/\/$/, "") ?? "s3:/";
+  return `${bucket === null ? `claim ${String(claim)}` : `${server}/${bucket}`}/${tieredObjectKeyPrefix(settings)}`;
+}
+
+/** Returns the old and the new store if the store changes while topics have records in it, and otherwise undefined. */
+export function findTieredStoreChange(
+  previous: AppliedSettings,
+  next: Settings,
+): { readonly before: string; readonly after: string; readonly topics: readonly string[] } | undefined {
+  // Brokers restart before topics change, so it does not help if the same deployment also takes the topics off the
+  // store.
+  const [before, after, topics] = [describeStore(previous), describeStore(next), tieredTopics(previous)];
+  return before === after || before === "none" || topics.length === 0 ? undefined : { before, after, topics };
+}
+
+const topicsLeavingTier = (previous: AppliedSettings, next: Settings) => {
+  const tiered = new Set(tieredTopics(previous));
+  return listPresentTopics(next).filter((topic) => tiered.has(topic.name) && !isTieredTopic(topic));
+};
+
+export const TIERED_STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "tiered-store-changed",
+    severity: ALWAYS_ERROR,
+    summary: "The store of tiered storage stays while topics use it: their older records are nowhere else.",
+    check: (previous, next) => {
+      const change = findTieredStoreChange(previous, next);
+      if (change === undefined) return [];
+      const { before, after, topics } = change;
+      return [
+        {
+          path: "tieredStorage",
+          found: formatNewAndAppliedValue(after, before),
+          expected: `${before}, which holds records of ${summarizeList(topics)}`,
+          remedy: "keep it until an earlier up has taken every topic off it, see docs/tiered-storage.md",
+        },
+      ];
+    },
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "tiered-topic-left",
+    severity: ALWAYS_ERROR,
+    summary: "A topic leaves tiered storage only where its config says that its remote records are to be deleted.",
+    check: (previous, next) =>
+      topicsLeavingTier(previous, next)
+        .filter(({ config }) => !parseKafkaBoolean(config[DELETE_ON_DISABLE]))
+        .map(({ name }) => ({
+          path: topicSettingPath(name, "tiered"),
+          found: formatNewAndAppliedValue(false, true),
+          expected: "true or stopped, as the records that have left the brokers would be deleted",
+          remedy: `set ${topicSettingPath(name, "tiered")}=stopped until its retention has passed; to delete them, give it config: { ${TIERED_STORAGE_KEYS.topic}: false, ${DELETE_ON_DISABLE}: true }`,
+        })),
+  },
+];

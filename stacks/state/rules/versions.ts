@@ -1,0 +1,231 @@
+/**
+ * Change rules for upgrades. The binaries are upgraded before the metadata version, and a downgrade is allowed only if
+ * the old binaries can read the existing data.
+ */
+
+import { formatSettingPath } from "../../../components/shared/settings/path.ts";
+import { validateConfigValue } from "../../../kafka/catalogue/validateValue.ts";
+import { metadataVersionLevel } from "../../../kafka/features.ts";
+import { findKafkaVersionInfo, KAFKA_VERSION_LINES } from "../../../kafka/versions.ts";
+import type { AppliedSettings } from "../appliedSettings.ts";
+import {
+  ALWAYS_ERROR,
+  ALWAYS_WARNING,
+  CHANGE_RULE_DEFAULTS,
+  type ChangeRule,
+  formatNewAndAppliedValue,
+  hasZooKeeperEnsemble,
+  keepAppliedValueRemedy,
+  WARN_IN_DEV_ERROR_IN_PROD,
+} from "./rule.ts";
+
+const VERSION = "kafka.version";
+const METADATA = "kafka.metadataVersion";
+
+/** Returns the finalized metadata version, or undefined in ZooKeeper mode, which has none. */
+const finalizedMetadataVersion = ({ kafka, coordination }: AppliedSettings): string | undefined =>
+  coordination.mode === "zookeeper" ? undefined : kafka.metadataVersion;
+
+/** Returns the index of a release's line among the known lines. Newer lines have higher indexes. */
+function releaseLineIndex(version: string): number {
+  const [line] = /^\d+\.\d+/.exec(version) ?? [];
+  return KAFKA_VERSION_LINES.findIndex((known) => known === line);
+}
+
+const isBelow = (level: string, other: string): boolean =>
+  (metadataVersionLevel(level) ?? 0) < (metadataVersionLevel(other) ?? 0);
+
+/**
+ * From this release on, a newly formatted volume stores its initial users and features where older releases don't look
+ * for them.
+ */
+const NEW_FORMAT_RELEASE = "4.4";
+
+/** The configs that set the partition counts of Kafka's internal topics. */
+const INTERNAL_PARTITION_CONFIGS = ["offsets.topic.num.partitions", "transaction.state.log.num.partitions"];
+
+/** Whether a release is older than another release. The version numbers are compared numerically. */
+const isOlder = (release: string, other: string): boolean => release.localeCompare(other, "en", { numeric: true }) < 0;
+
+export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "zookeeper-downgraded",
+    severity: WARN_IN_DEV_ERROR_IN_PROD,
+    summary: "ZooKeeper isn't downgraded: an older release may not read what the newer one has written.",
+    check: (previous, next) => {
+      if (!hasZooKeeperEnsemble(previous) || !hasZooKeeperEnsemble(next)) return [];
+      const [old, version] = [previous.zookeeper.version, next.zookeeper.version];
+      if (!isOlder(version, old)) return [];
+      const path = "zookeeper.version";
+      return [
+        {
+          path,
+          found: formatNewAndAppliedValue(version, old),
+          expected: `${old} or newer`,
+          remedy: keepAppliedValueRemedy(path, old),
+        },
+      ];
+    },
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "distribution-changed",
+    severity: ALWAYS_WARNING,
+    summary:
+      "Another distribution goes on with the data, and has its tools, its log lines and some keys of kafka.config elsewhere.",
+    check: (previous, next) => {
+      const [old, distribution] = [previous.kafka.distribution, next.kafka.distribution];
+      if (old === distribution) return [];
+      return [
+        {
+          path: "kafka.distribution",
+          found: formatNewAndAppliedValue(distribution, old),
+          expected: `${old}, or scripts and alerts that know the other one`,
+          remedy: "roll a copy of the stack first, such as staging; what runs in pods by hand has other paths",
+        },
+      ];
+    },
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "own-topics-partitions",
+    severity: ALWAYS_WARNING,
+    summary:
+      "Kafka's internal topics keep the partitions that they were created with, whatever kafka.config says later.",
+    check: (previous, next) =>
+      INTERNAL_PARTITION_CONFIGS.filter((key) => previous.kafka.config[key] !== next.kafka.config[key]).map((key) => {
+        const [path, old] = [formatSettingPath(["kafka", "config", key]), previous.kafka.config[key]];
+        return {
+          path,
+          found: formatNewAndAppliedValue(next.kafka.config[key] ?? "nothing", old ?? "nothing"),
+          expected: "what was there when the cluster began: brokers would restart for nothing",
+          remedy: old === undefined ? "take it out" : keepAppliedValueRemedy(path, old),
+        };
+      }),
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "kafka-downgraded",
+    severity: ALWAYS_ERROR,
+    summary: "Kafka is only downgraded to a release that can read the finalized metadata version.",
+    check: (previous, next) => {
+      const [old, version] = [previous.kafka.version, next.kafka.version];
+      if (releaseLineIndex(version) >= releaseLineIndex(old)) return [];
+      const finalised = finalizedMetadataVersion(previous);
+      const maxReadable = findKafkaVersionInfo(version)?.metadataVersion;
+      if (finalised === undefined || maxReadable === undefined || !isBelow(maxReadable, finalised)) return [];
+      return [
+        {
+          path: VERSION,
+          found: formatNewAndAppliedValue(version, old),
+          expected: `a release that reads metadata version ${finalised}; ${version} ends at ${maxReadable}`,
+          remedy: keepAppliedValueRemedy(VERSION, old),
+        },
+      ];
+    },
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "formatted-by-newer",
+    severity: ALWAYS_WARNING,
+    summary: "A cluster that Kafka 4.4 has formatted starts there once before it goes back to an older release.",
+    check: (previous, next) => {
+      const [old, version] = [previous.kafka.version, next.kafka.version];
+      const [since, isReadable] = [
+        releaseLineIndex(NEW_FORMAT_RELEASE),
+        !isBelow(next.kafka.metadataVersion, finalizedMetadataVersion(previous) ?? ""),
+      ];
+      if (releaseLineIndex(old) < since || releaseLineIndex(version) >= since || !isReadable) return [];
+      return [
+        {
+          path: VERSION,
+          found: formatNewAndAppliedValue(version, old),
+          expected: `nodes that have all been Ready with ${old}: ${version} doesn't find the first users and features of others`,
+          remedy: `${keepAppliedValueRemedy(VERSION, old)} until they are, or delete volumes that never had a record`,
+        },
+      ];
+    },
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "upgrade-in-one-step",
+    severity: ALWAYS_ERROR,
+    summary:
+      "A new release, its metadata version and the migration from ZooKeeper are separate steps, so that each can be rolled back.",
+    check: (previous, next) => {
+      const [old, version] = [previous.kafka.version, next.kafka.version];
+      if (releaseLineIndex(old) === releaseLineIndex(version)) return [];
+      const found = formatNewAndAppliedValue(version, old);
+      const [phase, after] = [previous.coordination, next.coordination];
+      if (phase.mode !== after.mode || phase.phase !== after.phase) {
+        const expected = `${old} while coordination moves`;
+        return [
+          {
+            path: VERSION,
+            found,
+            expected,
+            remedy: `${keepAppliedValueRemedy(VERSION, old)}, and upgrade in an up of its own`,
+          },
+        ];
+      }
+      const [finalised, wanted] = [finalizedMetadataVersion(previous), finalizedMetadataVersion(next)];
+      if (finalised === undefined || wanted === finalised || releaseLineIndex(version) < releaseLineIndex(old))
+        return [];
+      return [
+        {
+          path: METADATA,
+          found: formatNewAndAppliedValue(wanted, finalised),
+          expected: `${finalised} until every node runs ${version}: there is no way back from a newer one`,
+          remedy: `set ${METADATA}=${finalised} now, and take it out in the next up`,
+        },
+      ];
+    },
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "topic-value-before-upgrade",
+    severity: ALWAYS_ERROR,
+    summary: "A topic config that the new release rejects is changed before the upgrade: no broker would start.",
+    check: (previous, next) => {
+      const [old, version] = [previous.kafka.version, next.kafka.version];
+      if (releaseLineIndex(version) <= releaseLineIndex(old)) return [];
+      return previous.topics.items.flatMap(({ name, state, config }) =>
+        Object.entries(config).flatMap(([key, value]) => {
+          const expected = state === "present" ? validateConfigValue(version, key, value) : undefined;
+          if (expected === undefined) return [];
+          const path = formatSettingPath(["topics", "items", name, "config", key]);
+          const found = `${version} while ${path} is ${value}`;
+          return [
+            {
+              path: VERSION,
+              found,
+              expected: `${old} until that is ${expected}`,
+              remedy: `${keepAppliedValueRemedy(VERSION, old)}, and upgrade in the next up`,
+            },
+          ];
+        }),
+      );
+    },
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "metadata-downgraded",
+    severity: ALWAYS_ERROR,
+    summary: "The metadata version is never lowered: brokers refuse a lossy downgrade.",
+    check: (previous, next) => {
+      const [finalised, wanted] = [finalizedMetadataVersion(previous), finalizedMetadataVersion(next)];
+      if (finalised === undefined || wanted === undefined || !isBelow(wanted, finalised)) return [];
+      // The rule `kafka-downgraded` covers an older release, whose lower metadata version follows from the release.
+      if (releaseLineIndex(next.kafka.version) < releaseLineIndex(previous.kafka.version)) return [];
+      return [
+        {
+          path: METADATA,
+          found: formatNewAndAppliedValue(wanted, finalised),
+          expected: `${finalised} or newer`,
+          remedy: keepAppliedValueRemedy(METADATA, finalised),
+        },
+      ];
+    },
+  },
+];

@@ -1,0 +1,93 @@
+/** Describes the changes to users, so that the plan shows who gains or loses access. */
+import type { Settings, UserSettings } from "../../components/settings.ts";
+import { type Acl, type AclPermission, formatAcl } from "../../kafka/access/acl.ts";
+import { validPasswordGenerations } from "../../kafka/access/logins.ts";
+import type { AppliedSettings } from "./appliedSettings.ts";
+import { appliedUsers } from "./rules/rule.ts";
+
+const LOCK_EFFECT = "its reads, writes and logins end; its ACLs, quotas and Secret stay";
+
+/** Lists the ways in which a client can authenticate as a user. */
+const describeCredentials = ({
+  password,
+  passwordFrom,
+  credential,
+  serviceAccounts = [],
+  subjects = [],
+}: UserSettings): string[] => [
+  ...(password === false
+    ? []
+    : validPasswordGenerations(credential).map(
+        (generation) => `the password of generation ${generation}${passwordFrom ? ` from Secret ${passwordFrom}` : ""}`,
+      )),
+  ...serviceAccounts.map((account) => `the login of ServiceAccount ${account}`),
+  ...subjects.map((subject) => `the login of subject ${JSON.stringify(subject)}`),
+];
+
+const userAcls = ({ acls, lent = [] }: UserSettings, permission: AclPermission): Acl[] =>
+  [...acls, ...lent].filter((acl) => acl.permission === permission);
+
+/** Whether `wide` applies to every request that `narrow` applies to. */
+const covers = (wide: Acl, narrow: Acl): boolean =>
+  wide.resource === narrow.resource &&
+  [narrow.operation, "All"].includes(wide.operation) &&
+  [narrow.host, "*"].includes(wide.host) &&
+  (wide.pattern === "prefixed"
+    ? narrow.name.startsWith(wide.name)
+    : wide.name === "*" || (narrow.pattern === "literal" && wide.name === narrow.name));
+
+/** Describes the ACLs that none of `others` covers. Equal ACLs are removed first, because a user may have thousands. */
+function notCovered(acls: readonly Acl[], others: readonly Acl[]): string[] {
+  const equal = new Set(others.map(formatAcl));
+  return acls
+    .filter((acl) => !equal.has(formatAcl(acl)) && !others.some((other) => covers(other, acl)))
+    .map((acl) => `the ACL ${formatAcl(acl)}`);
+}
+
+/**
+ * Describes the access that a user loses, if any.
+ * @param before undefined if the previous settings don't list the user. The user may still exist in Kafka, because
+ * omitting a user removes nothing.
+ */
+function describeRevocation(before: UserSettings | undefined, after: UserSettings): string | undefined {
+  if (after.state === "absent" && before?.state !== "absent")
+    return `removed${before ? "" : " if it exists"}, with its password, ACLs and quotas`;
+  if (after.state === "locked" && before?.state !== "locked") return `locked: ${LOCK_EFFECT}`;
+  if (before?.state !== "present") return undefined;
+  const logins = new Set(describeCredentials(after));
+  const lost = [
+    ...describeCredentials(before).filter((login) => !logins.has(login)),
+    ...notCovered(userAcls(before, "allow"), userAcls(after, "allow")),
+  ];
+  const denied = notCovered(userAcls(after, "deny"), userAcls(before, "deny"));
+  const parts = [
+    ...(lost.length > 0 ? [`loses ${lost.join("; ")}`] : []),
+    ...(denied.length > 0 ? [`gets ${denied.join("; ")}`] : []),
+  ];
+  return parts.length === 0 ? undefined : parts.join(", and ");
+}
+
+/**
+ * Returns a line for each user that is removed or locked, that loses a credential or an ACL, or that gets a deny ACL.
+ * @param previous undefined if Kafka may have users, but the settings that created them are unknown
+ */
+export function findRevokedAccess(previous: AppliedSettings | undefined, { users }: Settings): string[] {
+  const before = new Map(Object.entries(appliedUsers(previous ?? {})));
+  return Object.entries(users.items).flatMap(([name, user]) => {
+    const text = describeRevocation(before.get(name), user);
+    return text === undefined ? [] : [`${name}: ${text}`];
+  });
+}
+
+/** Lists the users that lose access, then the users that are new or unlocked. */
+export function formatUserPlan(previous: AppliedSettings, next: Settings): string[] {
+  const before = new Map(Object.entries(appliedUsers(previous)));
+  const admitted = Object.entries(next.users.items).flatMap(([name, { state }]) => {
+    const previousState = before.get(name)?.state;
+    if (state !== "present" || previousState === "present") return [];
+    return [
+      previousState === "locked" ? `${name}: unlocked, with the ACLs and quotas that it has here` : `${name}: new`,
+    ];
+  });
+  return [...findRevokedAccess(previous, next), ...admitted];
+}

@@ -1,0 +1,180 @@
+/**
+ * Writes the records that this deployment leaves in the state for the next one. No other file writes them, and
+ * stacks/state/read.ts reads them.
+ *
+ * The rollout record is written before anything changes. The finished record is a Stash that depends on everything
+ * else, so the engine keeps its previous value if `--target` skips resources or `--continue-on-error` continues past a
+ * failure. The outputs must be the same in a preview and in its deployment, because the engine rejects an approved plan
+ * (`pulumi up --plan`) if they differ.
+ */
+import { isDeepStrictEqual } from "node:util";
+import * as pulumi from "@pulumi/pulumi";
+import type { Settings } from "../../components/settings.ts";
+import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
+import { type ResourceScope, ROOT_RESOURCE_SCOPE } from "../../components/shared/scope.ts";
+import {
+  formatAppliedSettings,
+  formatAppliedValues,
+  restoreAppliedSettings,
+  settingsDigest,
+  toAppliedValues,
+} from "./appliedSettings.ts";
+import { isOutputKnown } from "./engineCalls.ts";
+import { withUnmanagedTopics } from "./history.ts";
+import { planPodChangesWithHistory, type RolledOutTemplates } from "./interruptedPods.ts";
+import {
+  FINISHED_STASH_NAME,
+  type FinishedUpdateRecord,
+  PLAN_OUTPUT_NAMES,
+  type PlanOutputs,
+  type PodTemplateDigests,
+  type PreviousUpdate,
+  REUSED_VALUES_STASH_NAME,
+  ROLLOUT_STASH_NAME,
+  type RolloutProgress,
+  type RolloutRecord,
+} from "./read.ts";
+import { formatRestartPlan, podTemplateDigests } from "./restartPlan.ts";
+import { formatTopicPlan } from "./topicPlan.ts";
+import { formatUserPlan } from "./userPlan.ts";
+
+/**
+ * Writes the rollout record. It comes before all other resources, because certificates change nodes too, even without a
+ * rolling restart.
+ */
+export function writeRolloutRecord(
+  record: RolloutRecord,
+  settings: Settings,
+  { prefix, options }: ResourceScope,
+): pulumi.Stash {
+  const input: RolloutRecord = { ...record, settings: settingsDigest(settings) };
+  return new pulumi.Stash(prefix + ROLLOUT_STASH_NAME, { input }, options);
+}
+
+export interface CompletionOutputs {
+  /** Whether the deployment did everything that the settings require. This is not exported as a stack output. */
+  readonly isComplete: pulumi.Output<boolean>;
+  readonly stepsFinished: pulumi.Output<RolloutProgress>;
+}
+
+/**
+ * Records that the deployment has finished.
+ * @param rolloutStash the result of {@link writeRolloutRecord}
+ * @param dependencies the resources that must be ready first, together with their own dependencies
+ */
+export function writeFinishedRecord(
+  record: RolloutRecord,
+  settings: Settings,
+  rolloutStash: pulumi.Stash,
+  dependencies: readonly pulumi.Resource[],
+  scope: ResourceScope,
+): CompletionOutputs {
+  const { number } = record;
+  const isRecorded = pulumi.output(rolloutStash.input).apply((stored: RolloutRecord) => stored.number === number);
+  const finished = {
+    format: 2,
+    number,
+    settings: toAppliedValues(settings),
+    podTemplates: podTemplateDigests(settings),
+  } as const;
+  const isApplied = stashWhenComplete(finished satisfies FinishedUpdateRecord, dependencies, scope);
+  // Pulumi writes all outputs together once the last one is known, so this delays them until the work that they
+  // describe has finished.
+  const isFinished = pulumi.all([isRecorded, isApplied]).apply((both) => both.every(Boolean));
+  return { isComplete: isFinished, stepsFinished: isFinished.apply((complete) => (complete ? number : record)) };
+}
+
+/**
+ * Stores `finished` in the `applied` Stash once the dependencies are ready.
+ * @returns whether it was stored. This is always true in a preview, in which nothing is skipped or fails.
+ */
+export function stashWhenComplete(
+  finished: unknown,
+  dependencies: readonly pulumi.Resource[],
+  { prefix, options } = ROOT_RESOURCE_SCOPE,
+): pulumi.Output<boolean> {
+  const applied = new pulumi.Stash(
+    prefix + FINISHED_STASH_NAME,
+    { input: finished },
+    { ...options, dependsOn: [...dependencies] },
+  );
+  if (pulumi.runtime.isDryRun()) return pulumi.output(true);
+  // If a resource was skipped after a failure, the engine returns the requested inputs, but its outputs never become
+  // known.
+  const isStored = applied.input.apply((stored) => isDeepStrictEqual(stored, finished));
+  return pulumi.output(isOutputKnown(applied.output)).apply((known) => (known ? isStored : pulumi.output(false)));
+}
+
+/** Stores the values that an earlier state generated and that this state reuses. */
+export const writeReusedValues = (values: GeneratedValues, { prefix, options }: ResourceScope): pulumi.Stash =>
+  new pulumi.Stash(prefix + REUSED_VALUES_STASH_NAME, { input: pulumi.secret(values) }, options);
+
+export interface ChangeOutputs extends Partial<Record<keyof PlanOutputs, Lines>> {
+  /**
+   * Every applied setting, one per line. It is updated once the deployment is complete (see
+   * stacks/state/appliedSettings.ts).
+   */
+  readonly appliedShape: pulumi.Output<string>;
+  /** The digest of each pod template, by StatefulSet. */
+  readonly podTemplates: pulumi.Output<PodTemplateDigests>;
+}
+type Lines = readonly string[] | pulumi.Output<readonly string[]>;
+
+/**
+ * Returns the outputs that list the applied settings and the effects of the last change on pods, topics and volumes. A
+ * plan output keeps its value until another change replaces it, because the engine compares outputs and a run without
+ * changes must show no difference.
+ * @param volumePlan what happens to volumes that existed before the stack
+ * @param isComplete see {@link CompletionOutputs}. If `--target` skipped resources, the outputs keep their previous
+ * values.
+ * @param rolledOut shows which restarts an interrupted deployment has finished
+ */
+export function buildChangeOutputs(
+  previous: PreviousUpdate,
+  settings: Settings,
+  volumePlan: readonly string[],
+  isComplete: pulumi.Output<boolean>,
+  rolledOut: RolledOutTemplates = {},
+): ChangeOutputs {
+  const currentIfComplete = <T>(current: T, before: T | undefined): pulumi.Output<T> =>
+    isComplete.apply<T>((complete) => (complete || before === undefined ? current : before));
+  const plans: PlanOutputs = { ...buildPlans(previous, settings, rolledOut), volumePlan };
+  const planEntries = PLAN_OUTPUT_NAMES.flatMap((name) => {
+    const before = previous[name];
+    const current = plans[name]?.length ? plans[name] : before;
+    if (current === undefined) return [];
+    return [[name, pulumi.runtime.isDryRun() ? current : currentIfComplete(current, before ?? [])] as const];
+  });
+  return {
+    appliedShape: currentIfComplete(
+      formatAppliedSettings(settings),
+      previous.applied && formatAppliedValues(previous.applied),
+    ),
+    podTemplates: currentIfComplete(podTemplateDigests(settings), previous.podTemplates),
+    ...Object.fromEntries(planEntries),
+  };
+}
+
+/**
+ * Returns no plans for a new stack, or if the applied settings are unreadable. A user who overrides that error must
+ * compare by hand.
+ */
+function buildPlans(previous: PreviousUpdate, settings: Settings, rolledOut: RolledOutTemplates): PlanOutputs {
+  const { applied } = previous;
+  const before = applied && restoreAppliedSettings(withUnmanagedTopics(applied, previous), settings);
+  if (applied === undefined || before === undefined || before instanceof Error) return {};
+  return {
+    restartPlan: distinctFrom(
+      previous.restartPlan,
+      formatRestartPlan(planPodChangesWithHistory(previous, applied, settings, rolledOut)),
+    ),
+    topicPlan: distinctFrom(previous.topicPlan, formatTopicPlan(before, settings)),
+    userPlan: distinctFrom(previous.userPlan, formatUserPlan(before, settings)),
+  };
+}
+
+/** A preview only shows outputs that change, so it would hide a plan that has the same lines as the previous plan. */
+const distinctFrom = (previous: readonly string[] | undefined, lines: readonly string[]): readonly string[] =>
+  lines.length > 0 && isDeepStrictEqual(previous, lines)
+    ? [...lines, "(an earlier deployment had the same plan)"]
+    : lines;

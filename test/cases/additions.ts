@@ -1,0 +1,131 @@
+import type { JsonObject } from "../../components/shared/settings/path.ts";
+import type { ComponentCases, RuleCase } from "../support/settings/ruleCases.ts";
+
+const resources = { requests: { cpu: "10m", memory: "32Mi" }, limits: { memory: "32Mi" } };
+const shipper = (more: JsonObject = {}) => ({
+  containers: [{ name: "shipper", image: "example.com/shipper:1", resources, ...more }],
+});
+const adding = (own: JsonObject, app = "kafka", more: JsonObject = {}): JsonObject => ({
+  additions: { [app]: own },
+  ...more,
+});
+const variable = (name: string) => ({ env: [{ name, value: "1" }] });
+const volume = (name: string, source: JsonObject = { emptyDir: {} }) => ({ volumes: [{ name, ...source }] });
+const mounted = (mountPath: string) => ({ ...volume("own"), volumeMounts: [{ name: "own", mountPath }] });
+const ZOOKEEPER = { coordination: { mode: "zookeeper" } };
+
+const ofBrokers = (what: string, bad: JsonObject, good: JsonObject, at: string, says: string): RuleCase => ({
+  what,
+  bad: adding(bad),
+  good: adding(good),
+  at: `additions.kafka.${at}`,
+  says,
+});
+const takenVariable = (what: string, name: string, says = name) =>
+  ofBrokers(what, variable(name), variable("TZ"), "env[0].name", says);
+const takenMount = (what: string, bad: string, good: string, says: string) =>
+  ofBrokers(what, mounted(bad), mounted(good), "volumeMounts[0].mountPath", says);
+
+export const cases: ComponentCases = {
+  rules: {
+    "addition-without-pods": [
+      { what: "a slip", bad: adding({}, "kafak"), good: adding({}), at: "additions.kafak", says: "mean kafka?" },
+      {
+        what: "a component that is off",
+        bad: adding({}, "zookeeper"),
+        good: adding({}, "kafka-controller"),
+        at: "additions.zookeeper",
+        says: "kafka, kafka-agent, kafka-controller",
+      },
+    ],
+    "addition-taken": [
+      ofBrokers("the selector's label", { labels: { app: "x" } }, { labels: { tier: "x" } }, "labels.app", "label app"),
+      ofBrokers(
+        "a label of the StatefulSet's controller",
+        { labels: { "controller-revision-hash": "x" } },
+        { labels: { revision: "x" } },
+        "labels.controller-revision-hash",
+        "another label",
+      ),
+      takenVariable("a variable of the container", "CLUSTER_ID"),
+      takenVariable("a variable of the start command", "KAFKA_HEAP_OPTS", "jvmOptions"),
+      takenVariable("a variable of the start script", "KAFKA_OPTS", "jvmOptions"),
+      takenVariable("the variable that a node's id follows from", "HOSTNAME"),
+      {
+        what: "a variable of ZooKeeper's java.env",
+        bad: adding(variable("SERVER_JVMFLAGS"), "zookeeper", ZOOKEEPER),
+        good: adding(variable("KAFKA_OPTS"), "zookeeper", ZOOKEEPER),
+        at: "additions.zookeeper.env[0].name",
+        says: "SERVER_JVMFLAGS",
+      },
+      {
+        what: "a volume that one of the Jobs has",
+        bad: adding(volume("api"), "kafka-agent"),
+        good: adding(volume("data"), "kafka-agent"),
+        at: "additions.kafka-agent.volumes[0].name",
+        says: "volume api",
+      },
+      ofBrokers("the volume of a claim", volume("data"), volume("more"), "volumes[0].name", "volume data"),
+      takenMount("a mount below the data", "/var/lib/kafka/data/kafka-log0", "/var/lib/kafka/data2", "kafka/data of"),
+      takenMount("a mount above the configuration", "/etc/", "/etc/krb5", "/etc/kafka-platform"),
+      ofBrokers("the sidecar's name", shipper({ name: "sidecar" }), shipper(), "containers[0].name", "sidecar"),
+      ofBrokers(
+        "the sidecar's port",
+        shipper({ ports: [{ containerPort: 9080 }] }),
+        shipper({ ports: [{ containerPort: 2020 }] }),
+        "containers[0].ports[0]",
+        "port 9080",
+      ),
+      ofBrokers(
+        "a variable that is added twice",
+        { env: [...variable("TZ").env, ...variable("TZ").env] },
+        variable("TZ"),
+        "env[1].name",
+        "each variable once",
+      ),
+    ],
+    "addition-volume-missing": [
+      ofBrokers(
+        "a mount of no volume",
+        shipper({ volumeMounts: [{ name: "log", mountPath: "/logs" }] }),
+        shipper({ volumeMounts: [{ name: "logs", mountPath: "/logs" }] }),
+        "containers[0].volumeMounts[0].name",
+        "logs",
+      ),
+      {
+        what: "a volume that only some of the Jobs have",
+        bad: adding({ volumeMounts: [{ name: "api", mountPath: "/own" }] }, "kafka-agent"),
+        good: adding({ volumeMounts: [{ name: "tmp", mountPath: "/own" }] }, "kafka-agent"),
+        at: "additions.kafka-agent.volumeMounts[0].name",
+        says: "program, tmp",
+      },
+    ],
+    "addition-container-in-job": [
+      {
+        what: "a container beside the agent",
+        bad: adding(shipper(), "kafka-agent"),
+        good: adding(shipper()),
+        at: "additions.kafka-agent.containers",
+        says: "never end",
+      },
+    ],
+    "addition-not-admitted": [
+      {
+        what: "a folder of the host",
+        bad: adding(volume("host", { hostPath: { path: "/mnt" } })),
+        good: adding(volume("host", { hostPath: { path: "/mnt" } }), "kafka", {
+          namespace: { podSecurity: "privileged" },
+        }),
+        at: "additions.kafka.volumes[0]",
+        says: "hostPath",
+      },
+      ofBrokers(
+        "a container that runs as root",
+        shipper({ securityContext: { runAsUser: 0 } }),
+        shipper({ securityContext: { runAsUser: 2000 } }),
+        "containers[0].securityContext.runAsUser",
+        "restricted",
+      ),
+    ],
+  },
+};

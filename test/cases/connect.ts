@@ -1,0 +1,299 @@
+/** Connectors, and the workers that run them. */
+import type { SettingsInput } from "../../components/schema.ts";
+import type { CasesByRule, ComponentCases } from "../support/settings/ruleCases.ts";
+
+type Connect = NonNullable<SettingsInput["connect"]>;
+type Connector = NonNullable<NonNullable<Connect["connectors"]>[string]>;
+
+const stack = (connect: Connect): SettingsInput => ({
+  topics: { items: { "user.events": {} } },
+  connect: { enabled: true, ...connect },
+});
+const sink = (change: Connector = {}, more: Connect = {}): SettingsInput =>
+  stack({ connectors: { copy: { class: "org.example.Sink", topics: ["user.events"], ...change } }, ...more });
+
+/** A source of Debezium that breaks no rule. */
+const source = (change: Connector = {}, more: SettingsInput = {}): SettingsInput => ({
+  ...more,
+  topics: { items: { "shop.public.orders": {}, ...more.topics?.items } },
+  connect: {
+    enabled: true,
+    ...more.connect,
+    connectors: {
+      shop: {
+        class: "io.debezium.connector.postgresql.PostgresConnector",
+        writes: ["shop.public.orders"],
+        ...change,
+        config: { "topic.prefix": "shop", "key.converter": JSON_CONVERTER, ...change.config },
+      },
+      ...more.connect?.connectors,
+    },
+  },
+});
+const JSON_CONVERTER = "org.apache.kafka.connect.json.JsonConverter";
+const REGISTERING = { enabled: true, applicationsRegister: true };
+const AVRO = { avro: { image: "registry.example.com/avro:8", converter: "io.confluent.connect.avro.AvroConverter" } };
+const MYSQL = { class: "io.debezium.connector.mysql.MySqlConnector" };
+const HISTORY = { ...MYSQL, config: { "schema.history.internal.kafka.topic": "shop.history" } };
+const toTable = (config: Connector["config"]): Connector => ({
+  class: "io.confluent.connect.jdbc.JdbcSinkConnector",
+  topics: ["shop.public.orders"],
+  config,
+});
+const WITHOUT_SCHEMAS = { "value.converter": JSON_CONVERTER, "value.converter.schemas.enable": false };
+const toFile = (config: Connector["config"]): Connector => ({ ...toTable(config), class: "org.example.FileSink" });
+/** A sink after a source that writes JSON with schemas. */
+const fromJson = (config: Connector["config"], className = toTable({}).class): SettingsInput =>
+  source(
+    { config: { "value.converter": JSON_CONVERTER } },
+    { connect: { connectors: { copy: { ...toTable(config), class: className } } } },
+  );
+const history = (topic: object): SettingsInput => source(HISTORY, { topics: { items: { "shop.history": topic } } });
+
+const IMAGE = { image: "registry.example.com/s3:10.5.23" };
+
+const RULES: CasesByRule = {
+  "connect-plugin-waits": [
+    {
+      what: "to pass in silence that a connector waits for its plugin",
+      rows: "R-CON-07",
+      bad: sink({ plugin: "s3" }, { plugins: { s3: {} } }),
+      good: sink({ plugin: "s3" }, { plugins: { s3: IMAGE } }),
+      at: "connect.plugins.s3.image",
+      says: "copy waits for it",
+    },
+  ],
+  "connector-topic-unknown": [
+    {
+      what: "a topic that nobody declares",
+      rows: "R-CON-09",
+      bad: sink({ topics: ["user.evnts"] }),
+      good: sink(),
+      at: "connect.connectors.copy.topics",
+      says: "did you mean user.events?",
+    },
+    {
+      what: "records that cannot be read going where nobody declared",
+      bad: sink({ config: { "errors.deadletterqueue.topic.name": "letters" } }),
+      good: sink({ config: { "errors.deadletterqueue.topic.name": "user.events" } }),
+      at: 'connect.connectors.copy.config["errors.deadletterqueue.topic.name"]',
+      says: "declare the topic",
+    },
+  ],
+  "connector-plugin-unknown": [
+    {
+      what: "a plugin of another name",
+      bad: sink({ plugin: "s4" }, { plugins: { s3: IMAGE } }),
+      good: sink({ plugin: "s3" }, { plugins: { s3: IMAGE } }),
+      at: "connect.connectors.copy.plugin",
+      says: "did you mean s3?",
+    },
+  ],
+  "connector-secret-unknown": [
+    {
+      what: "a reference to a Secret that the connector does not name",
+      bad: sink({ config: { "database.password": "${databse:password}" }, secrets: { database: "shop-db" } }),
+      good: sink({ config: { "database.password": "${database:password}" }, secrets: { database: "shop-db" } }),
+      at: 'connect.connectors.copy.config["database.password"]',
+      says: "did you mean database?",
+    },
+  ],
+  "connector-secret-plain": [
+    {
+      what: "a password in a connector's settings",
+      bad: sink({ config: { "database.password": "opensesame" } }),
+      good: sink({ config: { "database.password": "${database:password}" }, secrets: { database: "shop-db" } }),
+      at: 'connect.connectors.copy.config["database.password"]',
+      says: "not shown",
+    },
+  ],
+  "connector-key-owned": [
+    {
+      what: "topics that no rights would follow from",
+      bad: sink({ config: { "topics.regex": "user.*" } }),
+      good: sink({ config: { "tasks.max": 3 } }),
+      at: 'connect.connectors.copy.config["topics.regex"]',
+      says: "use topics",
+    },
+  ],
+  "connect-key-owned": [
+    {
+      what: "another group for running workers",
+      bad: stack({ config: { "group.id": "mine" } }),
+      good: stack({ config: { "offset.flush.interval.ms": 5000 } }),
+      at: 'connect.config["group.id"]',
+      says: "topics are made by it",
+    },
+  ],
+  "connect-secret-in-config": [
+    {
+      what: "a reference that no provider of the workers resolves, which would be the password itself",
+      bad: stack({ config: { "value.converter.basic.auth.user.info": "${file:/opt/external/login:user}" } }),
+      good: stack({ config: { "client.id": "${env:POD_IP}" } }),
+      at: 'connect.config["value.converter.basic.auth.user.info"]',
+      says: "${file:/opt/external/login:user}",
+    },
+    {
+      what: "a password of all workers in plain text",
+      bad: stack({ config: { "value.converter.basic.auth.user.info": "shop:opensesame" } }),
+      good: sink({
+        config: {
+          "value.converter": "org.example.Converter",
+          "value.converter.basic.auth.user.info": "${registry:user}",
+        },
+        secrets: { registry: "registry-login" },
+      }),
+      at: 'connect.config["value.converter.basic.auth.user.info"]',
+      says: "not shown",
+    },
+  ],
+  "connect-key-misplaced": [
+    {
+      what: "to pass in silence a producer's key that no connector's producer gets",
+      bad: stack({ config: { "max.request.size": 8388608 } }),
+      good: stack({ config: { "producer.max.request.size": 8388608, "session.timeout.ms": 20000 } }),
+      at: 'connect.config["max.request.size"]',
+      says: "write producer.max.request.size",
+    },
+    {
+      what: "to pass in silence a key of the other client",
+      bad: stack({ config: { "producer.max.poll.records": 100 } }),
+      good: stack({ config: { "consumer.max.poll.records": 100, "producer.acme.tracing": true } }),
+      at: 'connect.config["producer.max.poll.records"]',
+      says: "write consumer.max.poll.records",
+    },
+    {
+      what: "to pass in silence a client's key that is misspelt",
+      bad: stack({ config: { "consumer.max.pol.records": 100 } }),
+      good: stack({ config: { "consumer.max.poll.records": 100 } }),
+      at: 'connect.config["consumer.max.pol.records"]',
+      says: "write consumer.max.poll.records",
+    },
+  ],
+  "connector-provider-unknown": [
+    {
+      what: "a reference as another operator's providers have it, which would be the password itself",
+      bad: source({ config: { "database.password": "${secrets:stock/pg-login:password}" } }),
+      good: source({ config: { "database.password": "${pg:password}" }, secrets: { pg: "pg-login" } }),
+      at: 'connect.connectors.shop.config["database.password"]',
+      says: "set connect.connectors.shop.secrets.login=<Secret>, and write ${login:password} here",
+    },
+    {
+      what: "a file that no worker has, though the connector names the Secret",
+      bad: source({ config: { "database.user": "${file:/opt/external/pg-login:user}" }, secrets: { pg: "pg-login" } }),
+      good: source({ config: { "database.user": "${pg:user}" }, secrets: { pg: "pg-login" } }),
+      at: 'connect.connectors.shop.config["database.user"]',
+      says: "write ${pg:user} here",
+    },
+  ],
+  "connector-client-override": [
+    {
+      what: "a connector's own settings for the workers' clients, which Connect refuses",
+      bad: source({ config: { "producer.override.max.request.size": 20971520 } }),
+      good: source({}, { connect: { config: { "producer.max.request.size": 20971520 } } }),
+      at: 'connect.connectors.shop.config["producer.override.max.request.size"]',
+      says: 'connect.config: { producer.max.request.size: "20971520" }',
+    },
+  ],
+  "connector-without-topics": [
+    {
+      what: "to pass in silence a source that says nothing of its topics",
+      bad: source({ writes: [] }),
+      good: source(),
+      at: "connect.connectors.shop.writes",
+      says: "set connect.connectors.shop.writes=<topics>",
+    },
+  ],
+  "schema-history-limited": [
+    {
+      what: "to pass in silence a schema history that ends after a week",
+      bad: history({}),
+      good: history({ retention: "unlimited" }),
+      at: 'topics.items["shop.history"].retention',
+      says: "7 days",
+    },
+  ],
+  "connector-keys-as-text": [
+    {
+      what: "to pass in silence keys that nobody reads back",
+      bad: source({ config: { "key.converter": "org.apache.kafka.connect.storage.StringConverter" } }),
+      good: source(),
+      at: 'connect.connectors.shop.config["key.converter"]',
+      says: JSON_CONVERTER,
+    },
+  ],
+  "sink-without-schemas": [
+    {
+      what: "to pass in silence a table's sink that reads records without schemas",
+      bad: source(
+        { config: { "value.converter": JSON_CONVERTER } },
+        { connect: { connectors: { copy: toTable({}) } } },
+      ),
+      good: source(
+        { config: { "value.converter": JSON_CONVERTER } },
+        { connect: { connectors: { copy: toTable({ "value.converter": JSON_CONVERTER }) } } },
+      ),
+      at: 'connect.connectors.copy.config["value.converter"]',
+      says: "at both ends",
+    },
+    {
+      what: "to pass in silence the source that writes them so",
+      bad: source({}, { connect: { connectors: { copy: toTable({ "value.converter": JSON_CONVERTER }) } } }),
+      good: source({}, { connect: { plugins: AVRO, connectors: { copy: toTable({}) } }, schemaRegistry: REGISTERING }),
+      at: 'connect.connectors.shop.config["value.converter"]',
+      says: "which copy needs",
+    },
+  ],
+  "sink-reads-otherwise": [
+    {
+      what: "to pass in silence a table's sink that takes the text of a key for its id",
+      bad: fromJson({ "value.converter": JSON_CONVERTER, "pk.mode": "record_key", "pk.fields": "id" }),
+      good: fromJson({ "value.converter": JSON_CONVERTER, "key.converter": JSON_CONVERTER, "pk.mode": "record_key" }),
+      at: 'connect.connectors.copy.config["key.converter"]',
+      says: `set connect.connectors.copy.config["key.converter"]=${JSON_CONVERTER}`,
+    },
+    {
+      what: "to pass in silence a sink that takes the schema in a record for a part of it",
+      bad: fromJson({}, "org.example.FileSink"),
+      good: fromJson({ "value.converter": JSON_CONVERTER }, "org.example.FileSink"),
+      at: 'connect.connectors.copy.config["value.converter"]',
+      says: "as shop writes them",
+    },
+    {
+      what: "to pass in silence a sink that looks for schemas which no record has",
+      bad: source({}, { connect: { connectors: { copy: toFile({ "value.converter": JSON_CONVERTER }) } } }),
+      good: source({}, { connect: { connectors: { copy: toFile(WITHOUT_SCHEMAS) } } }),
+      at: 'connect.connectors.copy.config["value.converter"]',
+      says: 'set connect.connectors.copy.config["value.converter.schemas.enable"]=false',
+    },
+    {
+      what: "to pass in silence a sink that reads another format than its source writes",
+      bad: source(
+        { config: { "value.converter": AVRO.avro.converter, "value.converter.schema.registry.url": "http://r" } },
+        { connect: { connectors: { copy: toFile({}) } } },
+      ),
+      good: source({}, { connect: { connectors: { copy: toFile({}) } } }),
+      at: 'connect.connectors.copy.config["value.converter"]',
+      says: "write value.converter and its settings as in connect.connectors.shop.config",
+    },
+  ],
+  "source-cannot-register": [
+    {
+      what: "to pass in silence a source whose schemas no registry would take",
+      bad: source({}, { connect: { plugins: AVRO }, schemaRegistry: { enabled: true } }),
+      good: source({}, { connect: { plugins: AVRO }, schemaRegistry: REGISTERING }),
+      at: "connect.connectors.shop.writes",
+      says: "schemaRegistry.applicationsRegister=true",
+    },
+  ],
+};
+
+export const cases: ComponentCases = {
+  needs: {
+    connect: {
+      plugins: { files: { image: "registry.test/plugins:1" } },
+      connectors: { files: { class: "com.example.FileSink", topics: ["orders"] } },
+    },
+  },
+  rules: RULES,
+};

@@ -1,0 +1,31 @@
+/** The example of docs/additions.md, as the program registers it. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { parse } from "yaml";
+import type { SettingsInput } from "../../../components/schema.ts";
+import { ALL_COMPONENTS_STACK, recordedStack } from "../../support/mocks/stacks.ts";
+import { projectPath } from "../../support/paths.ts";
+import { ALL_COMPONENTS_ENABLED } from "../../support/settings/allComponents.ts";
+import { loadTestSettings } from "../../support/settings/load.ts";
+
+const PAGE = readFileSync(projectPath("docs/additions.md"), "utf8");
+const [, example = ""] = /```yaml\n([\s\S]*?)```/.exec(PAGE) ?? [];
+const additions = (parse(example) as Record<string, SettingsInput["additions"]>)["kafka-platform:additions"];
+
+describe("a stack with the additions of their page", () => {
+  it("has the same resources with the same options, of which only those pods differ", async () => {
+    const settings = () => loadTestSettings({ ...ALL_COMPONENTS_ENABLED, additions }).settings;
+    const before = await recordedStack(ALL_COMPONENTS_STACK);
+    const after = await recordedStack({ title: "", settings });
+    const identities = ({ resources }: typeof before) =>
+      resources.map(({ urn, options }) => [urn, options.protect, options.ignoreChanges].join()).sort();
+    assert.deepEqual(identities(after), identities(before));
+    const having = (text: string) =>
+      after.resources
+        .filter(({ type, inputs }) => type.startsWith("kubernetes:") && JSON.stringify(inputs).includes(text))
+        .map(({ type }) => type.split(":").at(-1))
+        .sort();
+    assert.deepEqual(having('"name":"log-shipper"'), ["StatefulSet"]);
+    assert.deepEqual([...new Set(having("/etc/own-ca/ca.crt"))], ["CronJob", "Job"]);
+  });
+});

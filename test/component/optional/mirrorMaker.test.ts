@@ -1,0 +1,244 @@
+import assert from "node:assert/strict";
+import type { SettingsInput } from "../../../components/schema.ts";
+import { registerPlatform } from "../../../stacks/platform.ts";
+import { createProviders } from "../../../stacks/provider.ts";
+import { loadSettings } from "../../../stacks/settings/load.ts";
+import { STUB_PROGRAMS } from "../../support/mocks/stacks.ts";
+import { inputAt, runWithMocks } from "../../support/mocks/world.ts";
+
+const clusters = { dr: { brokers: "kafka.dr.example.com:9093", secret: "dr-login" } };
+
+function make(input: SettingsInput) {
+  const { settings } = loadSettings(input, { today: "2026-11-21" });
+  return runWithMocks(() => registerPlatform(settings, createProviders(settings), STUB_PROGRAMS));
+}
+
+type World = Awaited<ReturnType<typeof make>>;
+
+/** Settings of one connector of a copy, by default of that which copies records. */
+function copyOf(one: World["one"], copy: string, kind = "Source"): Record<string, string> {
+  const files = inputAt(one("ConfigMap", "mirror-maker-connectors"), "data") as Record<string, string>;
+  const file = JSON.parse(files[`${copy}.${kind}.json`] ?? "{}") as { config?: Record<string, string> };
+  return file.config ?? {};
+}
+
+describe("KafkaMirrorMaker", () => {
+  it("R-DR-01 R-DR-03 runs workers that log in at both clusters, each by a Secret of its own", async () => {
+    const { one, outputs } = await make({ security: { mode: "scram-tls" }, mirrorMaker: { enabled: true, clusters } });
+    const workers = one("Deployment", "mirror-maker-connect-workers");
+    const volumes = inputAt(workers, "spec.template.spec.volumes") as { secret?: { secretName: string } }[];
+    const secrets = volumes.flatMap(({ secret }) => (secret ? [secret.secretName] : []));
+    assert.deepEqual(secrets, ["kafka-platform-mirror-maker-login", "dr-login"]);
+    assert.equal(outputs["mirrorMaker"], "http://kafka-mirror-maker.kafka.svc.cluster.local:8083");
+  });
+
+  it("keeps passwords out of what Connect is told", async () => {
+    const { one } = await make({ security: { mode: "scram-tls" }, mirrorMaker: { enabled: true, clusters } });
+    const files = inputAt(one("ConfigMap", "mirror-maker-connectors"), "data") as Record<string, string>;
+    assert.deepEqual(Object.keys(files).sort(), [
+      "source-to-dr.Checkpoint.json",
+      "source-to-dr.Heartbeat.json",
+      "source-to-dr.Source.json",
+    ]);
+    const { config } = JSON.parse(files["source-to-dr.Source.json"] ?? "") as { config: Record<string, string> };
+    assert.equal(
+      config["target.cluster.sasl.jaas.config"],
+      "${secret:/run/secrets/kafka-platform/logins/dr:sasl.jaas.config}",
+    );
+    assert.equal(config["sync.topic.acls.enabled"], "false");
+    assert.equal(config["replication.factor"], "3");
+  });
+
+  it("R-TOP-16 has its topics made with all replicas before its first start", async () => {
+    const { one } = await make({ mirrorMaker: { enabled: true, clusters } });
+    const topics = inputAt(one("ConfigMap", "topics-files"), "data") as Record<string, string>;
+    const own = Object.keys(topics).filter((name) => /^(kafka-mirror-maker-|mm2-)/.test(name));
+    assert.deepEqual(own.sort(), [
+      "kafka-mirror-maker-configs",
+      "kafka-mirror-maker-offsets",
+      "kafka-mirror-maker-status",
+      "mm2-offset-syncs.dr.internal",
+    ]);
+    for (const name of own) assert.match(topics[name] ?? "", /replication\.factor=3\n/);
+  });
+
+  it("R-DR-01 copies records of any date, and topics whose configs Kafka 4 has dropped", async () => {
+    const from = { old: { brokers: "old:9092", protocol: "PLAINTEXT", direction: "from" } } as const;
+    const { one } = await make({ mirrorMaker: { enabled: true, clusters: from } });
+    const left = copyOf(one, "old-to-source")["config.properties.exclude"]?.split(",") ?? [];
+    const isLeft = (key: string) => left.some((pattern) => new RegExp(`^(?:${pattern})$`).test(key));
+    assert.deepEqual(
+      ["message.format.version", "confluent.value.subject.name.strategy", "retention.ms", "min.insync.replicas"].map(
+        isLeft,
+      ),
+      [true, true, false, true],
+    );
+    const limits = (input: SettingsInput) =>
+      loadSettings(input, { today: "2026-11-21" }).settings.kafka.config["log.message.timestamp.after.max.ms"];
+    assert.equal(limits({ mirrorMaker: { enabled: true, clusters: from } }), "9223372036854775807");
+    assert.equal(limits({ mirrorMaker: { enabled: true, clusters } }), undefined);
+    const stated = { config: { "log.message.timestamp.after.max.ms": "60000" } };
+    assert.equal(limits({ kafka: stated, mirrorMaker: { enabled: true, clusters: from } }), "60000");
+  });
+
+  it("R-DR-06 copies to more than one cluster, and from one", async () => {
+    const more = { ...clusters, eu: { brokers: "kafka.eu:9092", protocol: "PLAINTEXT", direction: "both" } } as const;
+    const { one } = await make({ mirrorMaker: { enabled: true, clusters: more } });
+    const files = inputAt(one("ConfigMap", "mirror-maker-connectors"), "data") as Record<string, string>;
+    const sources = Object.keys(files).filter((file) => file.endsWith(".Source.json"));
+    assert.deepEqual(sources.sort(), [
+      "eu-to-source.Source.json",
+      "source-to-dr.Source.json",
+      "source-to-eu.Source.json",
+    ]);
+  });
+
+  it("trusts what Java does where another cluster's certificates are of a public CA", async () => {
+    const msk = {
+      brokers: "b-1.acme.kafka.eu-west-1.amazonaws.com:9096",
+      secret: "msk-login",
+      direction: "from",
+    } as const;
+    const others = {
+      ...clusters,
+      msk,
+      eu: { brokers: "kafka.eu.example.com:9093", secret: "eu-login", authority: "public" },
+      mine: { ...msk, authority: "own" },
+    } as const;
+    const { one } = await make({ security: { mode: "scram-tls" }, mirrorMaker: { enabled: true, clusters: others } });
+    const [dr, eu] = [copyOf(one, "source-to-dr"), copyOf(one, "source-to-eu")];
+    const [msks, mine] = [copyOf(one, "msk-to-source"), copyOf(one, "mine-to-source")];
+    const ca = (alias: string) => `\${secret:/run/secrets/kafka-platform/logins/${alias}:ca.crt}`;
+    assert.equal(dr["producer.override.ssl.truststore.certificates"], ca("dr"));
+    assert.equal(mine["source.cluster.ssl.truststore.certificates"], ca("mine"));
+    // The stack's own brokers keep their own.
+    assert.equal(msks["producer.override.ssl.truststore.certificates"], ca("own"));
+    assert.ok(!Object.keys(eu).some((key) => /^(?:target\.cluster|producer\.override)\..*truststore/.test(key)));
+    assert.ok(!Object.keys(msks).some((key) => /^source\.cluster\..*truststore/.test(key)));
+    // What workers say of producers is merged in first, and no connector can take it back.
+    const properties = inputAt(one("ConfigMap", "mirror-maker-connect-config"), "data") as Record<string, string>;
+    assert.doesNotMatch(properties["worker.properties"] ?? "", /^producer\./m);
+  });
+
+  it("logs in by the mechanism that the other cluster has", async () => {
+    const others = {
+      ...clusters,
+      hub: { brokers: "acme-hub.servicebus.windows.net:9093", secret: "hub-login" },
+      old: { brokers: "kafka.old.example.com:9093", secret: "old-login", mechanism: "SCRAM-SHA-256" },
+    } as const;
+    const { one } = await make({ security: { mode: "scram" }, mirrorMaker: { enabled: true, clusters: others } });
+    const mechanisms = ["dr", "hub", "old"].map((alias) => {
+      const config = copyOf(one, `source-to-${alias}`);
+      assert.equal(config["producer.override.sasl.mechanism"], config["target.cluster.sasl.mechanism"]);
+      assert.equal(config["source.cluster.sasl.mechanism"], "SCRAM-SHA-512");
+      return config["target.cluster.sasl.mechanism"];
+    });
+    assert.deepEqual(mechanisms, ["SCRAM-SHA-512", "PLAIN", "SCRAM-SHA-256"]);
+  });
+
+  it("copies records of any size that topics allow, both ways", async () => {
+    const topics = { items: { scans: { config: { "max.message.bytes": 67108864 } } } };
+    const eu = {
+      ...clusters.dr,
+      direction: "both",
+      config: { "consumer.fetch.max.bytes": 1000, "offset.lag.max": 0 },
+    } as const;
+    const hub = { brokers: "acme-hub.servicebus.windows.net:9093", secret: "hub-login" };
+    const mirrorMaker = {
+      enabled: true,
+      clusters: { eu, hub },
+      config: { "producer.linger.ms": 50, "offset.lag.max": 7 },
+    };
+    const [small, large] = [await make({ mirrorMaker }), await make({ topics, mirrorMaker })];
+    const sizes = ({ one }: World) =>
+      ["source-to-eu", "eu-to-source", "source-to-hub"].map((copy) => {
+        const config = copyOf(one, copy);
+        const [request, buffer] = ["max.request.size", "buffer.memory"].map(
+          (key) => config[`producer.override.${key}`],
+        );
+        // Kafka's own; a record that does not fit in is refused.
+        assert.ok(Number(buffer ?? 33554432) >= Number(request));
+        return Number(request);
+      });
+    assert.deepEqual(sizes(small), [33554432, 33554432, 1000000]);
+    const least = Math.min(...sizes(large).slice(0, 2));
+    assert.ok(least > 67108864, String(least));
+
+    const own = copyOf(small.one, "source-to-eu");
+    const keys = ["producer.override.linger.ms", "source.consumer.fetch.max.bytes", "offset.lag.max"];
+    assert.deepEqual(
+      keys.map((key) => own[key]),
+      ["50", "1000", "0"],
+    );
+  });
+
+  it("tells positions of Connect's sinks only where a pattern asks for them", async () => {
+    const eu = { ...clusters.dr, groups: [".*", "connect-orders"] };
+    const { one } = await make({ mirrorMaker: { enabled: true, clusters: { ...clusters, eu } } });
+    const excluded = ["dr", "eu"].map((alias) => copyOf(one, `source-to-${alias}`, "Checkpoint")["groups.exclude"]);
+    assert.deepEqual(excluded, [
+      "console-consumer-.*,connect-.*,__.*,_confluent-ksql-.*",
+      "console-consumer-.*,__.*,_confluent-ksql-.*",
+    ]);
+  });
+
+  it("adds what a stack excludes to what no copy may have", async () => {
+    const config = { "topics.exclude": "payments-.*", "groups.exclude": "test-.*" };
+    const { one } = await make({ mirrorMaker: { enabled: true, clusters, config } });
+    for (const kind of ["Source", "Checkpoint"]) {
+      const topics = copyOf(one, "source-to-dr", kind)["topics.exclude"]?.split(",") ?? [];
+      for (const pattern of [
+        "payments-.*",
+        "_schemas",
+        "_confluent-ksql-.*",
+        "kafka-connect-(iceberg|schema-history)\\..*",
+      ])
+        assert.ok(topics.includes(pattern), `${kind}: ${pattern} in ${topics.join(" ")}`);
+    }
+    const groups = copyOf(one, "source-to-dr", "Checkpoint")["groups.exclude"]?.split(",") ?? [];
+    assert.ok(groups.includes("test-.*") && groups.includes("connect-.*"), groups.join(" "));
+  });
+
+  it("R-DR-02 has pods by which clients change over, with the logins of the workers", async () => {
+    const old = { ...clusters.dr, direction: "from", names: "same" } as const;
+    const mirrorMaker = { enabled: true, alias: "eu", clusters: { ...clusters, old } };
+    const { one } = await make({ security: { mode: "scram-tls" }, mirrorMaker });
+    const secretsOf = (name: string) => {
+      const spec = inputAt(one("CronJob", name), "spec.jobTemplate.spec.template.spec") as { volumes: unknown[] };
+      return spec.volumes.flatMap((volume) => (volume as { secret?: { secretName: string } }).secret?.secretName ?? []);
+    };
+    const workers = ["kafka-platform-mirror-maker-login", "dr-login", "dr-login"];
+    assert.deepEqual(secretsOf("mirror-maker-status"), [...workers, "kafka-platform-mirror-maker-login"]);
+    assert.deepEqual(secretsOf("mirror-maker-switch"), [...workers, "kafka-admin"]);
+    // A schedule notes where the other cluster ends; clients change over when somebody asks.
+    assert.deepEqual(
+      ["status", "switch"].map((name) => inputAt(one("CronJob", `mirror-maker-${name}`), "spec.suspend")),
+      [false, true],
+    );
+    const back = inputAt(one("ConfigMap", "mirror-maker-back"), "data") as Record<string, string>;
+    assert.deepEqual(Object.keys(back), ["eu-to-old.Source.json"]);
+    const { config } = JSON.parse(back["eu-to-old.Source.json"] ?? "") as { config: Record<string, string> };
+    assert.equal(config["replication.policy.class"], "org.apache.kafka.connect.mirror.IdentityReplicationPolicy");
+    const declared = inputAt(one("ConfigMap", "mirror-maker-connectors"), "data") as Record<string, string>;
+    assert.ok(!("eu-to-old.Source.json" in declared));
+  });
+
+  it("leaves configs of topics to the stack that declares them, where copies have the same names", async () => {
+    const old = { ...clusters.dr, direction: "from", names: "same" } as const;
+    const mirrorMaker = { enabled: true, alias: "eu", clusters: { old } };
+    const synced = async (input: SettingsInput) =>
+      copyOf((await make({ preset: "none", mirrorMaker, ...input })).one, "old-to-eu")["sync.topic.configs.enabled"];
+    assert.equal(await synced({ topics: { items: { orders: { retention: "30d" } } } }), "false");
+    assert.equal(await synced({}), "true");
+  });
+
+  it("leaves nothing where it is off, or waits for a cluster", async () => {
+    for (const mirrorMaker of [{ enabled: false, clusters }, { enabled: true }]) {
+      const { inventory } = await make({ mirrorMaker });
+      assert.deepEqual(
+        inventory().filter((line) => line.includes("mirror")),
+        [],
+      );
+    }
+  });
+});

@@ -1,0 +1,110 @@
+/** How a stack goes on from what its last `up` left. */
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { SettingsInput } from "../../../components/schema.ts";
+import type { StateResources } from "../../../stacks/state/engineCalls.ts";
+import { PREVIEW_DIGEST_FILE_ENV } from "../../../stacks/state/previewGuard.ts";
+import type { FinishedUpdateRecord, RolloutRecord } from "../../../stacks/state/read.ts";
+import { type MockedRun, runWithMocks } from "../../support/mocks/world.ts";
+
+async function run(
+  stack: SettingsInput,
+  lastOutputs: Readonly<Record<string, unknown>> = {},
+  state = {},
+  preview = false,
+) {
+  const { kafkaPlatform } = await import("../../../index.ts");
+  const options = { stack: "dev", lastOutputs, state, preview };
+  return runWithMocks(() => kafkaPlatform(stack, () => Promise.resolve({ claims: [] })), options);
+}
+
+const stashOf = (found: MockedRun<unknown>, name: string): unknown => found.one("Stash", name).inputs["input"];
+const stateOf = (stashes: Readonly<Record<string, unknown>>): StateResources =>
+  Object.fromEntries(
+    Object.entries(stashes).map(([name, input]) => [
+      `urn:pulumi:dev::kafka-platform::pulumi:index:Stash::${name}`,
+      { outputs: { input } },
+    ]),
+  );
+
+describe("the state of a release", function () {
+  // The first run bundles the agent.
+  this.timeout(240_000);
+  const stack = (port?: number, data = "20Gi"): SettingsInput => ({
+    preset: "none",
+    kafka: { storage: { data } },
+    security: port
+      ? {
+          alongside: {
+            mode: "scram",
+            listeners: { client: { port }, replication: { port: port - 1 }, controller: { port: port + 1 } },
+          },
+        }
+      : {},
+  });
+  const lines = (values: Readonly<Record<string, string>>) =>
+    Object.entries(values).map(([path, value]) => `${path} = ${value}`);
+
+  it("is read in the form of each: what was applied, and what an interrupted up has begun", async () => {
+    const whole = await run(stack());
+    const finished = stashOf(whole, "applied") as FinishedUpdateRecord;
+    const cutShort = await run(stack(9192), whole.outputs, stateOf({ steps: stashOf(whole, "steps") }));
+    const steps = stashOf(cutShort, "steps") as RolloutRecord;
+    const { format, ...former } = { ...steps, begun: steps.begun.map(lines) };
+    assert.equal(format, 2);
+    for (const [release, state] of [
+      ["0.1.0", stateOf({ steps: former, applied: "1a2b3c4d" })],
+      ["12e4443", stateOf({ steps, applied: finished })],
+    ] as const) {
+      const next = (change: SettingsInput) => run(change, whole.outputs, state);
+      await assert.rejects(next(stack(9292)), /\[security-in-one-step\] [^\n]* by an interrupted up/, release);
+      await assert.rejects(next(stack(9192, "10Gi")), /\[volume-shrunk\] kafka\.storage\.data: found 10Gi/, release);
+      const again = stashOf(await next(stack(9192)), "steps") as RolloutRecord;
+      assert.deepEqual([again.number, again.resumed, again.begun], [steps.number + 1, 1, steps.begun], release);
+    }
+  });
+
+  it("is refused where another program wrote it, and no longer once that rule is allowed", async () => {
+    const last = { appliedShape: "kafka: 3\n", clusterId: "q-EqHVvndwpJODR2YTw5rQ" };
+    await assert.rejects(run(stack(), last), /\[applied-shape-unreadable\]/);
+    const allowUnsafe = [{ rule: "applied-shape-unreadable", reason: "compared by hand", until: "2099-01-01" }];
+    const { outputs } = await run({ ...stack(), allowUnsafe }, last);
+    assert.match(String(outputs["appliedShape"]), /^kafka\.replicas = 3$/m);
+    assert.equal(outputs["restartPlan"], undefined);
+  });
+});
+
+describe("a plan with the same lines as the previous plan", function () {
+  this.timeout(240_000);
+
+  it("is another output, because a preview only shows outputs that change", async () => {
+    const absent: SettingsInput = { preset: "none", topics: { items: { orders: { state: "absent" } } } };
+    const line = "orders: deleted if it exists, with all its records";
+    const { outputs } = await run({ preset: "none" });
+    const again = await run(absent, { ...outputs, topicPlan: [line] }, {}, true);
+    assert.deepEqual(again.outputs["topicPlan"], [line, "(an earlier deployment had the same plan)"]);
+  });
+});
+
+describe("an up that somebody has approved", function () {
+  this.timeout(240_000);
+  const heap = (size: string): SettingsInput => ({ preset: "none", kafka: { heap: size } });
+  const file = join(tmpdir(), `kafka-previewed-${randomUUID()}`);
+  afterEach(() => {
+    Reflect.deleteProperty(process.env, PREVIEW_DIGEST_FILE_ENV);
+    rmSync(file, { force: true });
+  });
+
+  it("goes on from what its preview had before it, and from nothing else", async () => {
+    const { outputs } = await run(heap("1g"));
+    const other = (await run(heap("1100m"))).outputs;
+    process.env[PREVIEW_DIGEST_FILE_ENV] = file;
+    await run(heap("1200m"), outputs, {}, true);
+    await assert.rejects(run(heap("1200m"), other), /\[changed-meanwhile\]/, "somebody else's up");
+    await assert.rejects(run(heap("1300m"), outputs), /\[changed-meanwhile\]/, "other settings");
+    assert.match(String((await run(heap("1200m"), outputs)).outputs["appliedShape"]), /^kafka\.heap = "1200m"$/m);
+  });
+});

@@ -1,0 +1,22 @@
+/** Runs a role of the agent in this process, against an in-memory cluster. */
+import { createReporter } from "../../../components/shared/runtime/reporter.ts";
+import type { FakeBrokers } from "../fakes/fakeBrokers.ts";
+
+/** The role's exit code, the lines that it told people, and its JSON document. */
+export async function runAgentCommand(role: (out: ReturnType<typeof createReporter>) => Promise<number>) {
+  let [stdout, stderr] = ["", ""];
+  const out = createReporter(true, {
+    out: { write: (text: string) => (stdout += text) },
+    err: { write: (text: string) => (stderr += text) },
+  });
+  const code = await role(out);
+  return { code, lines: stderr.trimEnd().split("\n"), report: JSON.parse(stdout) as Record<string, unknown> };
+}
+
+/** The brokers of each partition, by `topic-partition`. */
+export const replicaLayout = (fake: FakeBrokers) =>
+  Object.fromEntries([...fake.partitions].map(([name, { replicas }]) => [name, replicas]));
+
+/** How many brokers and topics still have settings of their own, such as a throttle. */
+export const countLeftoverConfigs = (fake: FakeBrokers) =>
+  [...fake.configs.values()].filter((configs) => configs.size > 0).length;

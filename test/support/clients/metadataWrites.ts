@@ -1,0 +1,67 @@
+/** Changes metadata once a second, and notes how long the quorum takes to accept it. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { createKafkaClusterClient } from "../../../kafka/client/connection.ts";
+import { describeQuorum } from "../../../kafka/client/quorum.ts";
+import { describeError } from "../../../kafka/client/retry.ts";
+import { pollUntil } from "../cluster/kube.ts";
+import { setTopicConfig, topicNames, withAdmin } from "./kafkaAdmin.ts";
+import type { KafkaTestClient } from "./topicReader.ts";
+
+const TOPIC = "metadata.writes";
+
+export interface MetadataWrites {
+  stop(): Promise<{
+    readonly count: number;
+    /** Milliseconds that the slowest of them took, and how each of its attempts ended. */
+    readonly longestMs: number;
+    readonly attempts: readonly string[];
+    readonly errors: readonly string[];
+  }>;
+}
+
+export async function startMetadataWrites(client: KafkaTestClient): Promise<MetadataWrites> {
+  if (!(await topicNames(client)).includes(TOPIC))
+    await withAdmin(client, (admin) => admin.createTopics({ topics: [TOPIC], partitions: 1, replicas: 1 }));
+  const state = { running: true, count: 0, longestMs: 0, attempts: [] as string[], errors: [] as string[] };
+  // Retries of the client's own stay at the broker that it has asked first, which may be stopping.
+  const impatient = { ...client, retries: 0 };
+  const write = async () => {
+    while (state.running) {
+      const begin = Date.now();
+      state.count += 1;
+      const value = String(1_000_000 + state.count);
+      const attempts: string[] = [];
+      await pollUntil("a change of metadata is taken", 60, async () => {
+        const since = Date.now();
+        const failure = await setTopicConfig(impatient, TOPIC, "retention.ms", value).catch(describeError);
+        attempts.push(`${Date.now() - since} ms ${failure ?? ""}`.trimEnd());
+        if (failure !== undefined) throw new Error(failure);
+        return true;
+      }).catch((error: unknown) => {
+        state.errors.push(String(error instanceof Error ? (error.cause ?? error) : error));
+      });
+      const took = Date.now() - begin;
+      if (took > state.longestMs) Object.assign(state, { longestMs: took, attempts });
+      await sleep(1_000);
+    }
+  };
+  const written = write();
+  return {
+    stop: async () => {
+      state.running = false;
+      await written;
+      return state;
+    },
+  };
+}
+
+/** Node ids of those that vote, as the leader of the quorum says. */
+export async function readVoterIds({ brokers }: KafkaTestClient): Promise<number[]> {
+  const cluster = createKafkaClusterClient({ brokers, security: { protocol: "PLAINTEXT" } });
+  try {
+    const { quorum } = await describeQuorum(cluster);
+    return (quorum?.currentVoters ?? []).map(({ replicaId }) => replicaId).toSorted((a, b) => a - b);
+  } finally {
+    await cluster.close();
+  }
+}

@@ -1,0 +1,132 @@
+/** examples/deploy-service on loopback, with a real repository and disk; the operations that need an engine are the test's. */
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import type { Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { shortDigest } from "../../../components/shared/digest.ts";
+import * as deploy from "../../../deploy/index.ts";
+import { readServiceConfig } from "../../../examples/deploy-service/config.ts";
+import { type DeployProposal, isProposalBusy } from "../../../examples/deploy-service/proposal.ts";
+import { ProposalManager } from "../../../examples/deploy-service/proposals.ts";
+import { createDeployServer } from "../../../examples/deploy-service/server.ts";
+import { pollUntil } from "../cluster/kube.ts";
+import { CI_TOKEN, PROXY_SECRET, ProjectRepository, proxyHeaders } from "./fixtures.ts";
+
+export const stackFileWithHeap = (size: string): string => `config:\n  kafka-platform:kafka: { heap: ${size} }\n`;
+
+/** An `up` that runs until the test ends it. */
+export interface RunningUp extends deploy.UpOptions {
+  readonly stack: string;
+  readonly end: (error?: Error) => void;
+}
+
+export class ServiceUnderTest {
+  readonly home = mkdtempSync(join(tmpdir(), "kafka-platform-service-"));
+  readonly repository = new ProjectRepository(join(this.home, "project"), {
+    "Pulumi.dev.yaml": stackFileWithHeap("1g"),
+    "Pulumi.prod.yaml": stackFileWithHeap("2g"),
+  });
+  readonly ups: RunningUp[] = [];
+  readonly previews: deploy.DeployOptions[] = [];
+  readonly cancelled: string[] = [];
+  /** Laid over each review. */
+  review: Partial<deploy.Review> = {};
+  url = "";
+  #server: Server | undefined;
+  #proposals: ProposalManager | undefined;
+
+  /** A plan depends on the stack file, and on how many updates have begun. */
+  readonly #library: typeof deploy = {
+    ...deploy,
+    review: (stack, options) => {
+      this.previews.push({ ...options });
+      const state = this.ups.filter((up) => up.stack === stack).length;
+      const fingerprint = shortDigest([readFileSync(options?.configFile ?? "", "utf8"), state]);
+      const usual = { stack, outcome: "changes", parts: [], fingerprint, losesData: false, steps: 2 } as const;
+      return Promise.resolve({ ...usual, ...this.review });
+    },
+    up: (stack, options) =>
+      new Promise((resolve, reject) => {
+        const end = (error?: Error) => {
+          if (error) reject(error);
+          else resolve({} as deploy.UpResult);
+        };
+        options?.signal?.addEventListener("abort", () => {
+          end(new deploy.CancelledError(stack));
+        });
+        this.ups.push({ ...options, stack, end });
+      }),
+    cancel: (stack) => Promise.resolve(void this.cancelled.push(stack)),
+  };
+
+  /** A second start leaves the first one's updates hanging, as a kill does. */
+  async start(env: NodeJS.ProcessEnv = {}): Promise<this> {
+    this.#server?.close().closeAllConnections();
+    const [STACKS, DATA] = [join(this.home, "stacks"), join(this.home, "data")];
+    mkdirSync(STACKS, { recursive: true });
+    for (const stack of ["dev", "prod"]) writeFileSync(join(STACKS, `${stack}.env`), `KUBECONFIG=/${stack}\n`);
+    const own = { PUBLIC_URL: "http://deploys.test", REPOSITORY: this.repository.folder, PROXY_SECRET, CI_TOKEN };
+    const config = { ...readServiceConfig({ ...own, STACKS, DATA, ...env }) };
+    this.#proposals = new ProposalManager(config, this.#library);
+    this.#server = createDeployServer(config, this.#proposals, deploy.reviewMarkdown).listen(0, "127.0.0.1");
+    await once(this.#server, "listening");
+    this.url = `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+    config.url = this.url;
+    this.#proposals.resume();
+    return this;
+  }
+
+  async page(name: string, path: string): Promise<string> {
+    return (await fetch(this.url + path, { headers: proxyHeaders(name) })).text();
+  }
+
+  /** Sends a form as a browser does from the service's own page. */
+  post(name: string, path: string, form: Record<string, string> = {}, more: object = {}): Promise<Response> {
+    const headers = { ...proxyHeaders(name), origin: this.url, ...more };
+    return fetch(this.url + path, { method: "POST", headers, body: new URLSearchParams(form), redirect: "manual" });
+  }
+
+  api(path: string, body?: unknown, more: object = {}): Promise<Response> {
+    const headers = { authorization: `Bearer ${CI_TOKEN}`, ...more };
+    const sent = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
+    return fetch(`${this.url}/api${path}`, { headers, ...sent });
+  }
+
+  async get(id: number): Promise<DeployProposal> {
+    return (await (await this.api(`/proposals/${id}`)).json()) as DeployProposal;
+  }
+
+  /** Once it is neither previewed nor applied. */
+  settled(id: number): Promise<DeployProposal> {
+    return pollUntil(`proposal ${id} rests`, 60, () => this.get(id).then((one) => !isProposalBusy(one) && one));
+  }
+
+  async propose(name: string, form: Record<string, string> = {}): Promise<DeployProposal> {
+    const response = await this.post(name, "/proposals", { stack: "prod", title: "A change", ...form });
+    return this.settled(Number(response.headers.get("location")?.split("/").at(-1)));
+  }
+
+  approve(name: string, { id, review }: DeployProposal, form: Record<string, string> = {}): Promise<Response> {
+    return this.post(name, `/proposals/${id}/approve`, { fingerprint: review?.fingerprint ?? "", ...form });
+  }
+
+  /** Has bob approve and apply it. */
+  async apply(one: DeployProposal): Promise<RunningUp> {
+    const { length } = this.ups;
+    await this.approve("bob", one);
+    await this.post("bob", `/proposals/${one.id}/apply`);
+    return pollUntil("the up begins", 60, () => Promise.resolve(this.ups[length]));
+  }
+
+  async end(): Promise<void> {
+    await this.#proposals?.end("SIGTERM");
+  }
+
+  async close(): Promise<void> {
+    this.#server?.close().closeAllConnections();
+    await this.end();
+    rmSync(this.home, { recursive: true, force: true });
+  }
+}

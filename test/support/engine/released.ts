@@ -1,0 +1,42 @@
+/** The program of a released commit, in a folder of its own beside today's packages. */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type * as deploy from "../../../deploy/index.ts";
+import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
+import { projectPath } from "../paths.ts";
+
+/** The released commits, the first one first: their stacks go on under every later program. */
+export const RELEASES = ["dfaa90f", "740816e", "12e4443", "7152b08"] as const;
+
+export interface ReleasedProgram {
+  readonly deploy: typeof deploy;
+  remove(): void;
+}
+
+/** @throws Error that says how to fetch the commit, where the clone has no history */
+export async function checkOutRelease(commit: string): Promise<ReleasedProgram> {
+  const folder = mkdtempSync(join(tmpdir(), `kafka-platform-${commit}-`));
+  try {
+    const archive = execFileSync("git", ["-C", PROJECT_ROOT, "archive", commit], { maxBuffer: 2 ** 28 });
+    execFileSync("tar", ["-x", "-C", folder], { input: archive });
+  } catch (error) {
+    rmSync(folder, { recursive: true });
+    throw new Error(`the released commit ${commit} is not in this clone; \`git fetch --unshallow\` brings it`, {
+      cause: error,
+    });
+  }
+  // Without the cache of bundles, by which the release would run today's agent, or today's program the release's.
+  mkdirSync(join(folder, "node_modules"));
+  for (const name of readdirSync(projectPath("node_modules")).filter((one) => one !== ".cache"))
+    symlinkSync(projectPath("node_modules", name), join(folder, "node_modules", name));
+  const url = pathToFileURL(join(folder, "deploy/index.ts")).href;
+  return {
+    deploy: (await import(url)) as typeof deploy,
+    remove: () => {
+      rmSync(folder, { recursive: true });
+    },
+  };
+}

@@ -1,0 +1,255 @@
+/**
+ * A stack of the real program on the real engine and the embedded cluster, with a state of its own in a temporary folder
+ * and a namespace of its own. What a test leaves behind is taken away by `remove`.
+ */
+import assert from "node:assert/strict";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { ApiException, CoreV1Api, KubeConfig, type V1Namespace } from "@kubernetes/client-node";
+import { stringify } from "yaml";
+import type { SettingsInput } from "../../../components/schema.ts";
+import { recoverPlatform } from "../../../deploy/backup/recover.ts";
+import { applyProcedureStep, readProcedureStatuses, selectNextStep } from "../../../deploy/commands/next.ts";
+import { replaceStackVolumes } from "../../../deploy/commands/nextVolumes.ts";
+import { openPulumiStack } from "../../../deploy/engine/engine.ts";
+import * as deploy from "../../../deploy/index.ts";
+import { buildStackWorkingCopy } from "../../../deploy/start/local.ts";
+import type { SecurityMode } from "../../../kafka/security/modes.ts";
+import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../../local/index.ts";
+import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
+import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
+
+/** One small broker of SelfMonitor's development case, with nothing around it. */
+export const SMALL_STACK_SETTINGS: SettingsInput = {
+  preset: "selfmonitor",
+  environment: "dev",
+  coordination: { mode: "kraft" },
+  schemaRegistry: { enabled: false },
+  connect: { enabled: false },
+  ksqldb: { enabled: false },
+  ui: { enabled: false },
+  kafka: {
+    heap: "256m",
+    // Kafka's own tools run beside the server now and then, with 100 MB of their own.
+    resources: { requests: { cpu: "100m", memory: "640Mi" }, limits: { memory: "1Gi" } },
+    storage: { data: "1Gi" },
+    terminationGrace: "60s",
+  },
+  topics: { drift: { schedule: null } },
+  clients: { namespaces: {} },
+};
+
+export class StackUnderTest {
+  readonly name: string;
+  readonly namespace: string;
+  readonly kubeconfig: KubeConfig;
+  readonly core: CoreV1Api;
+  readonly #options: deploy.EngineOptions & { readonly configFile: string };
+  readonly #folder: string;
+
+  private constructor(name: string, kubeconfigPath: string, env: Readonly<Record<string, string>>) {
+    this.name = name;
+    this.namespace = `test-${name}`;
+    this.#folder = mkdtempSync(join(tmpdir(), `kafka-platform-${name}-`));
+    mkdirSync(join(this.#folder, "backend"));
+    this.kubeconfig = new KubeConfig();
+    this.kubeconfig.loadFromFile(kubeconfigPath);
+    this.core = this.kubeconfig.makeApiClient(CoreV1Api);
+    this.#options = {
+      env: {
+        ...env,
+        KUBECONFIG: kubeconfigPath,
+        PULUMI_BACKEND_URL: `file://${join(this.#folder, "backend")}`,
+        PULUMI_CONFIG_PASSPHRASE: "test",
+      },
+      configFile: join(this.#folder, `Pulumi.${name}.yaml`),
+      create: true,
+    };
+  }
+
+  /** Brings cluster and engine up where they are not; says on the terminal which engine runs. */
+  static async open(name: string): Promise<StackUnderTest> {
+    const { kubeconfig } = await ensureEmbeddedCluster({
+      progress: (line) => {
+        console.log(`      ${line}`);
+      },
+    });
+    const engine = await ensurePulumiEngine({
+      progress: (line) => {
+        console.log(`      ${line}`);
+      },
+    });
+    for (const line of engine.describe()) console.log(`      ${line}`);
+    return new StackUnderTest(name, kubeconfig, engine.env);
+  }
+
+  /** Writes the stack file: {@link SMALL_STACK_SETTINGS} in this stack's namespace, with `change` laid over it. */
+  configure(change: SettingsInput = {}): void {
+    const settings = deepMergeSettings(
+      deepMergeSettings(SMALL_STACK_SETTINGS, { namespace: { name: this.namespace } }),
+      change,
+    );
+    const config = Object.fromEntries(Object.entries(settings).map(([key, value]) => [`kafka-platform:${key}`, value]));
+    const { configFile } = this.#options;
+    writeFileSync(
+      configFile,
+      buildStackWorkingCopy(stringify({ config }), existsSync(configFile) ? readFileSync(configFile, "utf8") : ""),
+    );
+  }
+
+  preview(change?: SettingsInput, options: deploy.DeployOptions = {}): Promise<deploy.OperationResult> {
+    this.configure(change);
+    return deploy.preview(this.name, { ...this.#options, ...options });
+  }
+
+  /** @returns what runs `pulumi preview` alone, of the settings as they are */
+  async barePreview(): Promise<() => Promise<unknown>> {
+    const { stack } = await openPulumiStack(this.name, this.#options);
+    return () => stack.preview({ configFile: this.#options.configFile });
+  }
+
+  /** @param program whose program it is; default today's */
+  up(change?: SettingsInput, options: deploy.UpOptions = {}, program = deploy): Promise<deploy.UpResult> {
+    this.configure(change);
+    return program.up(this.name, { ...this.#options, ...options });
+  }
+
+  /** Takes the next step of a long change, as `npm run deploy -- next` does: that writes the stack file itself. */
+  async next(name: string, to?: SecurityMode): Promise<deploy.UpResult> {
+    const { configFile } = this.#options;
+    copyFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), join(this.#folder, "Pulumi.yaml"));
+    const { appliedShape } = await deploy.outputs(this.name, this.#options);
+    const step = selectNextStep(readProcedureStatuses(this.name, appliedShape, to, configFile), { name });
+    let result: deploy.UpResult | undefined;
+    const apply = async (begun: () => void) => {
+      begun();
+      result = await deploy.up(this.name, this.#options);
+    };
+    await applyProcedureStep(this.name, step, apply, configFile);
+    assert.ok(result);
+    return result;
+  }
+
+  /** Moves the brokers to the volumes of these settings, as `npm run deploy -- next <stack> volumes --yes` does. */
+  nextVolumes(change: SettingsInput): Promise<readonly string[]> {
+    this.configure(change);
+    copyFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), join(this.#folder, "Pulumi.yaml"));
+    const say = (line: string) => {
+      console.log(`      ${new Date().toISOString().slice(11, 19)} ${line}`);
+    };
+    return replaceStackVolumes(this.name, this.#options, { say, confirm: () => Promise.resolve() });
+  }
+
+  /** Brings it back from its bucket, as `npm run backup -- recover` does. @returns what it said */
+  async recover(change: SettingsInput, env: NodeJS.ProcessEnv): Promise<string[]> {
+    this.configure(change);
+    const said: string[] = [];
+    const say = (text: string) => said.push(text);
+    await recoverPlatform(this.name, this.#options, { yes: true, say, env });
+    return said;
+  }
+
+  /** The stack's outputs. */
+  outputs(): Promise<deploy.Outputs> {
+    return deploy.outputs(this.name, this.#options);
+  }
+
+  /** An `up` of one resource alone, by its name in the program, as `pulumi up --target` does it. */
+  async upTarget(change: SettingsInput, name: string): Promise<void> {
+    this.configure(change);
+    const { stack } = await openPulumiStack(this.name, this.#options);
+    const { resources } = (await stack.exportStack()).deployment as { resources: { urn: string }[] };
+    const target = resources.map(({ urn }) => urn).filter((urn) => urn.endsWith(`::${name}`));
+    // With secrets the engine would write a salt beside Pulumi.yaml.
+    await stack.up({ target, configFile: this.#options.configFile, showSecrets: false });
+  }
+
+  /** An `up` that goes on beside what fails, as `pulumi up --continue-on-error` does it. */
+  async upOnward(change: SettingsInput): Promise<void> {
+    this.configure(change);
+    const { stack } = await openPulumiStack(this.name, this.#options);
+    await stack.up({ continueOnError: true, configFile: this.#options.configFile, showSecrets: false });
+  }
+
+  /**
+   * Saves the plan of a preview, as `pulumi preview --save-plan` does.
+   * @returns what applies settings by that plan, as `pulumi up --plan` does
+   */
+  async approve(change: SettingsInput): Promise<(settings: SettingsInput) => Promise<void>> {
+    const own = { plan: join(this.#folder, "plan.json"), configFile: this.#options.configFile };
+    this.configure(change);
+    const { stack } = await openPulumiStack(this.name, this.#options);
+    await stack.preview(own);
+    return async (settings) => {
+      this.configure(settings);
+      await stack.up({ ...own, showSecrets: false });
+    };
+  }
+
+  /** Whether what runs is healthy. */
+  verify(): Promise<deploy.Verification> {
+    return deploy.verify(this.name, this.#options);
+  }
+
+  destroy(options: deploy.DeployOptions = {}): Promise<deploy.OperationResult> {
+    return deploy.destroy(this.name, { ...this.#options, ...options });
+  }
+
+  /** Ends the engine at this moment, and what it has started, as a machine that is lost does; then frees the stack from it. */
+  async kill(): Promise<void> {
+    const own = `PULUMI_BACKEND_URL=${this.#options.env?.["PULUMI_BACKEND_URL"]}\0`;
+    for (const pid of readdirSync("/proc").map(Number).filter(Number.isInteger)) {
+      try {
+        if (readFileSync(`/proc/${pid}/environ`, "utf8").includes(own)) process.kill(pid, "SIGKILL");
+      } catch {
+        // It has ended meanwhile.
+      }
+    }
+    await deploy.cancel(this.name, this.#options);
+  }
+
+  /** Texts of all that the engine keeps of the stack: its state, earlier ones and the history of its operations. */
+  state(): Record<string, string> {
+    const backend = join(this.#folder, "backend");
+    const files = readdirSync(backend, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+    const paths = files.map(({ parentPath, name }) => join(parentPath, name));
+    return Object.fromEntries(paths.map((path) => [path, readFileSync(path, "utf8")]));
+  }
+
+  /** The state with its secrets in plain text. */
+  async openState(): Promise<string> {
+    const { stack } = await openPulumiStack(this.name, this.#options);
+    return JSON.stringify(await stack.exportStack());
+  }
+
+  /** Makes the namespace before the stack does; waits where one of an earlier run is still going away. */
+  async makeNamespace(): Promise<void> {
+    for (let attempt = 0; ; attempt += 1) {
+      try {
+        const body: unknown = { metadata: { name: this.namespace } };
+        await this.core.createNamespace({ body: body as V1Namespace });
+        return;
+      } catch (error) {
+        if (!(error instanceof ApiException) || error.code !== 409 || attempt === 60) throw error;
+        await sleep(2000);
+      }
+    }
+  }
+
+  /** Takes away the namespace, whatever is left in it, and the state. */
+  async remove(): Promise<void> {
+    await this.core.deleteNamespace({ name: this.namespace, propagationPolicy: "Background" }).catch(() => undefined);
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+}

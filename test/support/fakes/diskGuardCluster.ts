@@ -1,0 +1,48 @@
+/** A fake cluster with what the disk guard asks for: brokers, their volumes and client quotas. */
+import type { ClientQuotaEntry } from "../../../components/balance/job/guard/quotas.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+
+interface Alteration {
+  readonly entities: ClientQuotaEntry["entity"];
+  readonly ops: readonly { readonly key: string; readonly value: number; readonly remove: boolean }[];
+}
+
+/** @param names entity names by type; null is Kafka's default */
+export const quotaEntry = (names: Record<string, string | null>, values: Record<string, number>): ClientQuotaEntry => ({
+  entity: Object.entries(names).map(([entityType, entityName]) => ({ entityType, entityName })),
+  values: Object.entries(values).map(([key, value]) => ({ key, value })),
+});
+
+export class DiskGuardCluster {
+  /** The volumes of the brokers that are up, by broker id. An error is thrown to whoever asks that broker. */
+  readonly volumes = new Map<number, { total: number; free: number } | Error>();
+  quotas: ClientQuotaEntry[] = [];
+  /** Thrown to whoever asks a broker for the sizes of its replicas. */
+  listingError: Error | undefined;
+
+  readonly cluster = {
+    call: (target: { port?: number }, name: string, argument: unknown) =>
+      Promise.resolve().then(() => this.#answer(target.port ?? 0, name, argument)),
+  } as unknown as KafkaClusterClient;
+
+  #answer(id: number, name: string, argument: unknown): object {
+    if (name === "Metadata")
+      return { brokers: [...this.volumes.keys()].map((nodeId) => ({ nodeId, host: "localhost", port: nodeId })) };
+    if (name === "DescribeClientQuotas") return { errorCode: 0, entries: this.quotas };
+    if (name === "AlterClientQuotas") {
+      for (const { entities, ops } of argument as Alteration[]) {
+        const others = this.quotas.filter(({ entity }) => JSON.stringify(entity) !== JSON.stringify(entities));
+        const values = ops.filter(({ remove }) => !remove).map(({ key, value }) => ({ key, value }));
+        this.quotas = values.length > 0 ? [...others, { entity: entities, values }] : others;
+      }
+      return { entries: [] };
+    }
+    const volume = this.volumes.get(id);
+    if (name !== "DescribeLogDirs" || volume === undefined) throw new Error(`unexpected ${name} to broker ${id}`);
+    if (volume instanceof Error) throw volume;
+    if (argument === null && this.listingError) throw this.listingError;
+    const [totalBytes, usableBytes] = [BigInt(Math.round(volume.total)), BigInt(Math.round(volume.free))];
+    const topics = [{ name: "t", partitions: [{ partitionIndex: 0, partitionSize: totalBytes - usableBytes }] }];
+    return { results: [{ errorCode: 0, totalBytes, usableBytes, topics: argument === null ? topics : [] }] };
+  }
+}

@@ -1,0 +1,161 @@
+/** An API server on loopback that runs Jobs: each has a pod, which ends once it is told to. */
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+
+interface FakeJob {
+  readonly metadata: { readonly name: string; readonly labels: Readonly<Record<string, string>> };
+  readonly spec: { readonly template: { readonly spec: { containers: { name: string; command: string[] }[] } } };
+  status: { conditions?: { type: string; status: string; reason?: string }[] };
+}
+
+export interface FakeJobs {
+  readonly kubeconfig: string;
+  readonly jobs: FakeJob[];
+  /** Pods that CronJobs have. */
+  readonly scheduled: object[];
+  /** What a pod has become; undefined where there is none any more. */
+  pod: (job: string) => { readonly phase: string; readonly reason?: string } | undefined;
+  /** Pods that no Job has made. */
+  readonly others: object[];
+  /** Nodes by name. */
+  readonly nodes: Map<string, object>;
+  log: string;
+  /** Name → what is in it. */
+  readonly secrets: Map<string, Readonly<Record<string, string>>>;
+  readonly configMaps: Map<string, object>;
+  /** `statefulsets`, `services` and `persistentvolumeclaims` that there are. */
+  readonly objects: Map<string, readonly object[]>;
+  /** A status instead of an answer, or `reset`; whatever was asked is done all the same. */
+  disturb: (call: string) => number | "reset" | undefined;
+  close(): void;
+}
+
+export async function startFakeJobs(): Promise<FakeJobs> {
+  const folder = mkdtempSync(join(tmpdir(), "jobs-"));
+  const answers: readonly [RegExp, (found: RegExpExecArray, body: string, isSelected: boolean) => unknown][] = [
+    [
+      /^POST .*\/jobs$/,
+      (_, body) => {
+        const job = { ...(JSON.parse(body) as FakeJob), status: {} };
+        if (fake.jobs.some(({ metadata }) => metadata.name === job.metadata.name)) return 409;
+        fake.jobs.push(job);
+        return job;
+      },
+    ],
+    [/^GET .*\/jobs$/, () => ({ items: fake.jobs })],
+    [/^GET .*\/jobs\/([^/]+)$/, ([, name]) => fake.jobs.find(({ metadata }) => metadata.name === name) ?? 404],
+    [/^GET .*\/cronjobs$/, () => ({ items: fake.scheduled.map((spec) => ({ spec: { jobTemplate: inJob(spec) } })) })],
+    [/^GET .*\/log$/, () => fake.log],
+    [
+      /^GET .*\/(statefulsets|persistentvolumeclaims|services)$/,
+      ([, plural = ""]) => ({ items: fake.objects.get(plural) ?? [] }),
+    ],
+    [/^POST .*\/namespaces$/, (_, body) => JSON.parse(body) as object],
+    [
+      /^POST .*\/secrets$/,
+      (_, body) => {
+        const { metadata, stringData } = JSON.parse(body) as {
+          metadata: { name: string };
+          stringData: Record<string, string>;
+        };
+        fake.secrets.set(metadata.name, stringData);
+        return {};
+      },
+    ],
+    [/^GET .*\/configmaps\/([^/]+)$/, ([, name = ""]) => fake.configMaps.get(name) ?? 404],
+    [/^DELETE .*\/configmaps\/([^/]+)$/, ([, name = ""]) => (fake.configMaps.delete(name) ? {} : 404)],
+    [
+      /^PUT .*\/configmaps\/([^/]+)$/,
+      ([, name = ""], body) => {
+        if (!fake.configMaps.has(name)) return 404;
+        fake.configMaps.set(name, JSON.parse(body) as object);
+        return {};
+      },
+    ],
+    [
+      /^POST .*\/configmaps$/,
+      (_, body) => {
+        const made = JSON.parse(body) as { metadata: { name: string } };
+        fake.configMaps.set(made.metadata.name, made);
+        return made;
+      },
+    ],
+    [
+      /^GET .*\/secrets\/([^/]+)$/,
+      ([, name = ""]) => {
+        const data = fake.secrets.get(name);
+        return data ? { data } : 404;
+      },
+    ],
+    [
+      /^GET .*\/pods$/,
+      (_, _body, isSelected) => {
+        const ofJobs = fake.jobs.flatMap(({ metadata: { name } }) => {
+          const status = fake.pod(name);
+          return status ? [{ metadata: { name, namespace: "kafka" }, status }] : [];
+        });
+        return { items: isSelected ? ofJobs : [...ofJobs, ...fake.others] };
+      },
+    ],
+    [/^GET .*\/nodes\/([^/]+)$/, ([, name = ""]) => fake.nodes.get(name) ?? 404],
+  ];
+  const server = createServer((request, response) => {
+    void text(request).then((body) => {
+      const { pathname, searchParams } = new URL(request.url ?? "", "http://api");
+      const call = `${request.method ?? ""} ${pathname}`;
+      const disturbed = fake.disturb(call);
+      const [pattern, answer] = answers.find(([one]) => one.test(call)) ?? [];
+      const found = pattern?.exec(call);
+      const done = found && answer ? answer(found, body, searchParams.has("labelSelector")) : 404;
+      if (disturbed === "reset") {
+        request.socket.destroy();
+        return;
+      }
+      const status = disturbed ?? (typeof done === "number" ? done : 200);
+      const content = status === 200 ? done : { kind: "Status", code: status, message: `not for "you"` };
+      const isText = typeof content === "string";
+      response.writeHead(status, { "content-type": isText ? "text/plain" : "application/json" });
+      response.end(isText ? content : JSON.stringify(content));
+    });
+  });
+  server.listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const kubeconfig = join(folder, "config");
+  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const named = (kind: string, value: object) => [{ name: "fake", [kind]: value }];
+  writeFileSync(
+    kubeconfig,
+    JSON.stringify({
+      clusters: named("cluster", { server: address, "insecure-skip-tls-verify": true }),
+      users: named("user", {}),
+      contexts: named("context", { cluster: "fake", user: "fake" }),
+      "current-context": "fake",
+    }),
+  );
+  const fake: FakeJobs = {
+    kubeconfig,
+    jobs: [],
+    scheduled: [],
+    pod: () => ({ phase: "Succeeded" }),
+    others: [],
+    nodes: new Map(),
+    log: "done",
+    secrets: new Map(),
+    configMaps: new Map(),
+    objects: new Map(),
+    disturb: () => undefined,
+    close: () => {
+      server.closeAllConnections();
+      server.close();
+      rmSync(folder, { recursive: true });
+    },
+  };
+  return fake;
+}
+
+const inJob = (spec: object) => ({ spec: { template: { spec } } });

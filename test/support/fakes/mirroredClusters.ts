@@ -1,0 +1,333 @@
+/** Two clusters and a copy between them, in memory: what the steps by which clients change over ask and change. */
+import { crc32c } from "@platformatic/kafka";
+import { RecordBatchWriter } from "../../../components/backup/job/archive/batchWriter.ts";
+import type { ConnectorInfo, ConnectorSourceOffset, ConnectRestClient } from "../../../components/connect/job/rest.ts";
+import { mirrorMakerConnectors } from "../../../components/mirrorMaker/flows.ts";
+import type { FailoverContext } from "../../../components/mirrorMaker/job/failoverContext.ts";
+import { parseReplicationFlows } from "../../../components/mirrorMaker/job/flow.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import { BATCH_FIELD_OFFSETS } from "../../../kafka/client/recordBatch.ts";
+import { listenerProperties } from "../../../kafka/listeners.ts";
+import { buildListenerSets } from "../../../kafka/security/modes.ts";
+import { loadSettings } from "../../../stacks/settings/load.ts";
+import { INPUT } from "../nodes/serverInput.ts";
+
+interface Kept {
+  readonly offset: number;
+  readonly time: number;
+  readonly value: string;
+}
+interface Filter {
+  readonly resourceName: string;
+  readonly principal: string;
+}
+interface Asked {
+  readonly name: string;
+  readonly partitions: readonly { readonly partitionIndex: number; readonly timestamp: bigint }[];
+}
+interface Committing {
+  readonly name: string;
+  readonly partitions: readonly {
+    readonly partitionIndex: number;
+    readonly committedOffset: bigint;
+    readonly committedMetadata: string;
+  }[];
+}
+
+const [BROKER, COORDINATOR_LOAD_IN_PROGRESS] = [4, 14];
+const BROKERS = [0, 1].map((nodeId) => ({ nodeId, host: `broker-${nodeId}`, port: 9092 }));
+
+/** A cluster whose topics have one partition each. */
+export class MemoryKafka {
+  readonly topics = new Map<string, { records: Kept[]; end: number }>();
+  readonly groups = new Map<string, Map<string, number>>();
+  /** What was committed beside an offset, by group and topic. */
+  readonly #notes = new Map<string, string>();
+  /** Of each topic. */
+  configs: Readonly<Record<string, string>> = {};
+  entries: Filter[] = [];
+  /** Whether brokers put their own time on records. */
+  appendTime = false;
+  /** Milliseconds after which the second broker hears of entries. */
+  lateMs = 0;
+  /** The external listener of each broker: what it advertises, with `{id}`, and which brokers have closed it. */
+  outside = { hosts: "", port: "443", closed: [] as number[] };
+  /** The next producer id of each broker, which has a block of 1,000. */
+  readonly producerIds = [0, 1_000];
+  #nextBlock = 2_000;
+  #changed = 0;
+  #before: Filter[] = [];
+  /** Runs before each request, with what it is about; may throw. */
+  before: (name: string, about?: unknown) => void = () => undefined;
+
+  write(topic: string, ...values: readonly string[]): void {
+    const found = this.topics.get(topic) ?? { records: [], end: 0 };
+    this.topics.set(topic, found);
+    for (const value of values) this.add(topic, { time: Date.now(), value });
+  }
+
+  add(topic: string, record: Omit<Kept, "offset">): void {
+    const found = this.topics.get(topic) ?? { records: [], end: 0 };
+    this.topics.set(topic, found);
+    found.records.push({ ...record, ...(this.appendTime ? { time: Date.now() } : {}), offset: found.end });
+    found.end += 1;
+  }
+
+  /** As compaction and retention do it. */
+  forget(topic: string, value: string): void {
+    const found = this.topics.get(topic);
+    if (found) found.records = found.records.filter((record) => record.value !== value);
+  }
+
+  valuesOf(topic: string): string[] {
+    return (this.topics.get(topic)?.records ?? []).map(({ value }) => value);
+  }
+
+  commit(group: string, topic: string, offset: number): void {
+    this.groups.set(group, (this.groups.get(group) ?? new Map<string, number>()).set(topic, offset));
+  }
+
+  /** Whether clients may write to a topic at a broker. */
+  isOpen(topic: string, broker = 0): boolean {
+    return !this.#entriesAt(broker).some(({ resourceName }) => resourceName === topic);
+  }
+
+  #listenersOf(broker: number): Record<string, string> {
+    const host = this.outside.hosts.replace("{id}", String(broker));
+    const outside = { host, port: this.outside.port, closed: this.outside.closed.includes(broker) };
+    const input = { ...INPUT, externalAccess: { enabled: true, port: 9094, mirrorPort: 9095 } };
+    return Object.fromEntries(listenerProperties("broker", "pod", buildListenerSets(input), "kraft", outside));
+  }
+
+  #entriesAt(broker: number): Filter[] {
+    return broker === 1 && Date.now() < this.#changed + this.lateMs ? this.#before : this.entries;
+  }
+
+  #change(entries: Filter[]): void {
+    [this.#before, this.#changed] = [this.entries, Date.now()];
+    this.entries = entries;
+  }
+
+  readonly #answers: Readonly<Record<string, (broker: number, ...args: never[]) => unknown>> = {
+    ApiVersions: () => ({}),
+    Metadata: (_broker, names: string[] | null) => ({
+      brokers: BROKERS,
+      topics: (names ?? [...this.topics.keys()]).map((name) => ({
+        name,
+        errorCode: this.topics.has(name) ? 0 : 3,
+        topicAuthorizedOperations: -1,
+        partitions: this.topics.has(name) ? [{ partitionIndex: 0, leaderId: 0 }] : [],
+      })),
+    }),
+    ListOffsets: (_broker, _replica: number, _level: number, asked: Asked[]) => ({
+      topics: asked.map(({ name, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex, timestamp }) => {
+          const { records = [], end = 0 } = this.topics.get(name) ?? {};
+          const since = records.find(({ time }) => time >= timestamp)?.offset ?? -1;
+          const offset = timestamp === -1n ? end : timestamp === -2n ? (records[0]?.offset ?? end) : since;
+          return { partitionIndex, errorCode: 0, offset: BigInt(offset) };
+        }),
+      })),
+    }),
+    FetchNamedLog: (_broker, { topic, offset }: { topic: string; offset: number }) => {
+      const records = (this.topics.get(topic)?.records ?? []).filter((record) => record.offset >= offset);
+      return { errorCode: 0, aborted: [], bytes: Buffer.concat(records.map((one) => batchOf(one, this.appendTime))) };
+    },
+    DescribeConfigs: (broker, asked: { resourceType: number; resourceName: string }[]) => ({
+      results: asked
+        .filter(({ resourceType, resourceName }) => resourceType === BROKER || this.topics.has(resourceName))
+        .map(({ resourceType, resourceName }) => {
+          const configs = Object.entries(resourceType === BROKER ? this.#listenersOf(broker) : this.configs);
+          return { resourceName, errorCode: 0, configs: configs.map(([name, value]) => ({ name, value })) };
+        }),
+    }),
+    InitProducerId: (broker) => {
+      const id = this.producerIds[broker] ?? -1;
+      if (id < 0) {
+        this.producerIds[broker] = this.#nextBlock;
+        this.#nextBlock += 1_000;
+        return { errorCode: COORDINATOR_LOAD_IN_PROGRESS, producerId: -1n };
+      }
+      this.producerIds[broker] = id % 1_000 === 999 ? -1 : id + 1;
+      return { errorCode: 0, producerId: BigInt(id) };
+    },
+    DescribeAcls: (broker) => ({
+      errorCode: 0,
+      resources: this.#entriesAt(broker).map((entry) => ({ ...entry, acls: [entry] })),
+    }),
+    CreateAcls: (_broker, made: Filter[]) => {
+      this.#change([...this.entries, ...made]);
+      return { results: made.map(() => ({ errorCode: 0 })) };
+    },
+    DeleteAcls: (_broker, gone: Filter[]) => {
+      const texts = gone.map((one) => JSON.stringify(sorted(one)));
+      this.#change(this.entries.filter((one) => !texts.includes(JSON.stringify(sorted(one)))));
+      return { filterResults: gone.map(() => ({ errorCode: 0 })) };
+    },
+    ListGroups: (broker) => ({
+      errorCode: 0,
+      groups: broker === 0 ? [...this.groups.keys()].map((groupId) => ({ groupId, groupState: "Empty" })) : [],
+    }),
+    OffsetFetch: (_broker, asked: { groupId: string }[]) => ({
+      groups: asked.map(({ groupId }) => ({
+        groupId,
+        errorCode: 0,
+        topics: [...(this.groups.get(groupId) ?? [])].map(([name, offset]) => ({
+          name,
+          partitions: [
+            {
+              partitionIndex: 0,
+              committedOffset: BigInt(offset),
+              errorCode: 0,
+              metadata: this.#notes.get(`${groupId} ${name}`) ?? "",
+            },
+          ],
+        })),
+      })),
+    }),
+    FindCoordinator: () => ({ coordinators: [{ errorCode: 0, ...BROKERS[0] }] }),
+    OffsetCommit: (_broker, group: string, _generation: number, _member: string, _instance: null, to: Committing[]) => {
+      for (const { name, partitions } of to)
+        for (const { committedOffset, committedMetadata } of partitions) {
+          this.commit(group, name, Number(committedOffset));
+          this.#notes.set(`${group} ${name}`, committedMetadata);
+        }
+      return { topics: [] };
+    },
+  };
+
+  readonly cluster: KafkaClusterClient = {
+    call: (async (target: unknown, name: string, ...args: never[]) => {
+      await Promise.resolve();
+      this.before(name, args[0]);
+      const broker = BROKERS.findIndex(({ host }) => host === (target as { host?: string }).host);
+      return this.#answers[name]?.(Math.max(0, broker), ...args);
+    }) as KafkaClusterClient["call"],
+    close: () => Promise.resolve(),
+  };
+}
+
+const sorted = (entry: object) => Object.entries(entry).toSorted(([a], [b]) => (a < b ? -1 : 1));
+
+function batchOf({ offset, time, value }: Kept, appendTime: boolean): Buffer {
+  const writer = new RecordBatchWriter();
+  const content = Buffer.concat([Buffer.from([1, 2 * value.length]), Buffer.from(value), Buffer.from([0])]);
+  writer.add({ offset, time, content }, 0);
+  const batch = writer.take({ producer: -1n, epoch: -1 }, -1);
+  batch.writeBigInt64BE(BigInt(offset), BATCH_FIELD_OFFSETS.first);
+  if (appendTime) batch.writeInt16BE(1 << 3, BATCH_FIELD_OFFSETS.attributes);
+  batch.writeUInt32BE(crc32c(batch.subarray(BATCH_FIELD_OFFSETS.attributes)), BATCH_FIELD_OFFSETS.crc);
+  return batch;
+}
+
+/** Workers whose connectors copy whatever is there each time that the target is asked for anything. */
+export class MemoryWorkers {
+  readonly found = new Map<string, { config: Record<string, string>; state: string; positions: Map<string, number> }>();
+  /** How many more records they copy. */
+  room = Infinity;
+  /** Whether connectors wait for their source when they are to stop, though their tasks have ended. */
+  hang = false;
+  /** Runs before each change; may throw. */
+  before: (change: string) => void = () => undefined;
+  readonly #kafkas: Readonly<Record<string, MemoryKafka>>;
+
+  constructor(kafkas: Readonly<Record<string, MemoryKafka>>) {
+    this.#kafkas = kafkas;
+  }
+
+  copy(): void {
+    for (const { config, state, positions } of this.found.values()) {
+      const from = this.#kafkas[config["source.cluster.alias"] ?? ""];
+      const to = this.#kafkas[config["target.cluster.alias"] ?? ""];
+      if (state !== "RUNNING" || !from || !to || !config["connector.class"]?.endsWith("SourceConnector")) continue;
+      const left = new RegExp(`^(?:${(config["topics.exclude"] ?? "").replaceAll(",", "|")})$`);
+      for (const [topic, { records }] of [...from.topics].filter(([name]) => !left.test(name)))
+        for (const { offset, ...record } of records) {
+          if (offset < (positions.get(topic) ?? 0) || this.room === 0) continue;
+          this.room -= 1;
+          to.add(topic, record);
+          positions.set(topic, offset + 1);
+        }
+    }
+  }
+
+  readonly #of = (name: string) => {
+    const found = this.found.get(name);
+    if (!found) throw new Error(`no connector ${name}`);
+    return found;
+  };
+
+  readonly api = {
+    connectors: () => {
+      const infos = [...this.found].map(([name, { config, state }]): [string, ConnectorInfo] => [
+        name,
+        { config, state: this.hang ? "RUNNING" : state, tasks: state === "RUNNING" ? [{ id: 0, state }] : [] },
+      ]);
+      return Promise.resolve(new Map(infos));
+    },
+    change: async (name: string, action: string) => {
+      await Promise.resolve();
+      this.before(`${action} ${name}`);
+      this.#of(name).state = action === "stop" ? "STOPPED" : "RUNNING";
+    },
+    put: async (name: string, config: Record<string, string>) => {
+      await Promise.resolve();
+      this.before(`put ${name}`);
+      this.#of(name).config = config;
+    },
+    create: async (name: string, config: Record<string, string>, state: string) => {
+      await Promise.resolve();
+      this.found.set(name, { config, state: state.toUpperCase(), positions: new Map() });
+    },
+    offsets: (name: string) => {
+      const offsets = [...this.#of(name).positions].map(([topic, next]): ConnectorSourceOffset => {
+        return { partition: { topic, partition: 0 }, offset: { offset: next - 1 } };
+      });
+      return Promise.resolve(offsets);
+    },
+    setOffsets: async (name: string, offsets: readonly ConnectorSourceOffset[]) => {
+      await Promise.resolve();
+      for (const { partition, offset } of offsets)
+        this.#of(name).positions.set(String(partition["topic"]), (offset?.["offset"] ?? -1) + 1);
+    },
+    forgetOffsets: async (name: string) => {
+      await Promise.resolve();
+      this.#of(name).positions.clear();
+    },
+    delete: async (name: string) => {
+      await Promise.resolve();
+      this.found.delete(name);
+    },
+  } as unknown as ConnectRestClient;
+}
+
+/** A cluster `old` that the stack `eu` copies by names that stay, and what was said. */
+export async function mirroredClusters() {
+  const [old, here] = [new MemoryKafka(), new MemoryKafka()];
+  const workers = new MemoryWorkers({ old, eu: here });
+  here.before = () => {
+    workers.copy();
+  };
+  const clusters = { old: { brokers: "old:9092", secret: "old", direction: "from", names: "same" } } as const;
+  const { settings } = loadSettings({ mirrorMaker: { enabled: true, alias: "eu", clusters } }, { today: "2026-12-21" });
+  const declared = mirrorMakerConnectors(settings, { brokers: "kafka:9092", protocol: "PLAINTEXT" });
+  for (const { name, config } of declared) await workers.api.create(name, { ...config }, "running");
+  const [flow] = parseReplicationFlows(declared);
+  if (!flow) throw new Error("no copy");
+  const said: string[] = [];
+  const say = (text: string) => {
+    said.push(text);
+  };
+  const retry = () => ({ deadline: Date.now() + 5_000, say: () => undefined });
+  const scene: FailoverContext = {
+    flow,
+    from: old.cluster,
+    to: here.cluster,
+    retry,
+    workers: { api: workers.api, retry },
+    copiers: { from: "User:mover", to: "User:mirror" },
+    out: { line: say, error: say, progress: () => undefined, document: () => undefined, terminationMessage: [] },
+  };
+  return { old, here, workers, scene, said };
+}

@@ -1,0 +1,175 @@
+/**
+ * Three combined nodes as the API server and Kafka tell of them, second by second: a StatefulSet that makes pods and claims anew, claims
+ * that stay while a pod uses them, replicas and voters that catch up. It notes every moment at which a volume is lost while another
+ * node lacks data.
+ */
+
+import type { VolumeReplacementInput, VolumeReplacementReport } from "../../../components/newVolumes/job/input.ts";
+import { createBrokerVolumeClient } from "../../../components/newVolumes/job/kubernetes.ts";
+import { runVolumeReplacementJob } from "../../../components/newVolumes/job/replace.ts";
+import type { ApiObjectRef, ApiServerClient, ApiServerResponse } from "../../../components/shared/runtime/apiServer.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+
+export const NEW_VOLUMES_INPUT: VolumeReplacementInput = {
+  action: "replace",
+  set: "kafka",
+  replicas: 3,
+  votes: true,
+  class: "gp3",
+  sizes: { data: "1Gi" },
+};
+
+interface Claim {
+  uid: string;
+  class: string;
+  size: string;
+  isDeleted: boolean;
+}
+
+interface Node {
+  readonly id: number;
+  podUid: string;
+  /** Second at which its pod was evicted. */
+  evictedAt: number | undefined;
+  /** Second at which its pod was made. */
+  startedAt: number;
+  claim: Claim;
+  /** Whether a test keeps it out of sync, while its pod is Ready. */
+  lags: boolean;
+}
+
+/** Seconds after an eviction, or after the start of the next pod. The voter is replaced last, and the pod is Ready before that. */
+const TIMES = { stop: 1, register: 1, sync: 2, removeVoter: 12, addVoter: 25 };
+
+export class VolumeReplacementCluster {
+  now = 1000;
+  readonly nodes: Node[] = [0, 1, 2].map((id) => ({
+    id,
+    podUid: `old-${id}`,
+    evictedAt: undefined,
+    startedAt: 0,
+    claim: { uid: `old-${id}`, class: "standard", size: "2Gi", isDeleted: false },
+    lags: false,
+  }));
+  topics = [{ name: "orders", replicas: [0, 1, 2], minIsr: 2, bytes: 2 ** 20 }];
+  template = { class: "gp3", size: "1Gi" };
+  updatedReplicas = 3;
+  isMoving = false;
+  budgetAllows = true;
+  /** A broker whose metadata says that every replica is in sync. */
+  staleBroker: number | undefined;
+  /** Nodes whose volume is gone, in that order. */
+  readonly lost: number[] = [];
+  /** The same, where another node lacked data or its vote at that moment. */
+  readonly harms: string[] = [];
+  /** Runs before and after every request to the API server; may throw, or change the cluster. */
+  onRequest: (request: string) => void = () => undefined;
+
+  #age = ({ startedAt }: Node) => this.now - startedAt;
+  #isUp = (node: Node) => node.evictedAt === undefined && this.#age(node) >= TIMES.register;
+  #isReady = (node: Node) => node.evictedAt === undefined && this.#age(node) >= TIMES.sync;
+  #inSync = (node: Node) => this.#isReady(node) && !node.lags;
+  votes = (node: Node) => this.#age(node) >= TIMES.addVoter;
+
+  tick(): void {
+    this.now += 1;
+    for (const node of this.nodes.filter(({ evictedAt = Infinity }) => this.now - evictedAt >= TIMES.stop)) {
+      if (node.claim.isDeleted) {
+        const others = this.nodes.filter((one) => one !== node && !(this.#inSync(one) && this.votes(one)));
+        this.harms.push(...others.map(({ id }) => `${node.id} lost its volume while ${id} was behind`));
+        this.lost.push(node.id);
+        node.claim = { ...this.template, uid: `claim-${this.now}`, isDeleted: false };
+      }
+      Object.assign(node, { podUid: `pod-${this.now}`, evictedAt: undefined, startedAt: this.now });
+    }
+  }
+
+  /** @param seconds after which the role gives up */
+  run(order: Partial<VolumeReplacementInput> = {}, seconds = 600, clusterId = "own"): Promise<VolumeReplacementReport> {
+    const whole = { ...NEW_VOLUMES_INPUT, ...order };
+    const sleep = () => {
+      this.tick();
+      return Promise.resolve();
+    };
+    const send = (method: string, place: ApiObjectRef, body?: unknown) => {
+      const request = `${method} ${place.name ?? ""}${place.query ? " dry" : ""}`;
+      this.onRequest(request);
+      const answer = this.#answer(method, place, body);
+      this.onRequest(`after ${request}`);
+      return Promise.resolve(answer);
+    };
+    const call = (target: { readonly host?: string }, name: string) => Promise.resolve(this.#kafka(target.host, name));
+    const run = {
+      cluster: { call } as unknown as KafkaClusterClient,
+      brokers: createBrokerVolumeClient({ namespace: "kafka", send } as ApiServerClient, whole),
+      clusterId,
+      deadline: (this.now + seconds) * 1000,
+      say: () => undefined,
+      clock: { now: () => this.now * 1000, sleep },
+    };
+    return runVolumeReplacementJob(run, whole);
+  }
+
+  #answer(method: string, { plural, name = "", query }: ApiObjectRef, body: unknown): ApiServerResponse<object> {
+    const ok = (found: object) => ({ code: 200, body: found });
+    const spec = (of: { class: string; size: string }) => ({
+      storageClassName: of.class,
+      resources: { requests: { storage: of.size } },
+    });
+    const node = this.nodes.find(({ id }) => name.endsWith(`kafka-${id}`));
+    if (node === undefined) {
+      const volumeClaimTemplates = [{ metadata: { name: "data" }, spec: spec(this.template) }];
+      const status = { observedGeneration: 1, replicas: 3, updatedReplicas: this.updatedReplicas };
+      return ok({ metadata: { generation: 1 }, spec: { replicas: 3, volumeClaimTemplates }, status });
+    }
+    const metadata = (uid: string, isDeleted: boolean) => ({ uid, ...(isDeleted ? { deletionTimestamp: "now" } : {}) });
+    const { claim, podUid } = node;
+    if (method === "GET" && plural === "pods") {
+      const status = { conditions: [{ type: "Ready", status: this.#age(node) >= TIMES.sync ? "True" : "False" }] };
+      return ok({ metadata: metadata(podUid, node.evictedAt !== undefined), spec: { nodeName: "host" }, status });
+    }
+    if (method === "GET") return ok({ metadata: metadata(claim.uid, claim.isDeleted), spec: spec(claim) });
+    if (!JSON.stringify(body).includes(`"uid":"${method === "DELETE" ? claim.uid : podUid}"`))
+      return { code: 409, body: { message: "Precondition failed" } };
+    if (method === "DELETE") claim.isDeleted = true;
+    else if (!this.budgetAllows) return { code: 429, body: { message: "disruption budget" } };
+    else if (query?.["dryRun"] !== "All") node.evictedAt ??= this.now;
+    return ok({});
+  }
+
+  #kafka(host: string | undefined, name: string): unknown {
+    const { nodes, topics } = this;
+    const each = (partition: (topic: (typeof topics)[number]) => object) =>
+      topics.map((topic) => ({ name: topic.name, partitions: [{ partitionIndex: 0, ...partition(topic) }] }));
+    if (name === "DescribeLogDirs") return { results: [{ topics: each(({ bytes }) => ({ partitionSize: bytes })) }] };
+    if (name === "DescribeConfigs")
+      return {
+        results: topics.map((one) => ({ resourceName: one.name, errorCode: 0, configs: [{ value: one.minIsr }] })),
+      };
+    if (name === "ListPartitionReassignments")
+      return {
+        errorCode: 0,
+        topics: this.isMoving ? each(({ replicas }) => ({ replicas, removingReplicas: [] })) : [],
+      };
+    if (name === "DescribeQuorum") {
+      const currentVoters = nodes
+        .filter((node) => this.#age(node) < TIMES.removeVoter || this.votes(node))
+        .map((node) => ({
+          replicaId: node.id,
+          lastCaughtUpTimestamp: BigInt((this.votes(node) ? this.now : node.startedAt) * 1000),
+        }));
+      return { errorCode: 0, topics: [{ partitions: [{ leaderId: 0, currentVoters }] }] };
+    }
+    const isStale = Number(host ?? this.staleBroker) === this.staleBroker;
+    return {
+      clusterId: "own",
+      brokers: nodes.filter(this.#isUp).map(({ id }) => ({ nodeId: id, host: String(id), port: 9092 })),
+      topics: each(({ replicas }) => {
+        const isrNodes = nodes
+          .filter((node) => replicas.includes(node.id) && (isStale || this.#inSync(node)))
+          .map(({ id }) => id);
+        return { replicaNodes: replicas, isrNodes, leaderId: isrNodes[0] ?? -1 };
+      }),
+    };
+  }
+}

@@ -1,0 +1,57 @@
+/** Made-up clusters with skewed loads, the same for the same seed. */
+import type { BrokerCapacity, PartitionLoad } from "../../../components/rollout/job/planner/model.ts";
+
+export const GIB = 2 ** 30;
+
+export interface UnevenClusterShape {
+  readonly brokers: number;
+  /** 0 for none. */
+  readonly racks: number;
+  readonly replicationFactor: number;
+  readonly partitions: number;
+  /** Relative sizes of the volumes, in turn within each rack; default all the same. */
+  readonly volumes?: readonly number[];
+  /** So many of the brokers have just joined, and are empty. */
+  readonly joined?: number;
+}
+
+export function seededRandom(seed: number): () => number {
+  let state = seed * 7_919 + 1;
+  return () => {
+    state = (state * 48_271) % 2_147_483_647;
+    return state / 2_147_483_647;
+  };
+}
+
+/** Partitions are placed evenly by number, as Kafka does it; their sizes have a long tail. The fullest volume is at 92 %. */
+export function unevenCluster(
+  shape: UnevenClusterShape,
+  seed: number,
+): { brokers: BrokerCapacity[]; partitions: PartitionLoad[] } {
+  const { racks, replicationFactor, volumes = [1], joined = 0 } = shape;
+  const random = seededRandom(seed);
+  const old = shape.brokers - joined;
+  const drawn = Array.from({ length: shape.partitions }, (_, partition) => {
+    const first = Math.floor(random() * old);
+    const replicas = Array.from({ length: replicationFactor }, (_one, at) => (first + at) % old);
+    return {
+      partition,
+      replicas,
+      weight: Math.min(shape.partitions / old / 2, random() ** -1.1),
+      days: 1 + 6 * random(),
+    };
+  });
+  const brokers = Array.from({ length: shape.brokers }, (_, id) => ({
+    id,
+    rack: racks > 0 ? `rack-${id % racks}` : null,
+    capacity: 500 * GIB * (volumes[Math.floor(id / Math.max(1, racks)) % volumes.length] ?? 1),
+    other: 0,
+  }));
+  const held = (id: number) => drawn.reduce((sum, one) => sum + (one.replicas.includes(id) ? one.weight : 0), 0);
+  const scale = 0.92 / Math.max(...brokers.map(({ id, capacity }) => held(id) / capacity));
+  const partitions = drawn.map(({ partition, replicas, weight, days }) => {
+    const write = (weight * scale) / (days * 86_400);
+    return { topic: "t", partition, replicas, size: weight * scale, write, read: write };
+  });
+  return { brokers, partitions };
+}

@@ -1,0 +1,64 @@
+/** Tests that walk over every stack, and what they ask. */
+
+import type { PlatformOutputs } from "../../../stacks/platform.ts";
+import type { Recording } from "./record.ts";
+import { ALL_COMPONENTS_STACK, ALL_STACKS, type NamedStack, recordedStack } from "./stacks.ts";
+import { inputAt, type RecordedResource, resourceKind } from "./world.ts";
+
+export interface RecordedContainer {
+  readonly name: string;
+  readonly image: string;
+  readonly command?: readonly string[];
+  readonly resources?: { requests?: Record<string, string>; limits?: Record<string, string> };
+  readonly securityContext?: Record<string, unknown>;
+}
+export interface RecordedPodSpec {
+  readonly containers: readonly RecordedContainer[];
+  readonly initContainers?: readonly RecordedContainer[];
+  readonly affinity?: object;
+  readonly topologySpreadConstraints?: readonly object[];
+  readonly serviceAccountName?: string;
+  readonly automountServiceAccountToken?: boolean;
+  readonly volumes?: readonly object[];
+  readonly restartPolicy?: string;
+  readonly nodeSelector?: Readonly<Record<string, string>>;
+  readonly tolerations?: readonly object[];
+  readonly securityContext?: Record<string, unknown>;
+}
+
+/** Where kinds that make pods describe them: a Pod, what keeps pods running or runs one, and what makes Jobs. */
+const POD_SPECS = ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"];
+export const findPodSpec = (resource: RecordedResource): RecordedPodSpec | undefined =>
+  POD_SPECS.map((path) => inputAt(resource, path) as Partial<RecordedPodSpec> | undefined).find(
+    (spec): spec is RecordedPodSpec => spec?.containers !== undefined,
+  );
+export const recordedContainers = (pod: RecordedPodSpec) => [...(pod.initContainers ?? []), ...pod.containers];
+export const recordedName = (resource: RecordedResource) => String(inputAt(resource, "metadata.name"));
+
+/** Resources whose kind is one of those. */
+export const resourcesOfKinds = (resources: readonly RecordedResource[], ...wanted: string[]) =>
+  resources.filter((resource) => wanted.includes(resourceKind(resource)));
+
+/** Everything that makes pods, with the pod. */
+export const workloadsWithPods = (resources: readonly RecordedResource[]) =>
+  resources.flatMap((resource) => {
+    const pod = findPodSpec(resource);
+    return pod ? [{ resource, pod }] : [];
+  });
+
+/** One test that walks over every stack, and names the one that breaks it. */
+export function itHoldsForEveryStack(
+  title: string,
+  check: (resources: readonly RecordedResource[], stack: NamedStack, run: Recording<PlatformOutputs>) => void,
+): void {
+  it(title, async () => {
+    for (const stack of [...ALL_STACKS, ALL_COMPONENTS_STACK]) {
+      const run = await recordedStack(stack);
+      try {
+        check(run.resources, stack, run);
+      } catch (error) {
+        throw new Error(`${stack.title}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+      }
+    }
+  });
+}

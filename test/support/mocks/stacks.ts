@@ -1,0 +1,109 @@
+/** The stacks that are looked at whole: the three of this project, and each preset's production. */
+
+import type { Settings } from "../../../components/settings.ts";
+import type { RenderedManifest } from "../../../deploy/render/manifests.ts";
+import { type PlatformOutputs, registerPlatform } from "../../../stacks/platform.ts";
+import { PRESETS_BY_NAME, type PresetName } from "../../../stacks/presets/index.ts";
+import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
+import { createProviders } from "../../../stacks/provider.ts";
+import { readStackFileSettings } from "../../../stacks/settings/files/stackFile.ts";
+import { loadSettings } from "../../../stacks/settings/load.ts";
+import { ALL_COMPONENTS_ENABLED } from "../settings/allComponents.ts";
+import { type Recording, type RecordOptions, recordProgram } from "./record.ts";
+import { recordedManifests } from "./recordedManifests.ts";
+
+export interface NamedStack {
+  readonly title: string;
+  readonly settings: () => Settings;
+}
+export interface GoldenStack extends NamedStack {
+  /** Name of the expected file, without folder. */
+  readonly file: string;
+}
+
+/** Any day will do while no override of a rule ends on it. */
+const TODAY = "2026-11-21";
+
+const presets = Object.keys(PRESETS_BY_NAME).filter((name): name is PresetName => name !== "none");
+
+const ofProject = ["dev", "staging", "prod"].map((stack) => ({
+  title: `stack ${stack}`,
+  file: `${stack}.yaml`,
+  settings: once(() => loadSettings(readStackFileSettings(PROJECT_ROOT, stack), { today: TODAY }).settings),
+}));
+
+/** VoiceCore's way for new clusters. */
+const onKraft: GoldenStack = {
+  title: "preset voicecore on KRaft, prod",
+  file: "voicecore-kraft-prod.yaml",
+  settings: once(
+    () =>
+      loadSettings(
+        { preset: "voicecore", environment: "prod", coordination: { mode: "kraft" } },
+        {
+          today: TODAY,
+        },
+      ).settings,
+  ),
+};
+
+const ofPreset = (preset: PresetName, environment: Settings["environment"]) => ({
+  title: `preset ${preset}, ${environment}`,
+  file: `${preset}-${environment}.yaml`,
+  settings: once(() => loadSettings({ preset, environment }, { today: TODAY }).settings),
+});
+
+/** A component that no preset uses is in this one. */
+export const ALL_COMPONENTS_STACK: GoldenStack = {
+  title: "a stack with all parts",
+  file: "all-parts.yaml",
+  settings: once(() => loadSettings(ALL_COMPONENTS_ENABLED, { today: TODAY }).settings),
+};
+
+export const GOLDEN_STACKS: readonly GoldenStack[] = [
+  ...ofProject,
+  ...presets.map((preset) => ofPreset(preset, "prod")),
+  onKraft,
+];
+
+/** Every stack file, and every preset in every environment. */
+export const ALL_STACKS: readonly GoldenStack[] = [
+  ...GOLDEN_STACKS,
+  ...presets.flatMap((preset) => [ofPreset(preset, "dev"), ofPreset(preset, "staging")]),
+];
+
+/** In place of the in-cluster programs: the real ones change with every edit of agent/. */
+export const STUB_PROGRAMS = {
+  agent: { code: "// the agent's program", digest: "0".repeat(64) },
+  sidecar: { code: "// the sidecar's program" },
+  fetcher: { code: "// what fetches plugins" },
+  reporter: Buffer.from("the reporter's jar").toString("base64"),
+};
+
+const recordings = new WeakMap<NamedStack, Promise<Recording<PlatformOutputs>>>();
+
+/** Runs the platform of a stack under mocks: without options once for all tests, which only look at it. */
+export function recordedStack(stack: NamedStack, options?: RecordOptions): Promise<Recording<PlatformOutputs>> {
+  if (options !== undefined) return recordAnew(stack, options);
+  const recording = recordings.get(stack) ?? recordAnew(stack, {});
+  recordings.set(stack, recording);
+  return recording;
+}
+
+function recordAnew(stack: NamedStack, options: RecordOptions): Promise<Recording<PlatformOutputs>> {
+  const settings = stack.settings();
+  return recordProgram(() => registerPlatform(settings, createProviders(settings), STUB_PROGRAMS), {
+    stack: settings.environment,
+    ...options,
+  });
+}
+
+/** The Kubernetes objects of a stack. */
+export async function renderedManifests(stack: GoldenStack): Promise<RenderedManifest[]> {
+  return recordedManifests((await recordedStack(stack)).resources);
+}
+
+function once<T>(make: () => T): () => T {
+  let made: { value: T } | undefined;
+  return () => (made ??= { value: make() }).value;
+}

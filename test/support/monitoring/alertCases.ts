@@ -1,0 +1,232 @@
+/** What Prometheus sees of a cluster, minute by minute: of one that is well, and for each alert what has to be different. */
+import { COMPONENT_CASES } from "../settings/componentCases.ts";
+import { rollingRestartSeries, statefulSetSeriesName } from "./rollingRestart.ts";
+import { constantSeries, EVALUATION_MINUTE, growingSeries, type PromtoolSeries, SECONDS_PER_DAY } from "./series.ts";
+
+const each = (pods: readonly string[], make: (pod: string) => PromtoolSeries): PromtoolSeries =>
+  Object.assign({}, ...pods.map(make)) as PromtoolSeries;
+
+const [BROKERS, CONTROLLERS, MEMBERS] = ["kafka", "kafka-controller", "zookeeper"].map((set) =>
+  [0, 1, 2].map((id) => `${set}-${id}`),
+) as [string[], string[], string[]];
+const WORKERS = ["kafka-connect-0", "kafka-connect-1", "kafka-mirror-maker-0", "kafka-mirror-maker-1"];
+const up = (job: string, pod: string) => `up{job="${job}",pod="${pod}"}`;
+const claim = (what: string, name = "data-kafka-0") =>
+  `kubelet_volume_stats_${what}_bytes{persistentvolumeclaim="${name}"}`;
+const heap = (metric: string) => `jvm_memory_${metric}_bytes{area="heap",job="kafka",pod="kafka-0"}`;
+/** What the exporter tells of a group that reads a topic. */
+const reads = (topic: string, name: string, values: Readonly<Record<string, string>>): PromtoolSeries =>
+  Object.fromEntries(
+    Object.entries(values).map(([metric, value]) => [
+      `kafka_consumergroup_${metric}{consumergroup="${name}",topic="${topic}"}`,
+      value,
+    ]),
+  );
+/** Grows by so many a minute, and begins anew every so many minutes. */
+const sawtooth = (every: number, byMinute: number): string =>
+  Array.from({ length: EVALUATION_MINUTE + 20 }, (_, minute) => (minute % every) * byMinute).join(" ");
+const group = (metric: string) => `kafka_consumergroup_${metric}{consumergroup="billing",topic="orders"}`;
+const total = (request: string, rest: string) =>
+  `kafka_network_requestmetrics_totaltimems${rest},request="${request}",pod="kafka-0"}`;
+const LOOK_UP = 'kafka_network_requestmetrics_localtimems{quantile="0.99",request="FetchConsumer",pod="kafka-0"}';
+const broker = (metric: string, pod = "kafka-0") => `${metric}{job="kafka",pod="${pod}"}`;
+const member = (metric: string, pod = "zookeeper-0") => `zookeeper_${metric}{job="zookeeper",pod="${pod}"}`;
+
+const HANDLERS = broker("kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent_total");
+const ACTIVE = (pod: string) => broker("kafka_controller_kafkacontroller_activecontrollercount", pod);
+const worker = (metric: string, pod = "kafka-connect-0") =>
+  `kafka_connect_connect_${metric}{job="${pod.slice(0, -2)}",pod="${pod}"}`;
+const FAILED =
+  'kafka_connect_connect_worker_metrics_connector_failed_task_count{job="kafka-connect",pod="kafka-connect-0",connector="archive"}';
+const CERTIFICATE = 'certmanager_certificate_expiration_timestamp_seconds{name="kafka-tls"}';
+/** What a listener serves, valid from one day to another. */
+export const servedCertificateSeries = (from: number, to: number, listener = "external"): PromtoolSeries => ({
+  [`kafka_certificate_not_before_timestamp_seconds{broker="0",listener="${listener}"}`]: constantSeries(
+    from * SECONDS_PER_DAY,
+  ),
+  [`kafka_certificate_not_after_timestamp_seconds{broker="0",listener="${listener}"}`]: constantSeries(
+    to * SECONDS_PER_DAY,
+  ),
+});
+
+export const HEALTHY_SERIES: PromtoolSeries = {
+  ...each(BROKERS, (pod) => ({
+    [up("kafka", pod)]: constantSeries(1),
+    [broker("kafka_server_replicamanager_leadercount", pod)]: constantSeries(20),
+    [broker("kafka_server_replicamanager_underreplicatedpartitions", pod)]: constantSeries(0),
+    [broker("kafka_server_replicamanager_isrshrinkspersec_total", pod)]: constantSeries(0),
+  })),
+  [statefulSetSeriesName("status_replicas_updated")]: constantSeries(3),
+  [statefulSetSeriesName("status_update_revision", "old")]: constantSeries(1),
+  [statefulSetSeriesName("status_current_revision", "old")]: constantSeries(1),
+  ...each(CONTROLLERS, (pod) => ({
+    [up("kafka-controller", pod)]: constantSeries(1),
+    [ACTIVE(pod)]: constantSeries(pod === "kafka-controller-0" ? 1 : 0),
+    [broker("kafka_controller_kafkacontroller_offlinepartitionscount", pod)]: constantSeries(0),
+  })),
+  ...each(MEMBERS, (pod) => ({
+    [up("zookeeper", pod)]: constantSeries(1),
+    [member("num_alive_connections", pod)]: constantSeries(3),
+  })),
+  [up("kafka-exporter", "kafka-exporter-abc")]: constantSeries(1),
+  "kafka_brokers{}": constantSeries(3),
+  // A certificate of six days, a day before its renewal.
+  ...servedCertificateSeries(-3, 3),
+  'certmanager_certificate_expiration_timestamp_seconds{name="short"}': constantSeries(3 * SECONDS_PER_DAY),
+  'certmanager_certificate_renewal_timestamp_seconds{name="short"}': constantSeries(SECONDS_PER_DAY),
+  [broker("kafka_controller_controllerstats_uncleanleaderelectionspersec_total")]: constantSeries(2),
+  [broker("kafka_server_replicamanager_underminisrpartitioncount")]: constantSeries(0),
+  [broker("kafka_server_replicafetchermanager_maxlag")]: constantSeries(100),
+  [broker("kafka_log_logmanager_offlinelogdirectorycount")]: constantSeries(0),
+  [broker("kafka_network_requestchannel_requestqueuesize")]: constantSeries(2),
+  [broker("kafka_network_requestchannel_responsequeuesize")]: constantSeries(2),
+  [broker("kafka_network_socketserver_networkprocessoravgidlepercent")]: constantSeries(0.9),
+  [HANDLERS]: growingSeries(54e9),
+  ...each(["Produce", "FetchConsumer"], (request) => ({
+    [total(request, '{quantile="0.99"')]: constantSeries(20),
+    [total(request, '_sum{job="kafka"')]: growingSeries(1000),
+    [total(request, '_count{job="kafka"')]: growingSeries(100),
+  })),
+  // Consumers that wait half a minute for records, and there are none.
+  [total("FetchConsumer", '{quantile="0.99"')]: constantSeries(30_020),
+  [LOOK_UP]: constantSeries(2),
+  // Hardly any requests, of which one was slow.
+  'kafka_network_requestmetrics_totaltimems{quantile="0.99",request="Produce",pod="kafka-1"}': constantSeries(1500),
+  'kafka_network_requestmetrics_totaltimems_count{job="kafka",request="Produce",pod="kafka-1"}': growingSeries(5),
+  [FAILED]: constantSeries(0),
+  ...each(WORKERS, (pod) => ({
+    [up(pod.slice(0, -2), pod)]: constantSeries(1),
+    [worker("coordinator_metrics_assigned_connectors", pod)]: constantSeries(1),
+    [worker("worker_metrics_connector_count", pod)]: constantSeries(1),
+    [worker("coordinator_metrics_assigned_tasks", pod)]: constantSeries(3),
+    [worker("worker_metrics_task_count", pod)]: constantSeries(3),
+  })),
+  // Written in transactions, and read to the end: of each partition the mark at its end is left.
+  'kafka_topic_partitions{topic="ledger"}': constantSeries(12),
+  ...reads("ledger", "billing", {
+    lag: constantSeries(12),
+    lag_seconds: constantSeries(0),
+    current_offset: constantSeries(5000),
+  }),
+  // A sink that closes its files every hour, and commits only then.
+  'kafka_topic_partitions{topic="user.events"}': constantSeries(12),
+  ...reads("user.events", "connect-archive", {
+    lag: sawtooth(60, 1000),
+    lag_seconds: sawtooth(60, 60),
+    current_offset: Array.from(
+      { length: EVALUATION_MINUTE + 20 },
+      (_, minute) => Math.floor(minute / 60) * 60_000,
+    ).join(" "),
+  }),
+  'kafka_consumergroup_members{consumergroup="connect-archive"}': constantSeries(3),
+  'kafka_topic_partitions{topic="orders"}': constantSeries(3),
+  [group("lag")]: constantSeries(10),
+  [group("current_offset")]: growingSeries(50),
+  'kafka_consumergroup_members{consumergroup="billing"}': constantSeries(2),
+  // A heap that fills up and is collected.
+  [heap("used")]: "2e8 5e8 9.5e8 ".repeat(45).trim(),
+  [heap("max")]: constantSeries(1e9),
+  [broker("jvm_gc_collection_seconds_sum")]: growingSeries(1),
+  [broker("jvm_threads_deadlocked")]: constantSeries(0),
+  [claim("available")]: constantSeries(60),
+  [claim("capacity")]: constantSeries(100),
+  // Of somebody else, and full.
+  [claim("available", "data-postgres-0")]: constantSeries(1),
+  [claim("capacity", "data-postgres-0")]: constantSeries(100),
+  [member("synced_followers")]: constantSeries(2),
+  [member("updatelatency_sum")]: growingSeries(50),
+  [member("updatelatency_count")]: growingSeries(10),
+  [CERTIFICATE]: constantSeries(60 * SECONDS_PER_DAY),
+  ...Object.fromEntries(COMPONENT_CASES.flatMap(({ well = {} }) => Object.entries(well))),
+};
+
+/** Brokers restart one after another, with volumes so large that each takes six minutes. */
+const SLOW = { brokers: 3, leads: 40, begin: 60, stops: 1, starts: 3, copies: 2, minutes: EVALUATION_MINUTE + 20 };
+export const ROLLING_RESTART_SERIES: PromtoolSeries = rollingRestartSeries(SLOW);
+/** The last of them does not come back. */
+export const STUCK_RESTART_SERIES: PromtoolSeries = rollingRestartSeries({ ...SLOW, stuck: 0 });
+
+/** The first hours of a stack: rules are there before the first scrape, and pods before they answer. */
+export const FRESH_INSTALL_SERIES: PromtoolSeries = Object.fromEntries(
+  Object.entries(HEALTHY_SERIES).flatMap(([series, values]) => {
+    if (values === null) return [];
+    if (/^(kube|certmanager|kubelet)_/.test(series)) return [[series, values]];
+    // Workers have a large image to pull, and plugins to fetch.
+    const minutes = WORKERS.some((pod) => series.includes(`pod="${pod}"`)) ? 12 : 2;
+    const unanswered = series.startsWith("up{") ? "0" : "_";
+    return [[series, `_ ${`${unanswered} `.repeat(minutes)}${values}`]];
+  }),
+);
+
+/** The controller that leads restarts; that another one leads shows with its next scrape. */
+export const LEADER_CHANGE_SERIES: PromtoolSeries = {
+  [ACTIVE("kafka-controller-0")]: `1x49 stale stale 0x${EVALUATION_MINUTE - 32}`,
+  [ACTIVE("kafka-controller-1")]: `0x51 1x${EVALUATION_MINUTE - 32}`,
+};
+
+const disk = (used: number): PromtoolSeries => ({ [claim("available")]: constantSeries(100 - used) });
+const lag = (records: number): PromtoolSeries => ({ [group("lag")]: constantSeries(records) });
+const gone = (job: string, pod: string): PromtoolSeries => ({ [up(job, pod)]: null });
+
+export const FAULT_SERIES_BY_ALERT: Readonly<Record<string, PromtoolSeries>> = {
+  KafkaBrokerDown: { "kafka_brokers{}": constantSeries(2) },
+  KafkaVoterMissing: {
+    [broker("kafka_server_raft_metrics_number_of_voters", "kafka-controller-0")]: constantSeries(2),
+  },
+  KafkaControllerDown: gone("kafka-controller", "kafka-controller-2"),
+  KafkaNoActiveController: each(CONTROLLERS, (pod) => ({ [ACTIVE(pod)]: null })),
+  KafkaMultipleActiveControllers: { [ACTIVE("kafka-controller-1")]: constantSeries(1) },
+  KafkaOfflinePartitions: {
+    [broker("kafka_controller_kafkacontroller_offlinepartitionscount", "kafka-controller-0")]: constantSeries(1),
+  },
+  // An hour of the 43 minutes that a month has for it.
+  KafkaAvailabilityLow: { [broker("kafka_server_replicamanager_underminisrpartitioncount")]: "0x39 1x80" },
+  KafkaUncleanLeaderElection: {
+    [broker("kafka_controller_controllerstats_uncleanleaderelectionspersec_total")]: "2x98 3x20",
+  },
+  KafkaLeaderElectionRateHigh: {
+    [broker("kafka_server_replicamanager_leadercount", "kafka-0")]: "20 80 ".repeat(60).trim(),
+    [broker("kafka_server_replicamanager_leadercount", "kafka-1")]: "80 20 ".repeat(60).trim(),
+  },
+  KafkaUnderReplicatedPartitions: {
+    [broker("kafka_server_replicamanager_underreplicatedpartitions")]: constantSeries(4),
+  },
+  KafkaUnderMinIsrPartitions: { [broker("kafka_server_replicamanager_underminisrpartitioncount")]: constantSeries(1) },
+  KafkaISRShrink: { [broker("kafka_server_replicamanager_isrshrinkspersec_total")]: growingSeries(1) },
+  KafkaReplicaLagHigh: { [broker("kafka_server_replicafetchermanager_maxlag")]: constantSeries(50_000) },
+  KafkaProducerLatencyHigh: { [total("Produce", '_sum{job="kafka"')]: growingSeries(200_000) },
+  KafkaProduceTailLatencyHigh: { [total("Produce", '{quantile="0.99"')]: constantSeries(1500) },
+  KafkaFetchLatencyHigh: { [LOOK_UP]: constantSeries(1500) },
+  KafkaRequestQueueSizeHigh: { [broker("kafka_network_requestchannel_requestqueuesize")]: constantSeries(400) },
+  KafkaResponseQueueSizeHigh: { [broker("kafka_network_requestchannel_responsequeuesize")]: constantSeries(400) },
+  KafkaNetworkProcessorIdleLow: {
+    [broker("kafka_network_socketserver_networkprocessoravgidlepercent")]: constantSeries(0.1),
+  },
+  KafkaRequestHandlerIdleLow: { [HANDLERS]: growingSeries(6e9) },
+  KafkaConsumerLagHigh: lag(1001),
+  KafkaConsumerLagCritical: lag(10_001),
+  KafkaConsumerGroupStalled: { [group("current_offset")]: constantSeries(50) },
+  KafkaConnectorFailed: { [FAILED]: constantSeries(1) },
+  // Its connector says that it runs, and no task counts as failed.
+  KafkaConnectorNotStarted: { [worker("worker_metrics_task_count")]: constantSeries(2) },
+  // Pods that wait for a node have no address, so nobody asks them.
+  KafkaConnectDown: each(WORKERS.slice(0, 2), (pod) => ({ [up("kafka-connect", pod)]: "1x40 stale" })),
+  KafkaConnectWorkerDown: gone("kafka-mirror-maker", "kafka-mirror-maker-1"),
+  KafkaSinkLate: reads("user.events", "connect-archive", { lag_seconds: growingSeries(60 * 2) }),
+  KafkaHeapUsageHigh: { [heap("used")]: constantSeries(9e8) },
+  KafkaGcTimeHigh: { [broker("jvm_gc_collection_seconds_sum")]: growingSeries(12) },
+  KafkaThreadDeadlock: { [broker("jvm_threads_deadlocked")]: constantSeries(2) },
+  KafkaDiskUsageHigh: disk(81),
+  KafkaDiskUsageCritical: disk(91),
+  KafkaDiskFillPredicted: { [claim("available")]: `49-0.1x${EVALUATION_MINUTE + 20}` },
+  KafkaOfflineLogDirectory: { [broker("kafka_log_logmanager_offlinelogdirectorycount")]: constantSeries(1) },
+  ZookeeperNodeDown: { [up("zookeeper", "zookeeper-1")]: constantSeries(0) },
+  ZookeeperNoLeader: { [member("synced_followers")]: null },
+  ZookeeperLatencyHigh: { [member("updatelatency_sum")]: growingSeries(2000) },
+  ZookeeperConnectionsHigh: { [member("num_alive_connections")]: constantSeries(60) },
+  KafkaCertificateExpiring: { [CERTIFICATE]: constantSeries(5 * SECONDS_PER_DAY) },
+  KafkaServedCertificateExpiring: servedCertificateSeries(-42, 5),
+  KafkaExporterDown: { [up("kafka-exporter", "kafka-exporter-abc")]: constantSeries(0) },
+  KafkaMetricsMissing: { [up("kafka", "kafka-2")]: constantSeries(0) },
+  ...Object.fromEntries(COMPONENT_CASES.flatMap(({ alerts = {} }) => Object.entries(alerts))),
+};

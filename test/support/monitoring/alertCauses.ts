@@ -1,0 +1,128 @@
+/** What goes wrong with brokers, consumers, disks, backups and certificates, done to a running stack from outside. */
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BatchV1Api, CustomObjectsApi } from "@kubernetes/client-node";
+import { Producer } from "@platformatic/kafka";
+import { startGroupReader } from "../clients/groupReader.ts";
+import { withAdmin } from "../clients/kafkaAdmin.ts";
+import type { KafkaTestClient } from "../clients/topicReader.ts";
+import { pollUntil } from "../cluster/kube.ts";
+import type { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
+import type { AlertCause } from "./alertTimes.ts";
+
+/** A topic that takes no record while one of three replicas is away. */
+const STRICT = "strict";
+const [UNREAD, GROUP] = ["invoices", "billing"];
+
+export async function alertCauses(platform: PlatformUnderTest): Promise<AlertCause[]> {
+  const client = await platform.login("kafka-admin", platform.stack.namespace);
+  return [
+    await lostBroker(platform, client),
+    await stoppedConsumer(client),
+    await fullDisk(platform),
+    stoppedBackups(platform),
+    oldCertificate(platform),
+  ];
+}
+
+async function lostBroker({ pods }: PlatformUnderTest, client: KafkaTestClient): Promise<AlertCause> {
+  const configs = [{ name: "min.insync.replicas", value: "3" }];
+  await withAdmin(client, (admin) => admin.createTopics({ topics: [STRICT], partitions: 1, replicas: 3, configs }));
+  return {
+    tells: {
+      KafkaBrokerDown: "a broker is gone, and does not come back",
+      KafkaUnderMinIsrPartitions: "a partition has fewer in-sync replicas than `min.insync.replicas`",
+    },
+    begin: async () => {
+      await pods.scale("kafka", 2);
+      await pods.kill("kafka-2");
+    },
+    end: () => pods.scale("kafka", 3),
+  };
+}
+
+async function stoppedConsumer(client: KafkaTestClient): Promise<AlertCause> {
+  let unread = 0;
+  const write = async (records: number): Promise<void> => {
+    const { brokers, ...access } = client;
+    const producer = new Producer({ clientId: "alerts", bootstrapBrokers: [...brokers], ...access });
+    const messages = Array.from({ length: records }, () => ({ topic: UNREAD, value: Buffer.from("1") }));
+    await producer.send({ messages });
+    await producer.close();
+    unread += records;
+  };
+  const readAll = async (): Promise<void> => {
+    const reader = startGroupReader(client, UNREAD, GROUP);
+    await pollUntil("the group to read all records", 120, () => Promise.resolve(reader.delivered() >= unread));
+    // It commits every half a second.
+    await sleep(3_000);
+    await reader.stop();
+    unread = 0;
+  };
+  await withAdmin(client, (admin) => admin.createTopics({ topics: [UNREAD], partitions: 1, replicas: 3 }));
+  // A group that has never committed has no lag.
+  await write(10);
+  await readAll();
+  return {
+    tells: { KafkaConsumerLagHigh: "a consumer has stopped while records go on coming" },
+    begin: () => write(1000),
+    end: readAll,
+  };
+}
+
+async function fullDisk({ pods: { core }, stack: { namespace } }: PlatformUnderTest): Promise<AlertCause> {
+  const claim = await core.readNamespacedPersistentVolumeClaim({ name: "data-kafka-0", namespace });
+  assert.equal(claim.spec?.resources?.requests?.["storage"], "1Gi");
+  const { spec } = await core.readPersistentVolume({ name: claim.spec.volumeName ?? "" });
+  const filler = join(spec?.hostPath?.path ?? spec?.local?.path ?? "/nowhere", "filler");
+  return {
+    tells: { KafkaDiskUsageCritical: "a disk fills up" },
+    begin: () => Promise.resolve(execFileSync("fallocate", ["-l", "950M", filler])),
+    end: () => {
+      rmSync(filler);
+      return Promise.resolve();
+    },
+  };
+}
+
+function stoppedBackups({ stack: { kubeconfig, namespace } }: PlatformUnderTest): AlertCause {
+  const batch = kubeconfig.makeApiClient(BatchV1Api);
+  const suspend = async (suspended: boolean): Promise<void> => {
+    const place = { name: "kafka-backup", namespace };
+    const body = await batch.readNamespacedCronJob(place);
+    body.spec.suspend = suspended;
+    await batch.replaceNamespacedCronJob({ ...place, body });
+  };
+  return {
+    tells: { KafkaBackupJobFailed: "backups have stopped" },
+    begin: () => suspend(true),
+    end: () => suspend(false),
+  };
+}
+
+function oldCertificate({ stack: { kubeconfig, namespace } }: PlatformUnderTest): AlertCause {
+  const custom = kubeconfig.makeApiClient(CustomObjectsApi);
+  const name = "near-its-end";
+  const [group, version] = ["cert-manager.io", "v1"];
+  const create = (plural: string, kind: string, spec: object) => {
+    const body = { apiVersion: `${group}/${version}`, kind, metadata: { name }, spec };
+    return custom.createNamespacedCustomObject({ group, version, namespace, plural, body });
+  };
+  return {
+    tells: { KafkaCertificateExpiring: "a certificate is near its end, and nobody renews it" },
+    begin: async () => {
+      await create("issuers", "Issuer", { selfSigned: {} });
+      const times = { duration: "1h", renewBefore: "5m" };
+      await create("certificates", "Certificate", {
+        secretName: name,
+        commonName: name,
+        issuerRef: { name },
+        ...times,
+      });
+    },
+    end: () => custom.deleteNamespacedCustomObject({ group, version, namespace, plural: "certificates", name }),
+  };
+}

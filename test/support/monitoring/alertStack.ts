@@ -1,0 +1,36 @@
+/** A stack that has something of everything that alerts are about: halfway from ZooKeeper to KRaft, encrypted, with backups. */
+
+import type { AlertSettingsView } from "../../../components/monitoring/alerts/alert.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
+import { COMPONENT_SWITCH_KEYS } from "../settings/allComponents.ts";
+import { loadTestSettings } from "../settings/load.ts";
+
+/** Closes a file after an hour. */
+const ARCHIVE = {
+  class: "io.confluent.connect.s3.S3SinkConnector",
+  topics: ["user.events"],
+  config: { "flush.size": "100000", "rotate.schedule.interval.ms": "3600000" },
+};
+
+/** Without another cluster MirrorMaker 2 has no workers, and so no alert on them. */
+const DR = { brokers: "kafka.dr.example.com:9093", secret: "dr" };
+
+export function alertStack(monitoring: SettingsInput["monitoring"] = {}): AlertSettingsView {
+  const { settings } = loadTestSettings({
+    monitoring: { enabled: true, ...monitoring },
+    security: { mode: "scram-tls" },
+  });
+  const switchedOn = Object.entries(settings).flatMap(([key, own]: [string, unknown]) =>
+    COMPONENT_SWITCH_KEYS.includes(key) ? [[key, { ...(own as object), enabled: true }] as const] : [],
+  );
+  return {
+    ...settings,
+    ...Object.fromEntries<object>([...switchedOn, ["tieredStorage", { ...settings.tieredStorage, bucket: "tiers" }]]),
+    coordination: { ...settings.coordination, mode: "zookeeper", phase: "dual-write" },
+    controllers: { ...settings.controllers, mode: "dedicated", replicas: 3 },
+    connect: { ...settings.connect, enabled: true, connectors: { archive: ARCHIVE } },
+    mirrorMaker: { ...settings.mirrorMaker, enabled: true, clusters: { dr: DR } },
+    backup: { ...settings.backup, enabled: true, topics: ["user.events"] },
+  };
+}
+export const ALERT_STACK_IDENTITY = { system: "kafka", environment: "prod" };

@@ -1,0 +1,83 @@
+/** Seconds from causes to their alerts and back, for the table that tools/docs/alertTimes.ts makes of them. */
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import type { AlertName } from "../../../components/monitoring/alerts/catalogue.ts";
+import type { SettingsInput } from "../../../components/schema.ts";
+import { ALERT_MEASUREMENTS_FILE, type AlertLatency, type AlertMeasurements } from "../../../tools/docs/alertTimes.ts";
+import { pollUntil } from "../cluster/kube.ts";
+import type { AlertWatch, FiredAlert } from "./alertWatch.ts";
+
+export interface AlertCause {
+  /** What is wrong in words, by the alert that must tell it. */
+  readonly tells: Readonly<Partial<Record<AlertName, string>>>;
+  readonly begin: () => Promise<unknown>;
+  readonly end: () => Promise<unknown>;
+}
+
+const LONGEST = 480;
+
+/** What shortens the wait for alerts while they are timed. */
+export const SHORTENED_ALERT_TIMING = {
+  /** Seconds for which a cause must last. */
+  lasting: 20,
+  /** Minutes after which the last backup is too old. */
+  backup: 4,
+};
+const lasting = { for: `${SHORTENED_ALERT_TIMING.lasting}s` };
+export const SHORTENED_ALERT_SETTINGS: SettingsInput = {
+  monitoring: {
+    alerts: {
+      KafkaBrokerDown: lasting,
+      KafkaUnderMinIsrPartitions: lasting,
+      KafkaConsumerLagHigh: { ...lasting, threshold: 100 },
+      KafkaDiskUsageCritical: lasting,
+      KafkaConnectorFailed: lasting,
+      KafkaConnectorNotStarted: lasting,
+      KafkaCertificateExpiring: lasting,
+      KafkaBackupJobFailed: { threshold: SHORTENED_ALERT_TIMING.backup / 60 },
+    },
+  },
+};
+
+/** Has all causes at once until each alert fires, and ends them. Rejects where anything else that is critical fires meanwhile. */
+export async function timeAlerts(watch: AlertWatch, causes: readonly AlertCause[]): Promise<AlertLatency[]> {
+  const start = Date.now();
+  const expected = causes.flatMap((cause) =>
+    Object.entries(cause.tells).map(([alert, words]) => ({ alert, words, cause })),
+  );
+  const heard = (alert: string) => watch.fired.find((one) => one.alert === alert && one.from >= start);
+  const untilAll = (what: string, is: (one: FiredAlert) => boolean) =>
+    pollUntil(`all alerts ${what}`, LONGEST, () => {
+      const missing = expected.map(({ alert }) => alert).filter((alert) => !is(heard(alert) ?? NEVER));
+      return missing.length === 0 ? Promise.resolve(true) : Promise.reject(new Error(`not yet: ${missing.join(", ")}`));
+    });
+  const inTurn = async (step: "begin" | "end"): Promise<Map<AlertCause, number>> => {
+    const times = new Map<AlertCause, number>();
+    for (const cause of causes) {
+      times.set(cause, Date.now());
+      await cause[step]();
+    }
+    return times;
+  };
+
+  const begun = await inTurn("begin");
+  await untilAll("fire", ({ from }) => from > 0);
+  const ended = await inTurn("end");
+  await untilAll("are over", (one) => one.until !== undefined);
+  const others = watch.fired.filter(
+    ({ alert, severity, from }) =>
+      severity === "critical" && from >= start && !expected.some((one) => one.alert === alert),
+  );
+  assert.deepEqual(others, []);
+  return expected.map(({ alert, words, cause }) => {
+    const { from, until: over } = heard(alert) ?? NEVER;
+    const seconds = (to = 0, since = 0) => Math.round((to - since) / 1000);
+    return { cause: words, alert, fires: seconds(from, begun.get(cause)), over: seconds(over, ended.get(cause)) };
+  });
+}
+
+const NEVER: FiredAlert = { alert: "", severity: "", from: 0, until: undefined };
+
+export const writeAlertTimes = (times: AlertMeasurements): void => {
+  writeFileSync(ALERT_MEASUREMENTS_FILE, `${JSON.stringify(times, null, 2)}\n`);
+};

@@ -1,0 +1,46 @@
+/** The kinds of Prometheus Operator that the program makes, from the operator's own module, in a cluster that has no operator. */
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { cacheFolder } from "../../../local/cache.ts";
+import { findKubectl } from "../../../local/embedded.ts";
+import { embeddedClusterPaths } from "../../../local/layout.ts";
+import { EMBEDDED_VERSIONS } from "../../../local/versions.ts";
+
+const MODULE = `github.com/prometheus-operator/prometheus-operator@v${EMBEDDED_VERSIONS.prometheusOperator}`;
+const KINDS = ["servicemonitors", "podmonitors", "prometheusrules"];
+
+/** What the operator itself looks for. */
+export const PROMETHEUS_OPERATOR_KINDS = [
+  ...KINDS,
+  "alertmanagers",
+  "alertmanagerconfigs",
+  "probes",
+  "prometheusagents",
+  "prometheuses",
+  "scrapeconfigs",
+  "thanosrulers",
+];
+
+/** Makes the kinds; the answer takes those away that were not there before. */
+export function installOperatorCrds(kinds: readonly string[] = KINDS): () => void {
+  const cache = cacheFolder();
+  const run = (...args: string[]) =>
+    execFileSync(findKubectl(cache), ["--kubeconfig", embeddedClusterPaths(cache).kubeconfig, ...args], {
+      encoding: "utf8",
+    });
+  const names = kinds.map((kind) => `customresourcedefinition.apiextensions.k8s.io/${kind}.monitoring.coreos.com`);
+  const found = run("get", "customresourcedefinitions", "-o", "name").split("\n");
+  const missing = names.filter((name) => !found.includes(name));
+  if (missing.length === 0) return () => undefined;
+
+  const answer = execFileSync("go", ["mod", "download", "-json", MODULE], { encoding: "utf8" });
+  const { Dir: folder } = JSON.parse(answer) as { Dir: string };
+  const files = kinds.map((kind) =>
+    join(folder, "example/prometheus-operator-crd", `monitoring.coreos.com_${kind}.yaml`),
+  );
+  run("apply", "--server-side", ...files.flatMap((file) => ["-f", file]));
+  run("wait", "--for=condition=Established", "--timeout=60s", ...names);
+  return () => {
+    run("delete", ...missing);
+  };
+}

@@ -1,0 +1,65 @@
+/** A Kafka that this program did not make: one node as its own scripts start it, with logins, an authorizer and a few users. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type LocalBrokers, startLocalBrokers } from "../../../bench/brokers.ts";
+import { type AclBinding, createAclBindings } from "../../../components/mirrorMaker/job/denyAcls.ts";
+import type { Acl } from "../../../kafka/access/acl.ts";
+import { createKafkaClusterClient, type KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import type { KafkaTestClient } from "../clients/topicReader.ts";
+
+/** Names and passwords; the first one is a super user. */
+const USERS = { root: "root-secret", shop: "shop-secret", mirror: "mirror-secret" } as const;
+type User = keyof typeof USERS;
+
+export interface PlainKafka {
+  readonly brokers: LocalBrokers;
+  /** How a user logs in. */
+  login(user: User): KafkaTestClient;
+  /** As Java's clients are told. */
+  jaas(user: User): string;
+  /** The same Kafka, by requests of the agent, as the super user. */
+  readonly cluster: KafkaClusterClient;
+  allow(user: User, acls: readonly Acl[]): Promise<void>;
+  stop(): Promise<void>;
+}
+
+const MODULE = "org.apache.kafka.common.security.scram.ScramLoginModule";
+const jaas = (user: User): string => `${MODULE} required username="${user}" password="${USERS[user]}";`;
+
+export async function startPlainKafka(libs: string, host?: string): Promise<PlainKafka> {
+  const folder = mkdtempSync(join(tmpdir(), "plain-kafka-"));
+  const brokers = await startLocalBrokers({
+    folder: join(folder, "data"),
+    libs,
+    heap: "256m",
+    users: USERS,
+    ...(host === undefined ? {} : { host }),
+    properties: {
+      "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,CLIENT:SASL_PLAINTEXT",
+      "sasl.enabled.mechanisms": "SCRAM-SHA-512",
+      "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512",
+      "listener.name.client.scram-sha-512.sasl.jaas.config": jaas("root"),
+      "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+      "super.users": "User:root;User:ANONYMOUS",
+    },
+  });
+  const sasl = (username: User) => ({ mechanism: "SCRAM-SHA-512", username, password: USERS[username] }) as const;
+  const security = { protocol: "SASL_PLAINTEXT", sasl: sasl("root") } as const;
+  const cluster = createKafkaClusterClient({ brokers: brokers.addresses, security });
+  return {
+    brokers,
+    cluster,
+    jaas,
+    login: (user) => ({ brokers: brokers.addresses, sasl: sasl(user) }),
+    allow: async (user, acls) => {
+      const entries = acls.map((acl): AclBinding => ({ principal: `User:${user}`, acl }));
+      await createAclBindings(cluster, entries, { deadline: Date.now() + 30_000, say: () => undefined });
+    },
+    stop: async () => {
+      await cluster.close();
+      await brokers.stop();
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}

@@ -1,0 +1,38 @@
+/**
+ * mocha's spec reporter, plus what machines read: a plain `N passed, N failed` closing line and, with `--reporter-option record`
+ * or `record=<folder>`, the results that results.ts keeps.
+ */
+import { relative } from "node:path";
+import Mocha from "mocha";
+import { type StoredTestResult, saveTestResults } from "./results.ts";
+
+const WHY_LINES = 12;
+
+const { EVENT_TEST_PASS, EVENT_TEST_FAIL, EVENT_RUN_END } = Mocha.Runner.constants;
+
+export default class Reporter extends Mocha.reporters.Spec {
+  constructor(runner: Mocha.Runner, options: Mocha.MochaOptions) {
+    super(runner, options);
+    const results: StoredTestResult[] = [];
+    const note =
+      (state: StoredTestResult["state"]) =>
+      (test: Mocha.Test, error?: Error & { readonly file?: string }): void => {
+        results.push({
+          title: test.fullTitle(),
+          // A file that does not load has no test to carry its name.
+          file: relative(process.cwd(), test.file ?? error?.file ?? ""),
+          state,
+          ms: test.duration ?? 0,
+          ...(error === undefined ? {} : { why: error.message.split("\n").slice(0, WHY_LINES).join("\n") }),
+        });
+      };
+    runner.on(EVENT_TEST_PASS, note("passed"));
+    runner.on(EVENT_TEST_FAIL, note("failed"));
+    runner.once(EVENT_RUN_END, () => {
+      const { record } = (options.reporterOptions ?? {}) as { readonly record?: true | string };
+      if (record !== undefined) saveTestResults(results, record === true ? undefined : record);
+      const failed = results.filter((result) => result.state === "failed").length;
+      console.log(`${results.length - failed} passed, ${failed} failed`);
+    });
+  }
+}

@@ -1,0 +1,47 @@
+/**
+ * What tests said, by tier, in dist/test-results: `npm test`, `.ci/run` and test/conformance.md count it. A run takes the place of
+ * what the files that it ran had left there, so that a tier of hours can be run file by file.
+ */
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { projectPath } from "../paths.ts";
+
+export interface StoredTestResult {
+  readonly title: string;
+  /** `test/<tier>/…`. */
+  readonly file: string;
+  readonly state: "passed" | "failed";
+  readonly ms: number;
+  /** Why it failed, in the first lines of the error's own words. */
+  readonly why?: string;
+}
+
+const FOLDER = projectPath("dist", "test-results");
+
+const tierOf = ({ file }: StoredTestResult): string => file.split("/")[1] ?? "";
+const pathOf = (tier: string, folder: string): string => join(folder, `${tier}.json`);
+const read = (path: string): StoredTestResult[] =>
+  existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as StoredTestResult[]) : [];
+
+/** Takes in what files have said that ran to their end. */
+export function saveTestResults(results: readonly StoredTestResult[], folder = FOLDER): void {
+  mkdirSync(folder, { recursive: true });
+  const ran = new Set(results.map(({ file }) => file));
+  for (const tier of new Set(results.map(tierOf))) {
+    const path = pathOf(tier, folder);
+    const kept = read(path).filter(({ file }) => !ran.has(file) && existsSync(projectPath(file)));
+    const own = results.filter((result) => tierOf(result) === tier);
+    writeFileSync(path, `${JSON.stringify([...kept, ...own], null, 2)}\n`);
+  }
+}
+
+/** Every result that is there, of all tiers. */
+export function loadTestResults(folder = FOLDER): StoredTestResult[] {
+  const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith(".json")) : [];
+  return files.flatMap((file) => read(join(folder, file)));
+}
+
+/** Forgets what these tiers have said. */
+export function clearTestResults(tiers: readonly string[], folder = FOLDER): void {
+  for (const tier of tiers) rmSync(pathOf(tier, folder), { force: true });
+}

@@ -1,4 +1,0 @@
-/** Properties whose every case takes long are tried on all their cases where CI=true, and on a sample elsewhere. */
-export const IN_CI = process.env["CI"] === "true";
-
-export const runs = (all: number): number => (IN_CI ? all : Math.ceil(all / 5));

@@ -1,0 +1,185 @@
+/** Which connections each system's production needs, and no others. Written from what the programs do, by hand. */
+import { EVERYBODY, type FlowCase } from "./flowMatrix.ts";
+
+const on = { security: { networkPolicies: true } } as const;
+const ENSEMBLE = {
+  "zookeeper:2181": ["kafka", "zookeeper", "jobs"],
+  "zookeeper:2888": ["zookeeper"],
+  "zookeeper:3888": ["zookeeper"],
+  "zookeeper:7070": ["prometheus"],
+};
+/** Members ask each other on 2181, and so does a Job; whoever keeps something there shows a certificate. */
+const ENCRYPTED_ENSEMBLE = {
+  ...ENSEMBLE,
+  "zookeeper:2181": ["jobs", "zookeeper"],
+  "zookeeper:2281": ["kafka", "jobs"],
+};
+const BROKERS = { "kafka:9091": ["kafka"], "kafka:9080": ["kafka"] };
+/** Where monitoring is on: nodes and the exporter tell Prometheus, and nobody else. */
+const MONITORED = { "kafka:7071": ["prometheus"], "kafka-exporter:9308": ["prometheus"] };
+const OWN = ["kafka", "kafka-disk-guard", "kafka-exporter", "jobs"];
+/** SelfMonitor and VoiceCore have parts beside it. */
+const PARTS = ["kafka-connect", "schema-registry"];
+const ofParts = (...clients: readonly string[]) => ({
+  "kafka-connect:8083": ["kafka-connect", "jobs"],
+  "schema-registry:8081": [...clients, "jobs", "kafka-connect"],
+});
+/** SelfMonitor has two more; whoever reaches ksqlDB runs statements. */
+const MORE = ["kafka-ui", "ksqldb"];
+const ofMore = (...clients: readonly string[]) => ({
+  "kafka-connect:8083": ["kafka-connect", "jobs", ...MORE],
+  "schema-registry:8081": [...clients, "jobs", "kafka-connect", ...MORE],
+  "ksqldb:8088": MORE,
+});
+const WITH_PARTS = { ...MONITORED, "schema-registry:9000": ["prometheus"], "kafka-connect:7071": ["prometheus"] };
+/** The seed's selector trusts a label that whoever may label namespaces can give to another one. */
+const SELFMONITOR = ["client in selfmonitor", "namesake of selfmonitor"];
+
+export const FLOW_CASES: readonly FlowCase[] = [
+  {
+    title: "llm-analytics-hub, prod",
+    rows: "R-NET-04",
+    input: { preset: "llm-analytics-hub", environment: "prod" },
+    reach: { ...ENCRYPTED_ENSEMBLE, ...BROKERS, ...MONITORED, "kafka:9092": [...OWN], "kafka:9094": [EVERYBODY] },
+  },
+  {
+    title: "llm-analytics-hub, prod, where load balancers keep the addresses of clients",
+    input: {
+      preset: "llm-analytics-hub",
+      environment: "prod",
+      externalAccess: { trafficPolicy: "Local", sourceRanges: ["198.51.100.0/24"] },
+    },
+    reach: { ...ENCRYPTED_ENSEMBLE, ...BROKERS, ...MONITORED, "kafka:9092": [...OWN], "kafka:9094": ["office"] },
+  },
+  {
+    title: "selfmonitor, prod",
+    rows: "R-NET-01 R-NET-03 R-NET-04",
+    input: { preset: "selfmonitor", environment: "prod" },
+    reach: {
+      ...ENSEMBLE,
+      ...BROKERS,
+      ...ofMore(...SELFMONITOR),
+      ...WITH_PARTS,
+      "kafka:9092": [...SELFMONITOR, ...OWN, ...PARTS, ...MORE],
+    },
+  },
+  {
+    title: "selfmonitor, staging",
+    rows: "R-NET-04",
+    input: { preset: "selfmonitor", environment: "staging", ...on },
+    reach: {
+      ...ENSEMBLE,
+      ...BROKERS,
+      ...ofMore(...SELFMONITOR),
+      ...WITH_PARTS,
+      "kafka:9092": [...SELFMONITOR, ...OWN, ...PARTS, ...MORE],
+    },
+  },
+  {
+    title: "selfmonitor, prod, on KRaft",
+    input: { preset: "selfmonitor", environment: "prod", coordination: { mode: "kraft" } },
+    reach: {
+      ...BROKERS,
+      ...ofMore(...SELFMONITOR),
+      ...WITH_PARTS,
+      "kafka:9092": [...SELFMONITOR, ...OWN, ...PARTS, ...MORE],
+      "kafka-controller:9093": ["kafka", "kafka-controller"],
+      "kafka-controller:9080": ["kafka-controller"],
+      "kafka-controller:7071": ["prometheus"],
+    },
+  },
+  {
+    title: "selfmonitor, prod, on KRaft, on its way to TLS",
+    input: {
+      preset: "selfmonitor",
+      environment: "prod",
+      coordination: { mode: "kraft" },
+      security: {
+        alongside: {
+          mode: "scram-tls",
+          listeners: { client: { port: 9192 }, replication: { port: 9191 }, controller: { port: 9193 } },
+        },
+      },
+    },
+    reach: {
+      ...BROKERS,
+      ...ofMore(...SELFMONITOR),
+      ...WITH_PARTS,
+      "kafka:9191": ["kafka"],
+      "kafka:9092": [...SELFMONITOR, ...OWN, ...PARTS, ...MORE],
+      "kafka:9192": [...SELFMONITOR, ...OWN, ...PARTS, ...MORE],
+      "kafka-controller:9093": ["kafka", "kafka-controller"],
+      "kafka-controller:9193": ["kafka", "kafka-controller"],
+      "kafka-controller:9080": ["kafka-controller"],
+      "kafka-controller:7071": ["prometheus"],
+    },
+  },
+  {
+    title: "selfmonitor, prod, on its way to KRaft",
+    rows: "R-NET-04",
+    input: {
+      preset: "selfmonitor",
+      environment: "prod",
+      coordination: { phase: "dual-write" },
+      kafka: { version: "3.9.2" },
+    },
+    reach: {
+      ...ENSEMBLE,
+      ...BROKERS,
+      ...ofMore(...SELFMONITOR),
+      ...WITH_PARTS,
+      "kafka:9091": ["kafka", "kafka-controller"],
+      "kafka:9092": [...SELFMONITOR, ...OWN, ...PARTS, ...MORE],
+      "kafka-controller:9093": ["kafka", "kafka-controller"],
+      "kafka-controller:9080": ["kafka-controller"],
+      "kafka-controller:7071": ["prometheus"],
+      "zookeeper:2181": ["kafka", "kafka-controller", "zookeeper", "jobs"],
+    },
+  },
+  {
+    title: "selfmonitor, prod, with clients in a namespace that exists and no Prometheus",
+    input: {
+      preset: "selfmonitor",
+      environment: "prod",
+      clients: { namespaces: { selfmonitor: { create: false } } },
+      monitoring: { prometheus: { namespace: null } },
+    },
+    reach: {
+      "zookeeper:2181": ["kafka", "zookeeper", "jobs"],
+      "zookeeper:2888": ["zookeeper"],
+      "zookeeper:3888": ["zookeeper"],
+      ...BROKERS,
+      ...ofMore("client in selfmonitor"),
+      "kafka:9092": ["client in selfmonitor", ...OWN, ...PARTS, ...MORE],
+    },
+  },
+  {
+    title: "voicecore, prod",
+    rows: "R-NET-07",
+    input: { preset: "voicecore", environment: "prod", clients: { namespaces: { calls: {} } }, ...on },
+    reach: {
+      ...ENSEMBLE,
+      ...BROKERS,
+      ...ofParts("client in calls"),
+      ...WITH_PARTS,
+      "kafka:9092": ["client in calls", ...OWN, ...PARTS],
+    },
+  },
+  {
+    title: "voicecore, prod, on combined nodes",
+    input: { preset: "voicecore", environment: "prod", coordination: { mode: "kraft" }, ...on },
+    reach: { ...BROKERS, ...ofParts(), ...WITH_PARTS, "kafka:9092": [...OWN, ...PARTS], "kafka:9093": ["kafka"] },
+  },
+  {
+    title: "amazon-api, prod, in the namespace of its applications",
+    rows: "R-NET-07",
+    input: { preset: "amazon-api", environment: "prod", ...on },
+    // Every pod of that namespace is a client.
+    reach: {
+      ...ENSEMBLE,
+      ...BROKERS,
+      "kafka:9092": ["kafka", "kafka-disk-guard", "kafka-image-check", "zookeeper", "jobs", "neighbour"],
+    },
+    shared: true,
+  },
+];

@@ -1,0 +1,60 @@
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { bundleAgent, bundleSidecar, type ProgramBundle } from "../../../agent/bundle.ts";
+import { loadAgentCommands } from "../../../agent/cli.ts";
+import { packSelfExtracting } from "../../../agent/pack.ts";
+
+describe("agent bundle", () => {
+  let bundle: ProgramBundle;
+  before(async () => {
+    bundle = await bundleAgent();
+  });
+
+  it("is packed to less than half of what a ConfigMap holds", () => {
+    const bytes = Buffer.byteLength(packSelfExtracting(bundle.code));
+    assert.ok(bytes < 500_000, `${bytes} bytes`);
+  });
+
+  it("is the same each time, and its digest is of its code", async () => {
+    assert.deepEqual(await bundleAgent(), bundle);
+    assert.equal(bundle.digest, createHash("sha256").update(bundle.code).digest("hex"));
+  });
+
+  it("holds nothing of the machine that made it", () => {
+    assert.ok(!bundle.code.includes(process.cwd()));
+    assert.ok(!bundle.code.includes("node_modules/"));
+  });
+
+  it("runs from an empty folder, without packages, and has the roles of all components", async () => {
+    const roles = await loadAgentCommands();
+    assert.ok(roles.some(({ name }) => name === "reconcile"));
+    const folder = mkdtempSync(join(tmpdir(), "bundle-"));
+    try {
+      writeFileSync(join(folder, "agent.mjs"), packSelfExtracting(bundle.code));
+      const node = (...args: string[]) =>
+        execFileSync(process.execPath, ["agent.mjs", ...args], {
+          cwd: folder,
+          env: { TMPDIR: folder },
+          encoding: "utf8",
+        });
+      const help = node("--help");
+      for (const { name } of roles) assert.match(help, new RegExp(`^ {2}${name} `, "m"));
+      // A role that loads the client library and ends with the code of its failure.
+      writeFileSync(join(folder, "client.properties"), "");
+      assert.throws(() => node("reconcile", '{"topics":"."}', "--brokers", "127.0.0.1:1"), { status: 64 });
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+});
+
+describe("sidecar bundle", () => {
+  it("is small, as it does without the client library: every Kafka pod holds it in memory", async () => {
+    const { code } = await bundleSidecar();
+    assert.ok(Buffer.byteLength(code) < 50_000, `${Buffer.byteLength(code)} bytes`);
+  });
+});

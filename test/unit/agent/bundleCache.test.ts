@@ -1,0 +1,55 @@
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as after } from "node:timers/promises";
+import { cachedBuild } from "../../../agent/bundleCache.ts";
+
+describe("what was bundled", () => {
+  let folder: string;
+  let source: string;
+  let times: number;
+  const made = (file = join(folder, "cache", "bundle.json")) =>
+    cachedBuild(file, () => Promise.resolve({ inputs: [source], made: { code: `bundle ${++times}` } }));
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), "bundles-"));
+    source = join(folder, "source.ts");
+    writeFileSync(source, "one");
+    times = 0;
+    await after(20);
+  });
+  afterEach(() => {
+    rmSync(folder, { recursive: true });
+  });
+
+  it("is made once, and again after a change that leaves the size as it was", async () => {
+    assert.deepEqual([await made(), await made()], [{ code: "bundle 1" }, { code: "bundle 1" }]);
+    writeFileSync(source, "two");
+    await after(20);
+    assert.deepEqual([await made(), await made()], [{ code: "bundle 2" }, { code: "bundle 2" }]);
+  });
+
+  it("is made again where what was kept is cut short", async () => {
+    await made();
+    writeFileSync(join(folder, "cache", "bundle.json"), '{"stamps":');
+    assert.deepEqual(await made(), { code: "bundle 2" });
+  });
+
+  it("is not kept where a source was saved while it was made", async () => {
+    const file = join(folder, "cache", "bundle.json");
+    const make = async () => {
+      await after(5);
+      writeFileSync(source, "new");
+      return { inputs: [source], made: { code: `bundle ${++times}` } };
+    };
+    assert.deepEqual(
+      [await cachedBuild(file, make), await cachedBuild(file, make)],
+      [{ code: "bundle 1" }, { code: "bundle 2" }],
+    );
+  });
+
+  it("is made each time where nobody can write", async () => {
+    const file = join(source, "bundle.json");
+    assert.deepEqual([await made(file), await made(file)], [{ code: "bundle 1" }, { code: "bundle 2" }]);
+  });
+});

@@ -1,0 +1,23 @@
+import assert from "node:assert/strict";
+import { calendarDaySpan } from "../../../../components/backup/job/archive/day.ts";
+
+const HOUR = 3_600_000;
+
+describe("a day of a time zone", () => {
+  const hours = (date: string, zone: string) => {
+    const { from, to } = calendarDaySpan(date, zone);
+    return [new Date(from).toISOString(), (to - from) / HOUR];
+  };
+  it("begins at its first millisecond there, and is as long as it was", () => {
+    assert.deepEqual(hours("2024-01-01", "UTC"), ["2024-01-01T00:00:00.000Z", 24]);
+    assert.deepEqual(hours("2024-03-31", "Europe/Berlin"), ["2024-03-30T23:00:00.000Z", 23]);
+    assert.deepEqual(hours("2024-10-27", "Europe/Berlin"), ["2024-10-26T22:00:00.000Z", 25]);
+    // There clocks went from midnight to one.
+    assert.deepEqual(hours("2018-11-04", "America/Sao_Paulo"), ["2018-11-04T03:00:00.000Z", 23]);
+  });
+  it("is refused where there is none", () => {
+    for (const date of ["2024-02-30", "2024-1-1", "today"])
+      assert.throws(() => calendarDaySpan(date, "UTC"), /such as 2024-01-31/);
+    assert.throws(() => calendarDaySpan("2024-01-01", "Berlin"), /such as UTC or Europe\/Berlin/);
+  });
+});

@@ -1,0 +1,84 @@
+/** Which topic comes back, of several that had one name. */
+import assert from "node:assert/strict";
+import { readArchivedPartitions } from "../../../../components/backup/job/archive/inspect.ts";
+import { ARCHIVE_START_MS, emptyArchive, type MemoryArchive } from "../../../support/fakes/archives.ts";
+
+describe("the archive of records", () => {
+  let archive: MemoryArchive;
+  beforeEach(() => {
+    archive = emptyArchive();
+  });
+
+  it("begins anew with a topic that was made anew", async () => {
+    archive.append("a", "b", "c");
+    await archive.run();
+    archive.log.make("orders", "second", 2);
+    archive.log.append("orders", 1, [{ time: ARCHIVE_START_MS + 1, value: "d" }]);
+    await archive.run();
+    assert.deepEqual(
+      (await readArchivedPartitions(archive.store)).map(({ topicId, records }) => [topicId, records]),
+      [
+        ["first", 3],
+        ["second", 1],
+      ],
+    );
+    const { lines } = await archive.restore("copy");
+    assert.deepEqual(archive.valuesIn("copy"), [[], ["d"]]);
+    assert.match(lines.join("\n"), /without 3 records of another topic of that name: --id first has those/);
+    await archive.restore("older", { id: "first" });
+    assert.deepEqual(archive.valuesIn("older"), [["a", "b", "c"], []]);
+  });
+
+  it("takes the topic that the newest backup knows, where one was restored and has the same records", async () => {
+    for (const [index, topicId] of ["first", "second"].entries()) {
+      archive.log.make("orders", topicId, 1);
+      archive.append("a", "b");
+      await archive.run();
+      await archive.backUp(`2027-01-0${index + 1}T00-00-00Z-0001`, topicId);
+    }
+    const { lines } = await archive.restore("copy");
+    assert.match(lines.join("\n"), /without 2 records of another topic of that name: --id first has those/);
+  });
+
+  it("takes the last topic that a backup or an older one knows, whatever a cluster made after it has written", async () => {
+    const [former, lost, later] = [1, 2, 3].map((day) => `2027-01-0${day}T00-00-00Z-0001`);
+    // Lost while its topic, which was restored from the former one's, was not all archived.
+    for (const [id, backup, ...values] of [
+      ["first", former, "a", "b"],
+      ["restored", lost, "a"],
+      ["mistaken", later, "a", "b", "c"],
+    ] as const) {
+      archive.log.make("orders", id, 1);
+      const records = values.map((value, index) => ({ time: ARCHIVE_START_MS + index, value }));
+      archive.log.append("orders", 0, records);
+      await archive.run();
+      await archive.backUp(backup ?? "", id);
+    }
+    archive.log.topics.delete("orders");
+    for (const [to, backup, last] of [
+      ["of former", former, "b"],
+      ["of lost", lost, "b"],
+      ["of later", later, "c"],
+      ["of none", "2026-01-01T00-00-00Z-0001", "c"],
+    ] as const) {
+      await archive.restore(to, { backup });
+      assert.equal(archive.valuesIn(to)?.[0]?.at(-1), last, to);
+    }
+  });
+
+  it("names a topic with newer records that no backup knows, as it may have replaced the one that comes back", async () => {
+    const [before, after] = [1, 3].map((day) => `2027-01-0${day}T00-00-00Z-0001`);
+    for (const [index, id] of ["backed up", "made anew"].entries()) {
+      archive.log.make("orders", id, 1);
+      archive.log.append("orders", 0, [{ time: ARCHIVE_START_MS + index, value: id }]);
+      await archive.run();
+      if (index === 0) await archive.backUp(before ?? "", id);
+    }
+    const { lines } = await archive.restore("copy", { backup: before });
+    assert.deepEqual(archive.valuesIn("copy"), [["backed up"]]);
+    assert.match(lines.join("\n"), /^! without 1 record of .* --id made anew has those; .* no backup has that topic/m);
+    await archive.backUp(after ?? "", "made anew");
+    const { lines: known } = await archive.restore("copy of known", { backup: before });
+    assert.match(known.join("\n"), /^ {2}without 1 record of .* --id made anew has those$/m);
+  });
+});

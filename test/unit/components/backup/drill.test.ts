@@ -1,0 +1,216 @@
+import assert from "node:assert/strict";
+import { archiveTopics } from "../../../../components/backup/job/archive/archive.ts";
+import { type RestoreDrillReport, runRestoreDrill } from "../../../../components/backup/job/drill/drill.ts";
+import {
+  findMissingOffsetRanges,
+  mergeOffsetRanges,
+  subtractOffsetRanges,
+} from "../../../../components/backup/job/drill/offsetRanges.ts";
+import { BATCH_FIELD_OFFSETS } from "../../../../kafka/client/recordBatch.ts";
+import { runAgentCommand } from "../../../support/agent/runCommand.ts";
+import { type FakeLog, fakeLog, memoryBucket } from "../../../support/fakes/fakeLog.ts";
+
+const DAY = Date.parse("2024-01-01T00:00:00Z");
+
+describe("R-DR-05 a restore drill", () => {
+  let log: FakeLog;
+  let objects: Map<string, Buffer>;
+  /** Topic → how often a restore of it was proven. */
+  let proven: Record<string, number>;
+  const retry = () => ({ deadline: 0, say: () => undefined });
+  const store = () => ({ prefix: "dev/", bucket: memoryBucket(objects) });
+
+  const append = (...values: readonly string[]) => {
+    for (const [index, value] of values.entries()) log.append("orders", 0, [{ time: DAY + index, value }]);
+  };
+  /** An object a batch. */
+  const run = () =>
+    runAgentCommand((out) => archiveTopics(log.cluster, store(), { topics: ["orders"], size: 1, retry }, out));
+  const tell = (topic: string) => {
+    proven[topic] = (proven[topic] ?? 0) + 1;
+    return Promise.resolve();
+  };
+  const night = async (sample = 2 ** 20, within = 60_000) => {
+    const options = { topics: ["orders"], sample, within, tell, retry };
+    const { code, lines, report } = await runAgentCommand((out) => runRestoreDrill(log.cluster, store(), options, out));
+    const [topic] = (report as unknown as RestoreDrillReport).topics;
+    assert.ok(topic);
+    assert.deepEqual([...log.topics.keys()], ["orders"], "the scratch topic is gone");
+    return { code, text: lines.join("\n"), ...topic };
+  };
+  const keys = () => [...objects.keys()].filter((key) => key.startsWith("dev/records/")).sort();
+  const damage = (key: string, change: (bytes: Buffer) => Buffer) => {
+    objects.set(key, change(Buffer.from(objects.get(key) ?? "")));
+  };
+
+  beforeEach(async () => {
+    log = fakeLog();
+    objects = new Map();
+    proven = {};
+    log.make("orders", "first", 1);
+    append("a", "b", "c", "d");
+    await run();
+  });
+
+  it("proves that a sample comes back as it is archived, and as the topic still has it", async () => {
+    const topic = log.topics.get("orders");
+    if (topic) topic.start = 1;
+    const { code, objects: restored, records, compared, text } = await night();
+    assert.deepEqual([code, restored, records, compared], [0, 4, 4, 3], text);
+    assert.deepEqual(proven, { orders: 1 });
+  });
+
+  it("reports a damaged note of the previous drill once, and replaces it", async () => {
+    await night();
+    damage("dev/drills/v1/orders.json", (bytes) => bytes.subarray(0, 5));
+    assert.match((await night()).text, /drills\/v1\/orders\.json is damaged/);
+    assert.doesNotMatch((await night()).text, /damaged/);
+  });
+
+  it("finds a record that the topic would not take back", async () => {
+    const topic = log.topics.get("orders");
+    assert.ok(topic);
+    topic.configs = { "max.message.bytes": "60" };
+    const { code, text } = await night();
+    assert.equal(code, 1);
+    assert.match(text, /MESSAGE_TOO_LARGE/);
+  });
+
+  it("finds a flipped bit in any byte that Kafka reads, and names the object", async () => {
+    const [, key = ""] = keys();
+    const whole = objects.get(key) ?? Buffer.alloc(0);
+    // Between the length of a batch and its format stands an epoch of the leader that wrote it, which no reader needs.
+    const epoch = BATCH_FIELD_OFFSETS.length + 4;
+    assert.ok(whole.length > BATCH_FIELD_OFFSETS.records);
+    for (let at = 0; at < whole.length; at += 1) {
+      if (at >= epoch && at < BATCH_FIELD_OFFSETS.magic) continue;
+      damage(key, (bytes) => {
+        bytes.writeUInt8(bytes.readUInt8(at) ^ 1, at);
+        return bytes;
+      });
+      const { code, problems } = await night();
+      assert.deepEqual([code, problems.length], [1, 1], `byte ${at}: ${problems.join("; ")}`);
+      assert.ok(problems[0]?.startsWith(`s3://memory/${key}`), problems[0]);
+      objects.set(key, whole);
+    }
+    assert.deepEqual(proven, {});
+  });
+
+  it("finds an object that was cut off anywhere, and names it", async () => {
+    const [first = ""] = keys();
+    const whole = objects.get(first) ?? Buffer.alloc(0);
+    for (const length of [0, 1, BATCH_FIELD_OFFSETS.records, whole.length - 1]) {
+      objects.set(first, whole.subarray(0, length));
+      const { problems } = await night();
+      assert.match(
+        problems.join("; "),
+        new RegExp(`^s3://memory/${first} is damaged: found 0 records in it, expected 1$`),
+      );
+    }
+  });
+
+  it("looks at a damaged object again each time, until it is whole", async () => {
+    const [first = ""] = keys();
+    const whole = objects.get(first) ?? Buffer.alloc(0);
+    objects.set(first, whole.subarray(1));
+    // So little that each drill has one object's turn.
+    for (let look = 0; look < 5; look += 1) assert.match((await night(1)).problems.join(), new RegExp(first));
+    objects.set(first, whole);
+    assert.equal((await night(1)).code, 0);
+  });
+
+  it("finds an object that is missing in between, which Kafka still has the records of", async () => {
+    objects.delete(keys()[1] ?? "");
+    const { problems } = await night();
+    assert.deepEqual(problems, [
+      "s3://memory/dev/records/v1/orders/first/0/00000000000000000001-… is missing: no object has offsets 1 to 1",
+    ]);
+    // The archive makes good what it can.
+    await run();
+    assert.equal((await night()).code, 0);
+  });
+
+  it("finds one that was there at the last drill, also where Kafka has nothing of it any more", async () => {
+    await night();
+    const topic = log.topics.get("orders");
+    if (topic) topic.start = 4;
+    objects.delete(keys()[3] ?? "");
+    objects.delete(keys()[1] ?? "");
+    const { problems } = await night();
+    assert.match(problems.join("\n"), /000001-… is missing: .* 1 to 1\n.*000003-… is missing: .* 3 to 3$/);
+    assert.equal((await night()).code, 0, "it says so once");
+  });
+
+  it("takes the oldest objects for expired where Kafka has nothing of them either", async () => {
+    await night();
+    const topic = log.topics.get("orders");
+    if (topic) topic.start = 2;
+    for (const key of keys().slice(0, 2)) objects.delete(key);
+    const { code, text } = await night();
+    assert.equal(code, 0, text);
+    assert.match(text, /offsets 0 to 1 of partition 0 have expired in the bucket/);
+  });
+
+  it("says where an archived record is another one than that of the topic", async () => {
+    log.make("orders", "first", 1);
+    append("a", "b", "other", "d");
+    const [, , third = ""] = keys();
+    const { problems } = await night();
+    assert.deepEqual(problems, [
+      `s3://memory/${third} differs from the topic: the record at 2 has another key, value or header`,
+    ]);
+  });
+
+  it("gives each object its turn, a few at a time, and the newest one each time", async () => {
+    const read = new Set<string>();
+    const { bucket, prefix } = store();
+    const spied = {
+      prefix,
+      bucket: { ...bucket, read: (key: string) => (read.add(key), bucket.read(key)) },
+    };
+    const options = { topics: ["orders"], sample: 1, within: 60_000, tell, retry };
+    for (const seen of [2, 3, 4]) {
+      await runAgentCommand((out) => runRestoreDrill(log.cluster, spied, options, out));
+      assert.equal(read.size, seen);
+      assert.ok(read.has(keys()[3] ?? ""));
+    }
+  });
+
+  it("deletes what an interrupted drill has left, and nothing of one that runs", async () => {
+    const named = (ago: number) => `_kafka-platform-drill-${(Date.now() - ago).toString(36)}`;
+    const [old, running] = [named(3 * 3_600_000), named(60_000)];
+    for (const name of [old, running]) log.make(name, name, 1);
+    const options = { topics: ["orders"], sample: 1, within: 60_000, tell, retry };
+    const { lines } = await runAgentCommand((out) => runRestoreDrill(log.cluster, store(), options, out));
+    assert.match(lines.join("\n"), new RegExp(`deleted ${old}`));
+    assert.deepEqual([...log.topics.keys()], ["orders", running]);
+  });
+
+  it("proves nothing where nothing is archived, or where no time was left", async () => {
+    assert.match((await night(1, -1)).problems.join(), /took all of the time/);
+    objects.clear();
+    assert.deepEqual([(await night()).code, proven], [0, {}]);
+  });
+});
+
+describe("offsets that an archive has no more", () => {
+  const gap = (first: number, next: number) => ({ first, next });
+  it("are what others do not cover", () => {
+    assert.deepEqual(mergeOffsetRanges([gap(5, 7), gap(0, 2), gap(2, 3), gap(6, 9), gap(4, 4)]), [
+      gap(0, 3),
+      gap(5, 9),
+    ]);
+    assert.deepEqual(subtractOffsetRanges([gap(0, 10)], [gap(2, 3), gap(5, 6)]), [gap(0, 2), gap(3, 5), gap(6, 10)]);
+    assert.deepEqual(subtractOffsetRanges([gap(0, 10)], [gap(0, 10)]), []);
+  });
+  it("count as lost, but for those from the beginning that Kafka has not either", () => {
+    assert.deepEqual(findMissingOffsetRanges([gap(0, 9)], [gap(3, 5)], gap(4, 20)), {
+      lost: [gap(5, 9)],
+      expired: [gap(0, 3)],
+    });
+    assert.deepEqual(findMissingOffsetRanges([gap(0, 9)], [], undefined), { lost: [], expired: [gap(0, 9)] });
+    assert.deepEqual(findMissingOffsetRanges([gap(0, 9)], [], gap(4, 20)), { lost: [gap(0, 9)], expired: [] });
+    // Never archived, as Kafka had deleted them before.
+    assert.deepEqual(findMissingOffsetRanges([], [gap(0, 2), gap(7, 9)], gap(7, 20)), { lost: [], expired: [] });
+  });
+});

@@ -1,0 +1,216 @@
+import assert from "node:assert/strict";
+import { diffSnapshots, formatEntryCounts } from "../../../../components/backup/job/metadata/diff.ts";
+import {
+  METADATA_KINDS,
+  type MetadataKind,
+  type MetadataSnapshot,
+  type TopicBackupEntry,
+} from "../../../../components/backup/job/metadata/format.ts";
+import {
+  formatMetadataRestorePlan,
+  planMetadataRestore,
+  type RestoreClusterState,
+} from "../../../../components/backup/job/metadata/plan.ts";
+import { buildRestoreTarget, type DeclaredTopicsAndUsers } from "../../../../components/backup/job/metadata/target.ts";
+import type { ActualTopic } from "../../../../components/topics/job/plan.ts";
+import { parseUserFile } from "../../../../kafka/access/userFile.ts";
+import { parseTopicFile } from "../../../../kafka/topicFile.ts";
+
+const READ = 'allow Read on topic "a" from "*"';
+const WRITE = 'allow Write on topic "a" from "*"';
+const EMPTY: MetadataSnapshot = { topics: [], rights: [], limits: [], users: [], groups: [] };
+const NOTHING: DeclaredTopicsAndUsers = { topics: [], users: [] };
+
+const topic = (name: string, others: Partial<TopicBackupEntry> = {}): TopicBackupEntry => ({
+  name,
+  id: "1",
+  partitions: 2,
+  replicationFactor: 3,
+  config: {},
+  ...others,
+});
+const group = (name: string, ...offsets: number[]) => ({
+  name,
+  offsets: { a: Object.fromEntries(offsets.map((offset, partition) => [String(partition), { offset }])) },
+});
+
+/** What a restore of `backup` says, on a cluster that holds `now`. */
+function planned(
+  backup: Partial<MetadataSnapshot>,
+  now: Partial<MetadataSnapshot> & { busy?: string[]; ends?: number[] } = {},
+  {
+    declared = NOTHING,
+    only = METADATA_KINDS,
+  }: { declared?: DeclaredTopicsAndUsers; only?: readonly MetadataKind[] } = {},
+) {
+  const { busy = [], ends = [], ...held } = now;
+  const snapshot = { ...EMPTY, ...held, busy: new Set(busy) };
+  const topics = snapshot.topics.map((one): ActualTopic => ({ ...one, topicId: one.id ?? undefined }));
+  const found: RestoreClusterState = {
+    snapshot,
+    topics: new Map(topics.map((one) => [one.name, one])),
+    ends: new Map([["a", new Map(ends.map((end, partition) => [String(partition), end]))]]),
+  };
+  const whole = { ...EMPTY, ...backup };
+  const plan = planMetadataRestore(whole, buildRestoreTarget(whole, declared), found, new Set(only));
+  return {
+    does: formatMetadataRestorePlan(plan),
+    left: plan.left,
+    ...(backup.schemas ? { refused: plan.refused } : {}),
+  };
+}
+
+describe("a restore", () => {
+  it("makes topics that are gone and puts configs back, and leaves later topics alone", () => {
+    const backup = { topics: [topic("a", { config: { "retention.ms": "5" } }), topic("b")] };
+    const now = { topics: [topic("a", { config: { "retention.ms": "1" } }), topic("later")] };
+    assert.deepEqual(planned(backup, now), {
+      does: ["~ alter a  retention.ms 1 → 5", "+ create b  2 partitions × 3"],
+      left: [],
+    });
+  });
+
+  it("takes away neither partitions nor records", () => {
+    const backup = { topics: [topic("a", { config: { "retention.ms": "1" } })] };
+    const now = { topics: [topic("a", { partitions: 9, config: { "retention.ms": "5" } })] };
+    assert.deepEqual(planned(backup, now), {
+      does: [],
+      left: ["topic a: retention.ms stays 5, as 1 could delete records"],
+    });
+  });
+
+  it("gives rights and limits back, and takes none that came since", () => {
+    const limit = (value: number) => ({ entity: { user: null }, quotas: { producer_byte_rate: value } });
+    const backup = { rights: [{ principal: "User:x", acls: [READ] }], limits: [limit(1)] };
+    const now = { rights: [{ principal: "User:x", acls: [WRITE] }], limits: [limit(2)] };
+    assert.deepEqual(planned(backup, now).does, [
+      `+ ACLs of User:x  ${READ}`,
+      "~ quotas of any other user  producer_byte_rate 1",
+    ]);
+  });
+
+  it("says which logins nobody can bring back", () => {
+    const users = [{ name: "x", mechanisms: ["SCRAM-SHA-512"] }];
+    assert.match(planned({ users }).left[0] ?? "", /^SCRAM user x: backups hold no passwords/);
+    assert.deepEqual(planned({ users }, { users }).left, []);
+  });
+
+  it("sets positions up to the end of a partition, and reports those past it", () => {
+    const backup = { topics: [topic("a")], groups: [group("g", 5, 6, 7)] };
+    const now = { topics: [topic("a")], groups: [group("g", 5, 1, 1)], ends: [9, 6, 6] };
+    assert.deepEqual(planned(backup, now), {
+      does: ["~ group g in a  1 at 6"],
+      left: ["group g in a: not set past the end of a partition: 2 at 7, which ends at 6"],
+    });
+  });
+
+  it("sets the first position of a topic that it makes, and no other", () => {
+    const { does, left } = planned({ topics: [topic("a")], groups: [group("g", 0, 3)] });
+    assert.deepEqual(does, ["+ create a  2 partitions × 3", "~ group g in a  0 at 0"]);
+    assert.match(left[0] ?? "", /1 at 3, which ends at 0/);
+  });
+
+  it("warns of positions in a topic that was made anew", () => {
+    const backup = { topics: [topic("a")], groups: [group("g", 5)] };
+    const { does, left } = planned(backup, { topics: [topic("a", { id: "2" })], ends: [9] });
+    assert.deepEqual(does, ["~ group g in a  0 at 5"]);
+    assert.match(left[0] ?? "", /created anew since/);
+  });
+
+  it("refuses by name a group in which somebody consumes", () => {
+    const backup = { groups: [group("busy", 5), group("idle", 5)] };
+    assert.deepEqual(planned(backup, { busy: ["busy"], ends: [9] }), {
+      does: ["~ group idle in a  0 at 5"],
+      left: ["group busy: somebody consumes in it; stop its consumers, and restore again"],
+    });
+  });
+
+  it("restores what the stack file declares as declared", () => {
+    const declared = {
+      topics: [parseTopicFile("a", "partitions=2\nreplication.factor=3\nretention.ms=7\n")],
+      users: [parseUserFile("x", `${WRITE}\nquota producer_byte_rate 9\nlogin x\n`), parseUserFile("gone", "absent\n")],
+    };
+    const backup = {
+      topics: [topic("a", { config: { "retention.ms": "5" } })],
+      rights: ["User:x", "User:gone"].map((principal) => ({ principal, acls: [READ] })),
+      limits: [{ entity: { user: "x" }, quotas: { producer_byte_rate: 1 } }],
+      users: [{ name: "x", mechanisms: ["SCRAM-SHA-512"] }],
+    };
+    assert.deepEqual(planned(backup, {}, { declared }), {
+      does: [
+        "+ create a  2 partitions × 3  retention.ms=7",
+        `+ ACLs of User:x  ${WRITE}`,
+        "~ quotas of user x  producer_byte_rate 9",
+      ],
+      left: [],
+    });
+  });
+
+  it("gives ServiceAccounts of declared users what the stack file says, too", () => {
+    const pod = "system:serviceaccount:shop:orders";
+    const deny = (host: string) => `deny All on topic "*" from "${host}"`;
+    const rights = [{ principal: `User:${pod}`, acls: [READ, deny("kafka-platform:*"), deny("*")] }];
+    const users = [parseUserFile("x", `${WRITE}\naccount ${pod}\n`)];
+    assert.deepEqual(planned({ rights }, {}, { declared: { topics: [], users } }).does, [
+      `+ ACLs of User:${pod}  ${WRITE}`,
+    ]);
+  });
+
+  it("keeps to the kinds that it is asked for", () => {
+    const backup = { topics: [topic("b")], rights: [{ principal: "User:x", acls: [READ] }] };
+    assert.deepEqual(planned(backup, {}, { only: ["rights"] }).does, [`+ ACLs of User:x  ${READ}`]);
+  });
+});
+
+describe("a restore of schemas", () => {
+  const orders = (id: number, schema: string) => ({
+    subject: "orders-value",
+    versions: [{ version: 1, id, type: "AVRO", schema }],
+  });
+  const backup = { schemas: [orders(3, '"string"')] };
+
+  it("brings them into a registry without any, by their ids", () => {
+    assert.deepEqual(planned(backup, { schemas: [] }), {
+      does: ["+ schemas of orders-value  version 1 as id 3"],
+      left: [],
+      refused: [],
+    });
+    assert.deepEqual(planned(backup, backup), { does: [], left: [], refused: [] });
+  });
+
+  it("refuses where their ids mean others, and names them", () => {
+    assert.deepEqual(planned(backup, { schemas: [orders(3, '"bytes"')] }).refused, [
+      "id 3 was orders-value version 1, and is orders-value version 1 now",
+    ]);
+  });
+});
+
+describe("differences from a backup", () => {
+  it("are a line a thing: gone, new or changed", () => {
+    const backup = {
+      ...EMPTY,
+      topics: [topic("a", { config: { "retention.ms": "5" } }), topic("b")],
+      rights: [{ principal: "User:x", acls: [READ] }],
+      groups: [group("g", 5, 6)],
+    };
+    const now = {
+      ...EMPTY,
+      topics: [topic("a", { id: "2", partitions: 3 }), topic("c")],
+      rights: [{ principal: "User:x", acls: [WRITE] }],
+      groups: [group("g", 5, 7)],
+    };
+    assert.deepEqual(diffSnapshots(backup, backup), []);
+    assert.deepEqual(diffSnapshots(backup, now), [
+      "~ topic a  partitions 2 → 3, - retention.ms 5",
+      "- topic b  is gone",
+      `~ ACLs of User:x  - ${READ}, + ${WRITE}`,
+      "~ group g in a  1 6 → 7",
+      "+ topic c  came since",
+    ]);
+  });
+
+  it("are summed up in Kafka's words", () => {
+    const counts = { topics: 2, rights: 1, limits: 0, users: 3, groups: 1 };
+    assert.equal(formatEntryCounts(counts), "2 topics, 1 principal with ACLs, 0 quotas, 3 SCRAM users, 1 group");
+  });
+});

@@ -1,0 +1,142 @@
+/** Archived records on their way into a topic. */
+import assert from "node:assert/strict";
+import {
+  ARCHIVE_HOUR_MS,
+  ARCHIVE_START_MS,
+  emptyArchive,
+  type MemoryArchive,
+} from "../../../support/fakes/archives.ts";
+
+describe("the archive of records", () => {
+  let archive: MemoryArchive;
+  beforeEach(() => {
+    archive = emptyArchive();
+  });
+
+  it("restores the records whose own time is in the day, late ones too", async () => {
+    const at = (hours: number, value: string) => ({ time: ARCHIVE_START_MS + hours * ARCHIVE_HOUR_MS, value });
+    archive.log.append("orders", 0, [at(-1, "before"), at(0, "first"), at(24, "after")]);
+    archive.log.append("orders", 0, [{ time: ARCHIVE_START_MS + 24 * ARCHIVE_HOUR_MS - 1, value: "late" }]);
+    await archive.run();
+    await archive.restore("copy", { date: "2024-01-01" });
+    assert.deepEqual(archive.valuesIn("copy"), [["first", "late"]]);
+    const { report } = await archive.restore("none", { date: "2024-01-05" });
+    assert.deepEqual([report["outcome"], archive.log.topics.has("none")], ["nothing", false]);
+  });
+
+  it("goes on where a restore was cut short, and writes into no topic that has other records", async () => {
+    const values = Array.from({ length: 20_000 }, (_, index) => String(index).padEnd(60, "."));
+    archive.append(...values);
+    await archive.run();
+    archive.log.room = 1;
+    await assert.rejects(archive.restore("copy"), /RECORD|MESSAGE_TOO_LARGE/);
+    const part = archive.valuesIn("copy")?.[0]?.length ?? 0;
+    assert.ok(part > 0 && part < values.length);
+    archive.log.room = Infinity;
+    assert.equal((await archive.restore("copy")).report["outcome"], "restored");
+    assert.deepEqual(archive.valuesIn("copy"), [values]);
+
+    for (const name of ["empty", "other"]) archive.log.make(name, name, 1);
+    archive.log.append("other", 0, [{ time: ARCHIVE_START_MS, value: "not of the archive" }]);
+    assert.equal((await archive.restore("empty")).report["outcome"], "restored");
+    assert.deepEqual(archive.valuesIn("empty"), [values]);
+    assert.equal((await archive.restore("other")).report["outcome"], "refused");
+    assert.equal(archive.valuesIn("other")?.[0]?.length, 1);
+  });
+
+  describe("into a declared topic", () => {
+    const values = Array.from({ length: 20_000 }, (_, index) => String(index).padEnd(60, "."));
+    const cutShort = async () => {
+      archive.append(...values);
+      await archive.run();
+      archive.log.make("declared", "declared", 1);
+      archive.log.room = 1;
+      const topic = archive.log.topics.get("declared");
+      assert.ok(topic);
+      return topic;
+    };
+
+    it("fills it in batches that it takes, whatever times it takes of producers", async () => {
+      const topic = await cutShort();
+      const own = { "max.message.bytes": "20000", "message.timestamp.before.max.ms": "86400000" };
+      topic.configs = { ...own };
+      archive.log.room = Infinity;
+      assert.equal((await archive.restore("declared")).report["outcome"], "restored");
+      assert.deepEqual(archive.valuesIn("declared"), [values]);
+      assert.deepEqual(topic.configs, own);
+    });
+
+    it("goes on where the topic has deleted by its retention what was written", async () => {
+      const topic = await cutShort();
+      await assert.rejects(archive.restore("declared"), /MESSAGE_TOO_LARGE/);
+      const part = archive.valuesIn("declared")?.[0]?.length ?? 0;
+      topic.start = part;
+      archive.log.room = Infinity;
+      assert.equal((await archive.restore("declared")).report["outcome"], "restored");
+      assert.deepEqual(archive.valuesIn("declared"), [values]);
+    });
+
+    it("takes records that are gone for its own only where the topic was empty as it began", async () => {
+      const topic = await cutShort();
+      archive.log.append("declared", 0, [{ time: ARCHIVE_START_MS, value: "of somebody else" }]);
+      topic.start = 1;
+      archive.log.room = Infinity;
+      assert.equal((await archive.restore("declared")).report["outcome"], "refused");
+    });
+
+    it("goes on where brokers put their own time on records, and says so before", async () => {
+      const topic = await cutShort();
+      topic.appendTime = true;
+      await assert.rejects(archive.restore("declared"), /MESSAGE_TOO_LARGE/);
+      archive.log.room = Infinity;
+      const { lines, report } = await archive.restore("declared");
+      assert.match(lines.join("\n"), /! declared has message\.timestamp\.type=LogAppendTime/);
+      assert.equal(report["outcome"], "restored");
+      assert.deepEqual(archive.valuesIn("declared"), [values]);
+    });
+
+    it("goes on though the archive has taken what came back so far, by then the latest records of that name", async () => {
+      archive.append(...values);
+      await archive.run();
+      archive.log.make("orders", "second", 1);
+      const topic = archive.log.topics.get("orders");
+      assert.ok(topic);
+      topic.appendTime = true;
+      archive.log.room = 1;
+      await assert.rejects(archive.restore("orders"), /MESSAGE_TOO_LARGE/);
+      await archive.run();
+      archive.log.room = Infinity;
+      assert.equal((await archive.restore("orders")).report["outcome"], "restored");
+      assert.deepEqual(archive.valuesIn("orders"), [values]);
+    });
+
+    it("writes each record once where two restores run at a time", async () => {
+      await cutShort();
+      archive.log.room = Infinity;
+      await Promise.all([archive.restore("declared"), archive.restore("declared")]);
+      assert.deepEqual(archive.valuesIn("declared"), [values]);
+    });
+
+    it("stops where another restore has written on meanwhile", async () => {
+      const topic = await cutShort();
+      await assert.rejects(archive.restore("declared"), /MESSAGE_TOO_LARGE/);
+      archive.log.room = Infinity;
+      for (const [writer, [first, last]] of topic.sequences) topic.sequences.set(writer, [first, last + 10]);
+      const written = archive.valuesIn("declared");
+      await assert.rejects(archive.restore("declared"), /another restore writes to declared\/0; wait for its end/);
+      assert.deepEqual(archive.valuesIn("declared"), written);
+    });
+  });
+
+  it("names an object that is damaged before it makes anything", async () => {
+    archive.append("a", "b");
+    archive.log.append("orders", 0, [{ time: ARCHIVE_START_MS - 1, value: "c" }]);
+    await archive.run(1_000_000);
+    for (const bytes of archive.objects.values()) bytes[bytes.length - 3] = 0;
+    await assert.rejects(
+      archive.restore("copy", { date: "2024-01-01" }),
+      /s3:\/\/memory\/dev\/records\/v1\/orders\/first\/0\/0+-3\.\S+: offset 2: .*damaged/,
+    );
+    assert.equal(archive.log.topics.has("copy"), false);
+  });
+});

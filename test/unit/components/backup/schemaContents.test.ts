@@ -1,0 +1,235 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { buffer } from "node:stream/consumers";
+import { openS3Bucket } from "../../../../components/backup/job/metadata/bucket.ts";
+import type { MetadataSnapshot, SubjectBackupEntry } from "../../../../components/backup/job/metadata/format.ts";
+import { type BackupStore, writeBackup } from "../../../../components/backup/job/metadata/store.ts";
+import { createApicurioTransfer, parseApicurioExport } from "../../../../components/backup/job/schemas/apicurio.ts";
+import { findChangedSchemaIds, formatChangedSchemaId } from "../../../../components/backup/job/schemas/compare.ts";
+import type { SchemaRegistryContents } from "../../../../components/backup/job/schemas/contents.ts";
+import { schemaIdsInRecord } from "../../../../components/backup/job/schemas/records.ts";
+import { schemasToBackUp } from "../../../../components/backup/job/schemas/toBackUp.ts";
+import { extractZipBuffer } from "../../../../components/backup/job/schemas/zip.ts";
+import { SchemaRegistryClient } from "../../../../components/schemaRegistry/job/api.ts";
+import { seedRegistryFromBackup } from "../../../../components/schemaRegistry/job/seedFromBackup.ts";
+import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
+import { type FakeS3, startFakeS3 } from "../../../support/fakes/fakeS3.ts";
+
+const version = (number: number, id: number, schema: string) => ({ version: number, id, type: "AVRO", schema });
+const ORDERS: SubjectBackupEntry = {
+  subject: "orders-value",
+  compatibility: "FULL",
+  versions: [{ ...version(1, 2, '"string"'), deleted: true }, version(2, 4, '"bytes"')],
+};
+const EVENTS: SubjectBackupEntry = { subject: "events-value", versions: [version(1, 1, '"long"')] };
+
+describe("schemas of a registry", () => {
+  it("come into Apicurio as it would export them itself", async () => {
+    let sent = Buffer.alloc(0);
+    const registry = createApicurioTransfer((_, { body } = {}) => {
+      sent = body as typeof sent;
+      return Promise.resolve(Buffer.alloc(0));
+    });
+    const users: SubjectBackupEntry = {
+      subject: "é/users",
+      group: "crm",
+      versions: [
+        {
+          ...version(1, 7, '{"type":"acme.Order"}'),
+          references: [{ name: "acme.Order", subject: ORDERS.subject, version: 2 }],
+          globalId: 9,
+          name: "1.0.0",
+          canonicalHash: "c0ffee",
+        },
+      ],
+    };
+    await registry.bringIn([ORDERS, users]);
+    const back = parseApicurioExport(extractZipBuffer(sent));
+    const [orders, crm] = back;
+    assert.deepEqual(crm, users);
+    assert.deepEqual(
+      orders?.versions.map(({ id, version: number, deleted, schema }) => [id, number, deleted, schema]),
+      [
+        [2, 1, true, '"string"'],
+        [4, 2, undefined, '"bytes"'],
+      ],
+    );
+    assert.equal(orders.compatibility, "FULL");
+  });
+
+  it("are told apart by what their ids mean", () => {
+    const anew = { ...ORDERS, versions: [version(1, 2, ' "bytes"')] };
+    assert.deepEqual(findChangedSchemaIds([ORDERS, EVENTS], [anew, EVENTS]).map(formatChangedSchemaId), [
+      "id 2 was orders-value version 1, and is orders-value version 1 now",
+      "id 4 was orders-value version 2, and is unknown now",
+    ]);
+    assert.deepEqual(findChangedSchemaIds([ORDERS], [EVENTS, ORDERS]), []);
+  });
+
+  it("mean the same where a registry writes a schema anew, and another one where records are read otherwise", () => {
+    const of = (schema: object) => ({ ...ORDERS, versions: [version(1, 2, JSON.stringify(schema))] });
+    const fields = [{ name: "by", type: { name: "Buyer", type: "enum", symbols: ["A", "B"] } }];
+    const ours = { namespace: "shop", type: "record", name: "Order", doc: "placed", fields };
+    const theirs = {
+      type: "record",
+      name: "shop.Order",
+      fields: [{ name: "by", type: { type: "enum", name: "shop.Buyer", symbols: ["A", "B"] } }],
+    };
+    assert.deepEqual(findChangedSchemaIds([of(ours)], [of(theirs)]), []);
+    const less = { ...ours, fields: [{ name: "by", type: { name: "Buyer", type: "enum", symbols: ["A"] } }] };
+    assert.equal(findChangedSchemaIds([of(ours)], [of(less)]).length, 1);
+  });
+});
+
+describe("a new registry", () => {
+  let s3: FakeS3;
+  let store: BackupStore;
+  let held: SubjectBackupEntry[];
+  let mode: boolean;
+  let opened: number;
+  /** Loses its answer, as a connection that breaks does. */
+  let breaks: () => void;
+  const registry: SchemaRegistryContents = {
+    read: () => Promise.resolve(held),
+    bringIn: (entries) => {
+      breaks();
+      held = [...entries];
+      return Promise.resolve();
+    },
+    isBegun: () => Promise.resolve(mode),
+    begin: () => Promise.resolve(void (mode = true)),
+    end: () => Promise.resolve(void (mode = false)),
+  };
+  const open = () => {
+    opened += 1;
+    return Promise.resolve(store);
+  };
+  const begin = async (from = open) => {
+    let text = "";
+    const out = createReporter(false, { out: { write: (line) => (text += line) }, err: { write: () => "" } });
+    await seedRegistryFromBackup(registry, from, { deadline: Date.now() + 300, say: () => undefined }, out);
+    return text;
+  };
+  const write = (id: string, schemas: MetadataSnapshot["schemas"]) =>
+    writeBackup(
+      store,
+      { topics: [], rights: [], limits: [], users: [], groups: [], schemas },
+      { id, taken: "2027-01-01T00:00:00Z", reason: "schedule", cluster: "c" },
+    );
+
+  before(async () => {
+    s3 = await startFakeS3("b");
+    const keys = { accessKeyId: "key", secretAccessKey: "secret" };
+    const retry = () => ({ deadline: 0, say: () => undefined });
+    const options = { bucket: "b", region: "us-east-1", endpoint: s3.endpoint };
+    store = { prefix: "p/", bucket: openS3Bucket(options, keys, retry) };
+    await write("2027-01-01T00-00-00Z-0001", [EVENTS]);
+    await write("2027-01-02T00-00-00Z-0002", [ORDERS, EVENTS]);
+    await write("2027-01-03T00-00-00Z-0003", undefined);
+    await write("2027-01-04T00-00-00Z-0004", []);
+  });
+  after(() => {
+    s3.close();
+  });
+  beforeEach(() => {
+    [held, mode, opened, breaks] = [[], false, 0, () => undefined];
+    s3.refuse = () => undefined;
+  });
+
+  it("begins with the schemas of the newest backup that has some", async () => {
+    assert.match(await begin(), /begins with 2 subjects of backup 2027-01-02T00-00-00Z-0002/);
+    assert.deepEqual(held, [ORDERS, EVENTS]);
+    assert.equal(mode, false);
+    await begin();
+    assert.equal(opened, 1, "one that has schemas asks for no backup");
+  });
+
+  it("goes on where it was cut short, and keeps saying so until all is there", async () => {
+    breaks = () => {
+      held = [EVENTS];
+      throw new Error("gone");
+    };
+    await assert.rejects(begin(), /begins with the schemas of a backup.*gone/);
+    assert.ok(mode);
+    breaks = () => undefined;
+    await begin();
+    assert.deepEqual([held, mode], [[ORDERS, EVENTS], false]);
+  });
+
+  it("that has counted anew gets into no backup, so that it can still begin with the right one", async () => {
+    const toBackUp = () => schemasToBackUp(registry, store, { deadline: Date.now() + 300, say: () => undefined });
+    held = [{ ...ORDERS, versions: [version(1, 2, '"bytes"')] }];
+    const { schemas, problem } = await toBackUp();
+    assert.equal(schemas, undefined);
+    assert.match(String(problem), /id 2 was orders-value version 1, and is orders-value version 1 now/);
+    held = [{ ...ORDERS, versions: [version(2, 4, '"bytes"'), version(3, 5, '"int"')] }];
+    assert.deepEqual((await toBackUp()).schemas, held);
+  });
+
+  it("counts anew and says so where nobody gives keys, and not where the bucket fails", async () => {
+    assert.match(await begin(() => Promise.reject(new Error("no Secret"))), /new ids.*no Secret/);
+    mode = true;
+    await assert.rejects(
+      begin(() => Promise.reject(new Error("no Secret"))),
+      /no Secret/,
+    );
+    mode = false;
+    s3.refuse = () => 403;
+    await assert.rejects(begin(), /403.*backup\.enabled=false/);
+    assert.deepEqual(held, []);
+  });
+});
+
+describe("archived records", () => {
+  /** A length, as Kafka writes it, and the bytes. */
+  const field = (bytes?: Buffer) => Buffer.concat([Buffer.of(bytes ? bytes.length * 2 : 1), bytes ?? Buffer.of()]);
+  const ids = (key?: Buffer, value?: Buffer) =>
+    schemaIdsInRecord({
+      record: { offset: 0, time: 0, content: Buffer.concat([field(key), field(value), Buffer.of(0)]) },
+    });
+
+  it("tell the ids of their schemas", () => {
+    assert.deepEqual(ids(Buffer.from("key"), Buffer.of(0, 0, 0, 1, 2, 9)), [258]);
+    assert.deepEqual(ids(Buffer.of(0, 0, 0, 0, 1, 9), undefined), [1]);
+    assert.deepEqual(ids(undefined, Buffer.from('{"a":1}')), []);
+  });
+});
+
+describe("Confluent's API of a registry", () => {
+  const asked: string[] = [];
+  let level = "BACKWARD";
+  const server = createServer((request, response) => {
+    const { method = "", url = "" } = request;
+    asked.push(`${method} ${url}`);
+    void buffer(request).then(() => {
+      const found = url.startsWith("/config") ? { compatibilityLevel: level } : { is_compatible: true };
+      const isKnown = !url.startsWith("/subjects");
+      response.writeHead(isKnown ? 200 : 404).end(JSON.stringify(isKnown ? found : { error_code: 404 }));
+    });
+  });
+  let api: SchemaRegistryClient;
+  before(async () => {
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    api = new SchemaRegistryClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  });
+  after(() => {
+    server.close().closeAllConnections();
+  });
+
+  it("R-SR-03 is asked about all versions where the level counts them all", async () => {
+    await api.fits("a", '"string"');
+    level = "FULL_TRANSITIVE";
+    await api.fits("a", '"string"');
+    assert.deepEqual(
+      asked.filter((line) => line.startsWith("POST")),
+      ["POST /compatibility/subjects/a/versions/latest", "POST /compatibility/subjects/a/versions"],
+    );
+  });
+
+  it("has nothing only where the registry itself says so", async () => {
+    await assert.rejects(api.subjects(), /GET \/subjects: 404/);
+    await assert.rejects(api.newest("a"), /404/);
+  });
+});

@@ -1,0 +1,201 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Socket } from "node:net";
+import { AuthenticationError, NetworkError } from "@platformatic/kafka";
+import { withShortRequestTimeout } from "../../../../components/balance/job/guard/connect.ts";
+import { DiskGuard } from "../../../../components/balance/job/guard/guard.ts";
+import {
+  computeThrottlePacing,
+  DEFAULT_THROTTLE_PACING,
+  minProducerRate,
+} from "../../../../components/balance/job/guard/pacing.ts";
+import { removeGuardQuotas } from "../../../../components/balance/job/guard/quotaRequests.ts";
+import {
+  currentGuardRate,
+  LEGACY_GUARD_RATES,
+  withoutGuardQuotas,
+} from "../../../../components/balance/job/guard/quotas.ts";
+import { startReadinessServer } from "../../../../components/balance/job/guard/readiness.ts";
+import { createKafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { DiskGuardCluster, quotaEntry } from "../../../support/fakes/diskGuardCluster.ts";
+
+const [MIB, GIB] = [2 ** 20, 2 ** 30];
+const LOWEST = minProducerRate(DEFAULT_THROTTLE_PACING);
+const OWN_RATE = quotaEntry({ user: "shop", "client-id": "batch" }, { producer_byte_rate: 1e8 });
+const newGuard = (free: number | null = 5) =>
+  new DiskGuard({ free, expand: null, throttle: null }, undefined, () => undefined);
+
+function setUp() {
+  const fake = new DiskGuardCluster();
+  let guard = newGuard();
+  return {
+    fake,
+    restart: (free?: number | null) => (guard = newGuard(free)),
+    /** Lets the guard check at this second, while broker 0 has this percentage of 500 GiB free. */
+    rateAt: async (second: number, percentFree: number) => {
+      fake.volumes.set(0, { total: 500 * GIB, free: percentFree * 5 * GIB });
+      await guard.look(fake.cluster, second * 1000);
+      return currentGuardRate(fake.quotas);
+    },
+  };
+}
+
+describe("the disk guard's throttle", () => {
+  it("keeps a hidden marker quota of each kind while nobody is throttled", async () => {
+    const { fake, rateAt } = setUp();
+    assert.equal(await rateAt(0, 50), undefined);
+    const kinds = fake.quotas.map(({ entity }) => entity.map(({ entityType }) => entityType).join("+"));
+    assert.deepEqual([kinds, withoutGuardQuotas(fake.quotas)], [["user", "user+client-id"], []]);
+  });
+
+  it("starts for a full broker that is too slow to list its replicas", async () => {
+    const { fake, rateAt } = setUp();
+    fake.listingError = new NetworkError("Connection closed");
+    await rateAt(0, 1);
+    assert.notEqual(await rateAt(20, 1), undefined);
+  });
+
+  it("starts only when the meters have forgotten the writes from before the markers", async () => {
+    const { rateAt } = setUp();
+    assert.deepEqual([await rateAt(0, 4), await rateAt(12, 4)], [undefined, undefined]);
+    assert.ok(await rateAt(13, 4));
+  });
+
+  it("starts at once after a restart, but not just after a producer has lost its own quota", async () => {
+    const { fake, rateAt, restart } = setUp();
+    fake.quotas = [OWN_RATE];
+    await rateAt(0, 50);
+    restart();
+    assert.ok(await rateAt(1, 4));
+    await rateAt(2, 50);
+    fake.quotas = fake.quotas.filter((entry) => entry !== OWN_RATE);
+    assert.deepEqual([await rateAt(3, 4), await rateAt(15, 4)], [undefined, undefined]);
+    assert.ok(await rateAt(16, 4));
+  });
+
+  it("lowers the rate by at most a quarter in 13 s, also across restarts, down to the lowest rate", async () => {
+    const { rateAt, restart } = setUp();
+    await rateAt(-60, 50);
+    const rates: number[] = [];
+    for (let second = 0; second < 200; second++) {
+      if (second === 30) restart();
+      rates.push((await rateAt(second, 0.1)) ?? 0);
+    }
+    assert.ok((rates[0] ?? 0) > MIB);
+    for (const [second, rate] of rates.entries()) assert.ok(rate >= 0.75 * (rates[second - 13] ?? 0), `at ${second} s`);
+    assert.equal(rates.at(-1), LOWEST);
+  });
+
+  it("starts a second throttling no lower than the first has ended", async () => {
+    const { rateAt, restart } = setUp();
+    await rateAt(-60, 50);
+    const first = await rateAt(0, 4.9);
+    assert.equal(await rateAt(5, 8), undefined);
+    restart();
+    assert.equal(await rateAt(6, 0.1), first);
+  });
+
+  for (const old of LEGACY_GUARD_RATES)
+    it(`raises or removes the rate ${old} of an earlier release at once`, async () => {
+      const left = [quotaEntry({ user: null }, { producer_byte_rate: old })];
+      const [full, empty] = [setUp(), setUp()];
+      [full.fake.quotas, empty.fake.quotas] = [left, left];
+      assert.deepEqual(
+        [currentGuardRate(left), await full.rateAt(0, 1), await empty.rateAt(0, 50)],
+        [old, LOWEST, undefined],
+      );
+    });
+
+  it("leaves only other people's quotas when it is switched off, or only expands volumes", async () => {
+    for (const isRunning of [true, false]) {
+      const { fake, rateAt, restart } = setUp();
+      fake.quotas = [OWN_RATE];
+      await rateAt(0, 4);
+      assert.ok(await rateAt(20, 4));
+      restart(null);
+      await (isRunning ? rateAt(21, 4) : removeGuardQuotas(fake.cluster));
+      assert.deepEqual(fake.quotas, [OWN_RATE]);
+    }
+  });
+
+  it("lasts for five minutes after a full broker has gone, and no longer", async () => {
+    const { fake, rateAt } = setUp();
+    await rateAt(-60, 50);
+    fake.volumes.set(1, { total: GIB, free: 100 * MIB });
+    assert.equal(await rateAt(0, 50), LOWEST);
+    fake.volumes.delete(1);
+    assert.deepEqual([await rateAt(240, 50), await rateAt(360, 50)], [LOWEST, undefined]);
+  });
+
+  it("is set before the guard fails for a refused login, which makes it log in again", async () => {
+    const { fake, rateAt } = setUp();
+    fake.volumes.set(1, new NetworkError("connection refused"));
+    await rateAt(0, 50);
+    fake.volumes.set(1, new AuthenticationError("revoked"));
+    await assert.rejects(rateAt(20, 1), /revoked/);
+    assert.ok(currentGuardRate(fake.quotas));
+  });
+
+  it("has a lowest rate that pays off the largest record and the other producers' requests in 30 s", () => {
+    const topics = { items: [{ name: "video", state: "present", config: { "max.message.bytes": String(20 * MIB) } }] };
+    const cases = [
+      [computeThrottlePacing({ kafka: { config: {} } }), 4],
+      [computeThrottlePacing({ kafka: { config: {} } }, 1), 1],
+      [computeThrottlePacing({ kafka: { config: { "message.max.bytes": String(8 * MIB) } } }), 11],
+      [computeThrottlePacing({ kafka: { config: {} }, topics }, 10), 29],
+    ] as const;
+    for (const [pacing, mib] of cases) {
+      const seconds = (mib * MIB) / minProducerRate(pacing);
+      assert.ok(seconds > 29 && seconds <= 30, `${mib} MiB take ${seconds} s`);
+    }
+  });
+});
+
+describe("the disk guard and brokers that don't answer", () => {
+  it("asks the next broker if the first accepts connections and hangs", async () => {
+    const sockets: Socket[] = [];
+    const servers = [0, 1].map(() => createServer((socket) => sockets.push(socket.resume())).listen(0, "127.0.0.1"));
+    await Promise.all(servers.map((server) => once(server, "listening")));
+    const brokers = servers.map((server) => `127.0.0.1:${(server.address() as AddressInfo).port}`);
+    const options = { brokers, security: { protocol: "PLAINTEXT" } } as const;
+    const stop = new AbortController();
+    const guard = newGuard();
+    const running = guard.run(
+      withShortRequestTimeout((body) => body(createKafkaClusterClient(options), options), 100),
+      stop.signal,
+    );
+    try {
+      await Promise.all(servers.map((server) => once(server, "connection", { signal: AbortSignal.timeout(4_000) })));
+      assert.equal(guard.isWatching(), false);
+    } finally {
+      stop.abort();
+      await running;
+      for (const socket of sockets) socket.destroy();
+      for (const server of servers) server.close();
+    }
+  }).timeout(10_000);
+
+  it("is Ready only for a minute after it has read a volume", async () => {
+    const [fake, guard] = [new DiskGuardCluster(), newGuard()];
+    let now = 0;
+    const server = await startReadinessServer(0, () => guard.isWatching(now));
+    const statusAt = async (second: number, isChecking: boolean) => {
+      now = second * 1000;
+      if (isChecking) await guard.look(fake.cluster, now);
+      return (await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`)).status;
+    };
+    try {
+      fake.volumes.set(0, { total: GIB, free: GIB });
+      const statuses = [
+        await statusAt(0, false),
+        await statusAt(1, true),
+        await statusAt(60, false),
+        await statusAt(62, false),
+      ];
+      fake.volumes.set(0, new NetworkError("no answer"));
+      assert.deepEqual([...statuses, await statusAt(70, true)], [503, 200, 200, 503, 503]);
+    } finally {
+      server.close();
+    }
+  });
+});

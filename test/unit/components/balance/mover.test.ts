@@ -1,0 +1,227 @@
+import assert from "node:assert/strict";
+import { NetworkError } from "@platformatic/kafka";
+import {
+  type BalanceExecutionOptions,
+  executeBalancePlan,
+  findBalanceHealthProblem,
+} from "../../../../components/balance/job/mover.ts";
+import {
+  findConflictingJob,
+  findRollingRestart,
+  type JobSummary,
+} from "../../../../components/balance/job/otherJobs.ts";
+import { MoveQueue, splitMoveIntoSteps } from "../../../../components/balance/job/queue.ts";
+import type { PartitionMove } from "../../../../components/rollout/job/planner/model.ts";
+import type { ClusterState, PartitionState } from "../../../../components/rollout/job/reassign/state.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+
+const move = (partition: number, from: number[], replicas: number[], bytes = 10): PartitionMove => ({
+  topic: "t",
+  partition,
+  from,
+  replicas,
+  bytes,
+});
+const stateOf = (...all: (number[] | Partial<PartitionState>)[]): ClusterState => ({
+  brokers: [0, 1, 2].map((id) => ({ id, rack: null, host: "localhost", port: id })),
+  controllerId: 0,
+  partitions: all.map((one, partition) => {
+    const [replicas, rest] = Array.isArray(one) ? [one, {}] : [one.replicas ?? [], one];
+    const leader = replicas[0] ?? -1;
+    return {
+      topic: "t",
+      topicId: "",
+      partition,
+      replicas,
+      leader,
+      isr: replicas,
+      target: replicas,
+      moving: false,
+      ...rest,
+    };
+  }),
+});
+const ROOM = new Map([0, 1, 2, 3].map((id) => [id, 1_000]));
+const numbers = (moves: readonly PartitionMove[]) => moves.map(({ partition }) => partition);
+
+describe("the queue of a balance", () => {
+  it("moves one replica of a partition at a time", () => {
+    assert.deepEqual(splitMoveIntoSteps(move(0, [0, 1], [3, 2], 20), []), [
+      move(0, [0, 1], [3, 1]),
+      move(0, [3, 1], [3, 2]),
+    ]);
+  });
+
+  it("keeps a partition in all its racks after each step, as a balance may end there", () => {
+    const brokers = [0, 1, 2, 3, 4, 5].map((id) => ({ id, rack: `rack-${id % 3}` }));
+    for (const target of [
+      [4, 3, 2],
+      [5, 3, 4],
+    ]) {
+      const steps = splitMoveIntoSteps(move(0, [0, 1, 2], target), brokers).map(({ replicas }) => replicas);
+      assert.deepEqual(steps.at(-1), target);
+      for (const replicas of steps) assert.equal(new Set(replicas.map((id) => id % 3)).size, 3, replicas.join());
+    }
+  });
+
+  it("counts a move as begun whose answer was lost", () => {
+    const queue = new MoveQueue([move(0, [0], [1])], [], 0);
+    queue.update(stateOf({ replicas: [1, 0], target: [1], moving: true }), 20_000);
+    assert.deepEqual([numbers(queue.running), queue.skipped], [[0], []]);
+  });
+
+  it("has a broker in four copies at most, and begins the next when one is through", () => {
+    const queue = new MoveQueue(
+      [0, 1, 2, 3, 4, 5].map((partition) => move(partition, [0], [1])),
+      [],
+      0,
+    );
+    const first = queue.next(stateOf([0], [0], [0], [0], [0], [0]), ROOM);
+    assert.deepEqual(numbers(first), [0, 1, 2, 3]);
+    queue.begun(first, 0);
+    const moving = { replicas: [1, 0], target: [1], leader: 0, moving: true };
+    const state = stateOf([1], moving, moving, moving, [0], [0]);
+    queue.update(state, 1_000);
+    assert.deepEqual([numbers(queue.next(state, ROOM)), queue.moved, queue.copied], [[4], 1, 10]);
+  });
+
+  it("begins no copy that has no room beside those that run, but changes leaders", () => {
+    const queue = new MoveQueue([move(0, [0], [1], 600), move(1, [0], [1], 600), move(2, [0, 1], [1, 0], 0)], [], 0);
+    const state = stateOf([0], [0], [0, 1]);
+    const first = queue.next(state, ROOM);
+    queue.begun(first, 0);
+    assert.deepEqual([numbers(first), queue.next(state, ROOM)], [[0, 2], []]);
+  });
+
+  it("leaves alone what others have changed or deleted, but not for metadata that is a moment late", () => {
+    const queue = new MoveQueue([move(0, [0], [1]), move(1, [0], [1]), move(2, [0], [1])], [], 0);
+    queue.begun([move(0, [0], [1])], 0);
+    const state = stateOf([0], [0, 2]);
+    queue.update(state, 1_000);
+    assert.deepEqual([queue.skipped, queue.next(state, ROOM)], [["t-2"], []]);
+    queue.update(state, 20_000);
+    assert.deepEqual([queue.skipped, queue.open(state).length, queue.moved], [["t-2", "t-0", "t-1"], 0, 0]);
+  });
+});
+
+describe("the mover, when a broker fails after its copies have begun", () => {
+  const MOVES = [0, 1].map((partition) => move(partition, [0, 1], [2, 1]));
+
+  /** @param isFenced false: broker 1 has crashed, and metadata still lists it @param isr of the partitions from then on */
+  async function afterFailure(isFenced: boolean, isr: number[][], more: Partial<BalanceExecutionOptions> = {}) {
+    const { brokers } = stateOf();
+    const moving = new Set<number>();
+    const cancelled: number[] = [];
+    let hasFailed = false;
+    const answer = ({ port }: { port?: number }, name: string, ...args: unknown[]) => {
+      if (hasFailed && port === 1 && cancelled.length === 0) throw new NetworkError("connection refused");
+      if (name === "DescribeLogDirs")
+        return { results: [{ errorCode: 0, totalBytes: 1_000n, usableBytes: 1_000n, topics: [] }] };
+      if (name === "AlterPartitionReassignments") {
+        const topics = args[2] as { partitions: { partitionIndex: number; replicas: number[] | null }[] }[];
+        for (const { partitionIndex, replicas } of topics.flatMap(({ partitions }) => partitions))
+          if (replicas) moving.add(partitionIndex);
+          else if (moving.delete(partitionIndex)) cancelled.push(partitionIndex);
+        hasFailed = true;
+      }
+      const partitions =
+        name === "Metadata"
+          ? isr.map((ids, partitionIndex) => ({
+              partitionIndex,
+              replicaNodes: [0, 1],
+              leaderId: 0,
+              isrNodes: hasFailed ? ids : [0, 1],
+            }))
+          : [...moving].map((partitionIndex) => ({ partitionIndex, replicas: [2, 1, 0], removingReplicas: [0] }));
+      const up = brokers.filter(({ id }) => !(hasFailed && isFenced && id === 1));
+      const listed = up.map((one) => ({ ...one, nodeId: one.id }));
+      return { errorCode: 0, brokers: listed, topics: [{ name: "t", partitions }], responses: [], results: [] };
+    };
+    const call = (...args: Parameters<typeof answer>) => Promise.resolve().then(() => answer(...args));
+    const { outcome, reason } = await executeBalancePlan({ call } as unknown as KafkaClusterClient, MOVES, {
+      retry: { deadline: Date.now() + 60_000, say: () => undefined },
+      brokers,
+      throttle: null,
+      keepFree: () => 0,
+      giveWay: () => Promise.resolve(undefined),
+      tolerance: 0,
+      ...more,
+    });
+    return { outcome, reason, cancelled };
+  }
+  const BOTH = [0, 1];
+
+  it("cancels them where the broker gives no answer, instead of waiting for it", async () => {
+    const expected = { outcome: "cancelled", reason: "connection refused", cancelled: [0, 1] };
+    assert.deepEqual(await afterFailure(false, [BOTH, BOTH]), expected);
+  });
+
+  it("still gives way to an up meanwhile", async () => {
+    const reasons = [undefined, undefined, "an up"];
+    const giveWay = () => Promise.resolve(reasons.shift());
+    const { outcome } = await afterFailure(false, [BOTH, BOTH], { giveWay, tolerance: 60_000 });
+    assert.equal(outcome, "paused");
+  });
+
+  it("cancels no copy that is in sync already, as that would shrink the ISR further", async () => {
+    assert.deepEqual((await afterFailure(true, [[0, 2], [0]])).cancelled, [1]);
+  });
+});
+
+describe("when a balance gives way", () => {
+  it("to a broker that is down and to replicas that are behind, but not to its own copies", () => {
+    assert.equal(findBalanceHealthProblem(stateOf([0]), 4), "3 brokers up, expected 4");
+    assert.equal(
+      findBalanceHealthProblem(stateOf({ replicas: [0, 1], isr: [0] }), 3),
+      "1 partition under-replicated: t-0",
+    );
+    assert.equal(findBalanceHealthProblem(stateOf({ replicas: [0, 1], isr: [0], moving: true }), 3), undefined);
+  });
+
+  const job = (name: string, minute: number, type?: string, replicas = 3): JobSummary => ({
+    metadata: { name, creationTimestamp: new Date(minute * 60_000).toISOString() },
+    spec: { template: { spec: { containers: [{ command: ["node", "agent.mjs", JSON.stringify({ replicas })] }] } } },
+    status: { conditions: type ? [{ type, status: "True" }] : [] },
+  });
+  const reason = (...jobs: JobSummary[]) =>
+    findConflictingJob(
+      [job("b-own", 50), ...jobs],
+      { preflight: "p", settle: "s", renewals: "r", balance: "b" },
+      3,
+      "b-own-x1",
+    );
+
+  it("to the Jobs of an up while they run", () => {
+    assert.match(reason(job("p-1", 55)) ?? "", /`up` is under way \(Job p-1\)/);
+    assert.match(reason(job("p-1", 55, "Complete"), job("s-1", 56)) ?? "", /Job s-1/);
+    assert.equal(reason(job("p-1", 55, "Complete"), job("s-1", 56, "Failed")), undefined);
+  });
+
+  it("to an up that has drained a broker, and not to one that was refused", () => {
+    assert.match(reason(job("p-1", 55, "Complete", 2)) ?? "", /Job p-1/);
+    assert.equal(reason(job("p-1", 55, "Failed", 2)), undefined);
+  });
+
+  it("to a rolling restart, also between two of its brokers", () => {
+    const set = (observedGeneration: number, updatedReplicas: number) =>
+      findRollingRestart([
+        undefined,
+        {
+          metadata: { name: "kafka", generation: 2 },
+          spec: { replicas: 3 },
+          status: { observedGeneration, updatedReplicas },
+        },
+      ]);
+    const rolling = "a rolling restart is under way (StatefulSet kafka)";
+    assert.deepEqual([set(1, 3), set(2, 1), set(2, 3)], [rolling, rolling, undefined]);
+  });
+
+  it("to restarts for renewed certificates, and not to the Job's short look for them", () => {
+    assert.match(reason(job("r-1", 55)) ?? "", /renewed certificates \(Job r-1\)/);
+    assert.equal(reason(job("r-1", 55, "Complete"), job("r-2", Date.now() / 60_000)), undefined);
+  });
+
+  it("to an older balance, and not to a younger one", () => {
+    assert.deepEqual([reason(job("b-1", 40)), reason(job("b-2", 55))], ["Job b-1 balances already", undefined]);
+  });
+});

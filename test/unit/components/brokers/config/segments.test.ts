@@ -1,0 +1,76 @@
+/** Retention deletes whole segments: how long each takes records follows from it. */
+import assert from "node:assert/strict";
+import { clusterWideBrokerConfig } from "../../../../../components/brokers/config/serverProperties.ts";
+import type { SettingsInput } from "../../../../../components/schema.ts";
+import { toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { planPodChanges } from "../../../../../stacks/state/restartPlan.ts";
+import { loadTestSettings } from "../../../../support/settings/load.ts";
+
+const HOUR = 3_600_000;
+const WEEK = 168 * HOUR;
+
+type Kafka = NonNullable<SettingsInput["kafka"]>;
+type Topic = NonNullable<NonNullable<SettingsInput["topics"]>["items"]>[string];
+
+const settings = (kafka: Kafka, topic: Topic = {}) =>
+  loadTestSettings({ kafka, topics: { items: { a: topic } } }).settings;
+const ofTopic = (topic: Topic, kafka: Kafka = {}) => settings(kafka, topic).topics.items[0]?.config["segment.ms"];
+const ofBrokers = (kafka: Kafka) => clusterWideBrokerConfig(settings(kafka))["log.roll.ms"];
+
+describe("time of a segment", () => {
+  const topics: [what: string, topic: Topic, kafka: Kafka, expected: number | undefined][] = [
+    ["is the retention of a topic that keeps records for an hour", { retention: "1h" }, {}, HOUR],
+    ["is that of the brokers where the topic has it from them", {}, { retention: "2d" }, 48 * HOUR],
+    ["is Kafka's own from a week on", { retention: "7d" }, {}, undefined],
+    ["is Kafka's own without a limit", { retention: "unlimited" }, {}, undefined],
+    ["is Kafka's own for a compacted topic", { cleanupPolicy: "compact" }, {}, undefined],
+    ["is never a minute", { retention: "1m" }, {}, HOUR / 6],
+    [
+      "follows the limit of a topic that is compacted too",
+      { cleanupPolicy: "compact,delete", retention: "1h" },
+      {},
+      HOUR,
+    ],
+    ["stays Kafka's own where brokers keep less than the topic", { retention: "30d" }, { retention: "1h" }, WEEK],
+    [
+      "stays Kafka's own for a compacted topic of such brokers",
+      { cleanupPolicy: "compact" },
+      { retention: "1h" },
+      WEEK,
+    ],
+    ["is what the topic states", { retention: "1h", config: { "segment.ms": 5000 } }, {}, 5000],
+    [
+      "is left to kafka.config where that states it",
+      { retention: "1h" },
+      { config: { "log.roll.hours": 24 } },
+      undefined,
+    ],
+  ];
+  for (const [what, topic, kafka, expected] of topics)
+    it(what, () => {
+      assert.equal(ofTopic(topic, kafka), expected === undefined ? undefined : String(expected));
+    });
+
+  it("follows from the retention of the brokers, unless kafka.config states it", () => {
+    assert.equal(ofBrokers({ retention: "1h" }), String(HOUR));
+    assert.equal(ofBrokers({ retention: "30d" }), String(WEEK));
+    assert.equal(ofBrokers({ retention: "unlimited" }), String(WEEK));
+    assert.equal(ofBrokers({ retention: "1h", config: { "log.roll.ms": 9000 } }), "9000");
+    assert.equal(ofBrokers({ retention: "1h", config: { "log.roll.hours": 24 } }), undefined);
+  });
+
+  it("is taken over by running brokers, both ways", () => {
+    const [long, short] = [settings({ retention: "30d" }), settings({ retention: "1h" })];
+    for (const [before, after] of [
+      [long, short],
+      [short, long],
+    ] as const) {
+      const brokers = planPodChanges(toAppliedValues(before), after).find(({ role }) => role === "brokers");
+      assert.equal(brokers?.restart, false);
+      assert.ok(
+        brokers.live.some((line) => /^log\.roll\.ms: \d+ → \d+$/.test(line)),
+        brokers.live.join(),
+      );
+    }
+  });
+});

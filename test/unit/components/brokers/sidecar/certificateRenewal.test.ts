@@ -1,0 +1,161 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { createServer, type Server } from "node:tls";
+import { parseLocalKafkaNode, type TlsListener } from "../../../../../components/brokers/job/sidecar/node.ts";
+import { reloadCertificatesRequest } from "../../../../../components/brokers/job/sidecar/protocol/requests.ts";
+import { KafkaResponseReader } from "../../../../../components/brokers/job/sidecar/protocol/wire.ts";
+import {
+  ensureCertificateLoaded,
+  watchCertificateRenewals,
+} from "../../../../../components/brokers/job/sidecar/renewal.ts";
+import { pollUntil } from "../../../../support/cluster/kube.ts";
+import { createTestCa, type SignedCertificate, serverCertificate } from "../../../../support/security/certificates.ts";
+
+const PROPERTIES = `node.id=3
+process.roles=broker
+listeners=CLIENT://:9092,REPLICATION://:9091,EXTERNAL://:9094
+advertised.listeners=CLIENT://k-3:9092,REPLICATION://k-3:9091,EXTERNAL://b3.corp.test:443
+listener.security.protocol.map=CLIENT:PLAINTEXT,REPLICATION:SSL,CONTROLLER:SSL,EXTERNAL:SASL_SSL
+inter.broker.listener.name=REPLICATION
+controller.listener.names=CONTROLLER
+controller.quorum.voters=100@c-0.headless:9093
+ssl.keystore.location=/tls/tls-combined.pem
+ssl.truststore.location=/tls/ca.crt
+listener.name.external.ssl.keystore.location=/tls/outside.pem
+`;
+const HOST = "b3.corp.test";
+
+describe("renewed certificates", () => {
+  let [first, second, ofAnotherHost]: SignedCertificate[] = [];
+  const servers: Server[] = [];
+  before(() => {
+    const authority = createTestCa("test");
+    [first, second, ofAnotherHost] = ["*.corp.test", HOST, "b2.corp.test"].map((host) =>
+      serverCertificate(authority, "kafka", [host]),
+    );
+  });
+  after(() => {
+    for (const server of servers) server.close();
+  });
+
+  /** A TLS port that serves `first`, and after a reload what is mounted, unless it `fails` in silence as Kafka does. */
+  async function port(name: string, certifiedHost?: string) {
+    const server = createServer({ ...first }).listen(0, "localhost");
+    servers.push(server);
+    await once(server, "listening");
+    const state = { mounted: first, ca: "", fails: false, reloads: 0 };
+    const listener: TlsListener = {
+      name,
+      host: "localhost",
+      port: (server.address() as AddressInfo).port,
+      truststore: "/tls/ca.crt",
+      certifiedHost,
+      tls: () => {
+        const pair = `${state.mounted?.key ?? ""}${state.mounted?.cert ?? ""}`;
+        return { ca: state.ca, key: pair, cert: pair };
+      },
+    };
+    const reload = () => {
+      state.reloads += 1;
+      if (!state.fails) server.setSecureContext({ ...state.mounted });
+      return Promise.resolve();
+    };
+    return { state, listener, reload };
+  }
+
+  it("R-TLS-03 are found by the node's own properties: a key store for each listener that encrypts", () => {
+    const files: Record<string, string> = { "/tls/tls-combined.pem": "PAIR", "/tls/ca.crt": "CA" };
+    const node = parseLocalKafkaNode("f", PROPERTIES, (path) => files[path] ?? path);
+    assert.deepEqual(
+      node.encrypted?.map(({ name, port, tls, certifiedHost }) => [name, port, tls().cert, certifiedHost]),
+      [
+        ["REPLICATION", 9091, "PAIR", undefined],
+        ["EXTERNAL", 9094, "/tls/outside.pem", HOST],
+      ],
+    );
+    const shown = { ca: "CA", key: "PAIR", cert: "PAIR" };
+    assert.deepEqual([node.broker?.tls?.(), node.voters.get(100)?.tls?.()], [shown, shown]);
+    files["/tls/tls-combined.pem"] = "NEXT";
+    assert.deepEqual(node.broker?.tls?.().cert, "NEXT", "read anew for each connection");
+    assert.deepEqual(
+      parseLocalKafkaNode("f", "node.id=0\nlisteners=A://:1\ninter.broker.listener.name=A\n").encrypted,
+      [],
+    );
+  });
+
+  it("R-TLS-03 are asked for by a request that leaves no path of a key store in the metadata", () => {
+    const reader = new KafkaResponseReader(
+      reloadCertificatesRequest(3, { name: "EXTERNAL", truststore: "/tls/ca.crt" }).body,
+    );
+    const [resource] = reader.list(() => {
+      reader.skip(1);
+      const id = reader.text();
+      const configs = reader.list(() => {
+        const config = [reader.text(), reader.int8() === 1 ? "delete" : "set", reader.text()];
+        reader.tags();
+        return config.join(" ").trim();
+      });
+      return [id, ...configs];
+    });
+    assert.deepEqual(resource, [
+      "3",
+      "listener.name.external.ssl.keystore.location delete",
+      "listener.name.external.ssl.truststore.location set /tls/ca.crt",
+    ]);
+  });
+
+  it("R-TLS-03 are reloaded once, and again only when the key store or the trust store changes", async () => {
+    const { state, listener, reload } = await port("CLIENT");
+    const loaded = await ensureCertificateLoaded(listener, undefined, reload);
+    assert.deepEqual([await ensureCertificateLoaded(listener, loaded, reload), state.reloads], [loaded, 1]);
+    state.mounted = second;
+    const renewed = await ensureCertificateLoaded(listener, loaded, reload);
+    state.ca = createTestCa("next").cert;
+    await ensureCertificateLoaded(listener, renewed, reload);
+    assert.equal(state.reloads, 3);
+  });
+
+  it("R-TLS-03 count only when the port serves them, for the host that it advertises", async () => {
+    const { state, listener, reload } = await port("EXTERNAL", HOST);
+    Object.assign(state, { mounted: second, fails: true });
+    await assert.rejects(
+      ensureCertificateLoaded(listener, undefined, reload, 1_000),
+      /serves serial [0-9A-F]+, expected [0-9A-F]+/,
+    );
+    Object.assign(state, { mounted: ofAnotherHost, fails: false });
+    await assert.rejects(
+      ensureCertificateLoaded(listener, undefined, reload),
+      /for DNS:b2\.corp\.test, expected the advertised b3\./,
+    );
+  });
+
+  it("R-TLS-03 keep a broker unready until it has served that for outside once, and no listener waits for another", async () => {
+    const [outside, inside] = [await port("EXTERNAL", HOST), await port("CLIENT")];
+    Object.assign(outside.state, { mounted: second, fails: true });
+    const lines: string[] = [];
+    const said = (line: RegExp, times = 1) =>
+      pollUntil(String(line), 20, () => Promise.resolve(lines.filter((one) => line.test(one)).length >= times));
+    const reload = (listener: TlsListener) => (listener === outside.listener ? outside : inside).reload();
+    const times = { period: 50, starting: 50, reload: 500 };
+    const readiness = watchCertificateRenewals(
+      [outside.listener, inside.listener],
+      reload,
+      (line) => lines.push(line),
+      times,
+    );
+    assert.deepEqual(readiness.reasons, ["certificate of EXTERNAL: not checked yet"]);
+    await said(/CLIENT serves the mounted/);
+    assert.match(readiness.reasons.join(), /^certificate of EXTERNAL: /);
+    outside.state.fails = false;
+    await said(/EXTERNAL serves the mounted/);
+    assert.deepEqual(readiness.reasons, []);
+
+    lines.length = 0;
+    Object.assign(outside.state, { mounted: first, fails: true });
+    await said(/certificate of EXTERNAL: /);
+    assert.deepEqual(readiness.reasons, [], "the former certificate is still valid");
+    outside.state.fails = false;
+    await said(/EXTERNAL serves the renewed/);
+  }).timeout(90_000);
+});

@@ -1,0 +1,227 @@
+/** The gate: among peers that run at the same time, in every order that a scheduler finds, and alone. */
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import type { ClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import { createStopGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
+import type { LocalKafkaNode } from "../../../../../components/brokers/job/sidecar/node.ts";
+import { ResponseTimeoutError } from "../../../../../components/brokers/job/sidecar/protocol/kafkaConnection.ts";
+import type { HostedReplica } from "../../../../../components/brokers/job/sidecar/protocol/requests.ts";
+import {
+  type GateClusterShape,
+  GateModel,
+  type GateModelStep,
+  gateClusterShapes,
+  MAY_STOP_MESSAGE,
+  STOP_BUDGET_MS,
+} from "../../../../support/fakes/gateModel.ts";
+import { peerStates, runningPeer } from "../../../../support/fakes/peers.ts";
+import { propertyRunCount } from "../../../../support/generators/runCount.ts";
+
+describe("sidecar gate", function () {
+  this.timeout(240_000);
+
+  const play = async (shape: GateClusterShape, scheduler: fc.Scheduler): Promise<GateModel> => {
+    const step: GateModelStep = (what, then) => scheduler.schedule(Promise.resolve(), what).then(then);
+    const model = new GateModel(structuredClone(shape), step);
+    await scheduler.waitFor(model.run());
+    return model;
+  };
+
+  it("R-BRK-28 never lets nodes through that together take a partition below its minISR", async () => {
+    await fc.assert(
+      fc.asyncProperty(gateClusterShapes({ healthy: false }), fc.scheduler(), async (shape, scheduler) => {
+        assert.deepEqual((await play(shape, scheduler)).broken, []);
+      }),
+      { numRuns: propertyRunCount(1000) },
+    );
+  });
+
+  it("lets every node of a healthy cluster through, one after the other, long before time is up", async () => {
+    await fc.assert(
+      fc.asyncProperty(gateClusterShapes({ healthy: true }), fc.scheduler(), async (shape, scheduler) => {
+        const { verdicts, broken } = await play(shape, scheduler);
+        assert.deepEqual(broken, []);
+        assert.deepEqual(
+          [...verdicts.values()],
+          shape.stops.map(() => MAY_STOP_MESSAGE),
+        );
+      }),
+      { numRuns: 100 },
+    );
+  });
+
+  it("holds nobody up when all nodes are to stop, however ill the cluster", async () => {
+    await fc.assert(
+      fc.asyncProperty(gateClusterShapes({ healthy: false, spared: 0 }), fc.scheduler(), async (shape, scheduler) => {
+        const { verdicts } = await play({ ...shape, silent: [] }, scheduler);
+        assert.equal(verdicts.size, shape.nodes);
+        for (const verdict of verdicts.values()) assert.doesNotMatch(verdict, /time is up/);
+      }),
+      { numRuns: 100 },
+    );
+  });
+
+  describe("of one node", () => {
+    const address = { host: "localhost", port: 1 };
+    const replica: HostedReplica = { topic: "orders", partition: 0, leader: 0, replicas: [0, 1, 2], isr: [0, 1] };
+    const node: LocalKafkaNode = { id: 0, broker: address, controller: undefined, kraft: true, voters: new Map() };
+    /** Two peers go on; the stop of node 0 would take its partition below its minISR. */
+    const held: ClusterView = {
+      node,
+      metadata: () => Promise.resolve({ brokers: new Map(), controller: 0, held: [replica] }),
+      minIsr: () => Promise.resolve(new Map([["orders", 2]])),
+      countedOn: () => Promise.resolve(new Map()),
+      added: () => Promise.resolve(new Set()),
+      reload: () => Promise.resolve(),
+      askLeader: () => Promise.reject(new Error("nobody leads")),
+      quorum: () => Promise.resolve(undefined),
+      serving: () => Promise.resolve(true),
+      members: () => Promise.resolve({ hosts: new Map(), active: new Set([1, 2]), all: new Set([1, 2]) }),
+      peers: () => Promise.resolve(peerStates(runningPeer(1), runningPeer(2))),
+    };
+    const silent = () => Promise.reject(new ResponseTimeoutError(5_000));
+    const enter = async (change: Partial<ClusterView>, budget = STOP_BUDGET_MS) => {
+      let clock = 0;
+      const lines: string[] = [];
+      const options = {
+        budget,
+        log: (line: string) => lines.push(line),
+        now: () => clock,
+        pause: (ms: number) => {
+          clock += ms;
+          return Promise.resolve();
+        },
+      };
+      const gate = createStopGate({ ...held, ...change }, options);
+      return { gate, why: await gate.enter(), lines, seconds: clock / 1000 };
+    };
+
+    it("opens when time is up, and has said once what it waited for", async () => {
+      const { why, lines, seconds } = await enter({});
+      const reason = "the stop takes orders-0 below min.insync.replicas";
+      assert.equal(why, `time is up after 15 s: ${reason}`);
+      assert.deepEqual(lines, [`stop waits: ${reason}`, `stop let through: ${why}`]);
+      assert.equal(seconds, 15);
+    });
+
+    it("R-BRK-28 stays shut, and says why, while the other one that goes on cannot be asked", async () => {
+      const { why, lines } = await enter({
+        peers: () => Promise.resolve(peerStates(runningPeer(2, { stopping: true }))),
+      });
+      const reason = "the stop takes orders-0 below min.insync.replicas; no answer from the sidecars of nodes 1";
+      assert.equal(why, `time is up after 15 s: ${reason}`);
+      assert.equal(lines[0], `stop waits: ${reason}`);
+    });
+
+    it("R-BRK-28 stays shut for a moment where another one's time was up while the broker was asked", async () => {
+      let told = false;
+      const metadata = () => {
+        told = true;
+        return Promise.resolve({ brokers: new Map(), controller: 0, held: [{ ...replica, isr: [0, 1, 2] }] });
+      };
+      const asked = () => Promise.resolve(peerStates(runningPeer(1, { stopping: told, passed: told }), runningPeer(2)));
+      const { lines } = await enter({ metadata, peers: asked });
+      assert.equal(lines[0], "stop waits: nodes 1 have just been let through");
+      assert.match(lines[1] ?? "", /^stop (waits|let through: time is up after 15 s): the stop takes orders-0 below/);
+    });
+
+    it("R-BRK-28 tells peers that the node leaves as soon as time is up, though its server has still to answer", async () => {
+      let clock = 0;
+      const metadata = () => new Promise<never>(() => undefined);
+      const gate = createStopGate(
+        { ...held, metadata },
+        { budget: STOP_BUDGET_MS, log: () => undefined, now: () => clock },
+      );
+      void gate.enter();
+      await new Promise(setImmediate);
+      const before = gate.state().passed;
+      // The hook does not wait for an answer that comes much later.
+      clock = STOP_BUDGET_MS;
+      assert.deepEqual([before, gate.state().passed], [false, true]);
+    });
+
+    it("opens at once when all are to stop and the first have gone already, seen by those that are left", async () => {
+      const left = runningPeer(2, { stopping: true, seen: [0, 1] });
+      const { why, seconds } = await enter({ peers: () => Promise.resolve(peerStates(left)) });
+      assert.deepEqual([why, seconds], ["all nodes are to stop", 0]);
+    });
+
+    it("opens at once for a server that is down", async () => {
+      const { why, seconds } = await enter({ serving: () => Promise.resolve(false) });
+      assert.deepEqual([why, seconds], ["its server is down already", 0]);
+    });
+
+    it("opens for a server that has answered nothing for half a minute, whatever it was asked", async () => {
+      for (const change of [{ serving: silent }, { metadata: silent }]) {
+        const { why, seconds } = await enter(change, 60_000);
+        assert.deepEqual([why, seconds], ["its server does not answer: no answer within 5000 ms", 30]);
+      }
+    });
+
+    it("R-BRK-28 stays shut where an answer does not come once, or is a refusal", async () => {
+      let asked = 0;
+      const busy = () => (++asked % 4 === 0 ? Promise.resolve(true) : silent());
+      assert.match((await enter({ serving: busy }, 60_000)).why, /^time is up after 60 s: /);
+      const metadata = () => Promise.reject(new Error("SaslAuthenticate: error 58"));
+      assert.equal((await enter({ metadata }, 60_000)).why, "time is up after 60 s: SaslAuthenticate: error 58");
+    });
+
+    it("R-BRK-28 stays shut for a broker that lives, and whose ZooKeeper does not tell it configs", async () => {
+      const { why } = await enter({ minIsr: silent }, 60_000);
+      assert.equal(why, "time is up after 60 s: min.insync.replicas is not known: no answer within 5000 ms");
+    });
+
+    it("R-BRK-28 stays shut for one of two voters while a third one is about to vote again", async () => {
+      const replaced = {
+        leader: 101,
+        lag: new Map([100, 101].map((one) => [one, 0])),
+        replicas: [],
+        endpoints: new Map(),
+        observers: new Map([0, 102].map((one) => [one, 100])),
+      };
+      const voters = new Map([100, 101, 102, 103].map((one) => [one, address]));
+      const dynamic = { listener: "CONTROLLER", bootstrap: [100, 101, 102] };
+      const { why } = await enter({
+        node: { ...node, id: 100, broker: undefined, controller: address, voters, dynamic },
+        quorum: () => Promise.resolve(replaced),
+        peers: () => Promise.resolve(peerStates(runningPeer(101), runningPeer(102))),
+        members: () => Promise.resolve({ hosts: new Map(), active: new Set([101]), all: new Set([101]) }),
+      });
+      assert.match(why, /^time is up after 15 s: 1 of 2 voters .* controllers 102 do not vote yet$/);
+    });
+
+    it("gives all that ask the same answer, and starts anew for a server that came back in the same pod", async () => {
+      const { gate, why } = await enter({});
+      assert.equal(await gate.enter(), why);
+      assert.deepEqual(gate.state(), { id: 0, choosing: false, number: 0, stopping: true, passed: true, seen: [] });
+      gate.observe(true);
+      assert.equal(gate.state().passed, true, "it has not stopped yet");
+      gate.observe(false);
+      gate.observe(true);
+      assert.deepEqual([gate.state().passed, gate.stopping], [false, false]);
+    });
+
+    it("keeps the only controller until no broker fetches from it, a quarter of a minute at most", async () => {
+      const controller = { ...node, id: 100, broker: undefined, controller: address };
+      const alone = {
+        node: controller,
+        members: () => Promise.resolve({ hosts: new Map(), active: new Set([100]), all: new Set<number>() }),
+      };
+      const silence = (ms: () => number) => () =>
+        Promise.resolve({
+          leader: 100,
+          lag: new Map([[100, 0]]),
+          replicas: [],
+          endpoints: new Map(),
+          observers: new Map([[0, ms()]]),
+        });
+      let asked = 0;
+      const leaving = silence(() => (++asked > 4 ? 10_000 : 100));
+      assert.equal((await enter({ ...alone, quorum: leaving })).seconds, 4);
+      const busy = () => (++asked % 3 === 0 ? silence(() => 100)() : Promise.resolve(undefined));
+      assert.equal((await enter({ ...alone, quorum: busy })).seconds, 15, "busy is not gone");
+      assert.equal((await enter({ ...alone, quorum: () => Promise.resolve(undefined) })).seconds, 2);
+      assert.equal((await enter({ ...alone, quorum: silence(() => 100) })).seconds, 15);
+    });
+  });
+});

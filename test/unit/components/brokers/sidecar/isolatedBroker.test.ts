@@ -1,0 +1,156 @@
+/** Which brokers stay in service while parts of a cluster do not hear each other. */
+import assert from "node:assert/strict";
+import type { ClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import type { QuorumStatus } from "../../../../../components/brokers/job/sidecar/protocol/quorumRequests.ts";
+import type { BrokerMetadataView } from "../../../../../components/brokers/job/sidecar/protocol/requests.ts";
+import { findUnreadyReasons } from "../../../../../components/brokers/job/sidecar/readiness.ts";
+import { peerStates, runningPeer } from "../../../../support/fakes/peers.ts";
+
+interface Network {
+  readonly brokers: number;
+  /** Nodes that hear each other; default: all of them. */
+  readonly parts?: readonly (readonly number[])[];
+  readonly dead?: readonly number[];
+  /** Their servers are too busy to answer, and their sidecars are not. */
+  readonly busy?: readonly number[];
+  /** The node that leads the quorum; default: none does. */
+  readonly leader?: number;
+  readonly combined?: boolean;
+  /** False for brokers on ZooKeeper, which have no quorum. */
+  readonly kraft?: boolean;
+  /** Brokers that the cluster has fenced, as those know that hear the leader. */
+  readonly fenced?: readonly number[];
+}
+
+const ADDRESS = { host: "localhost", port: 1 };
+
+describe("a broker that nobody hears", () => {
+  const asked: number[] = [];
+  const viewOf = (id: number, network: Network): ClusterView => {
+    const { brokers, parts, dead = [], busy = [], leader, combined = false, kraft = true, fenced = [] } = network;
+    const ids = [...Array(brokers).keys()];
+    const hears = (one: number, other: number) =>
+      !dead.includes(other) && (parts?.some((part) => part.includes(one) && part.includes(other)) ?? true);
+    /** Whoever does not hear the leader knows what was true before. */
+    const known = (by: number) =>
+      ids.filter((one) => !(leader !== undefined && hears(by, leader) && fenced.includes(one)));
+    const metadata: BrokerMetadataView = {
+      brokers: new Map(known(id).map((one) => [one, ADDRESS])),
+      controller: 0,
+      held: [],
+    };
+    const quorum: QuorumStatus = {
+      leader: leader ?? -1,
+      lag: new Map(ids.map((one) => [one, 0])),
+      observers: new Map(),
+      replicas: [],
+      endpoints: new Map(),
+    };
+    const never = () => Promise.reject(new Error("not asked here"));
+    return {
+      node: { id, broker: ADDRESS, controller: combined ? ADDRESS : undefined, kraft, voters: new Map() },
+      metadata: () => Promise.resolve(metadata),
+      added: () => Promise.resolve(new Set()),
+      quorum: () => Promise.resolve(leader !== undefined && hears(id, leader) ? quorum : undefined),
+      countedOn: (others) => {
+        asked.push(others.size);
+        const heard = [...others.keys()].filter((one) => hears(id, one) && !busy.includes(one));
+        return Promise.resolve(new Map(heard.map((one) => [one, known(one).includes(id)])));
+      },
+      peers: (hosts) =>
+        Promise.resolve(
+          peerStates(...[...hosts.keys()].filter((one) => hears(id, one)).map((one) => runningPeer(one))),
+        ),
+      minIsr: never,
+      askLeader: never,
+      reload: never,
+      serving: never,
+      members: never,
+    };
+  };
+  /** Brokers that are in service once those that were have looked at themselves again and again. */
+  const inService = async (network: Network): Promise<number[]> => {
+    const ids = [...Array(network.brokers).keys()].filter((id) => network.dead?.includes(id) !== true);
+    const found = await Promise.all(
+      ids.map(async (id) => {
+        let reasons: string[] = [];
+        for (let look = 0; look < 50; look += 1)
+          reasons = await findUnreadyReasons(viewOf(id, network), reasons.length === 0);
+        return reasons.length === 0 ? [id] : [];
+      }),
+    );
+    return found.flat();
+  };
+
+  const three = { brokers: 3, leader: 100 };
+  const cases: readonly (readonly [string, Network, readonly number[]])[] = [
+    ["leaves service, and no other does", { ...three, parts: [[0, 2, 100], [1]] }, [0, 2]],
+    ["leaves it with ZooKeeper too", { brokers: 3, kraft: false, parts: [[0, 2], [1]] }, [0, 2]],
+    ["leaves it as a combined node", { brokers: 3, combined: true, leader: 0, parts: [[0, 2], [1]] }, [0, 2]],
+    [
+      "leaves it where controllers alone do not hear it, once they have fenced it",
+      {
+        ...three,
+        fenced: [1],
+        parts: [
+          [0, 2, 100],
+          [0, 1, 2],
+        ],
+      },
+      [0, 2],
+    ],
+    [
+      "leaves it with the rest of its zone",
+      {
+        brokers: 6,
+        leader: 100,
+        parts: [
+          [0, 1],
+          [2, 3, 4, 5, 100],
+        ],
+      },
+      [2, 3, 4, 5],
+    ],
+    ["is no broker of a quorum without a leader: all go on", { brokers: 3 }, [0, 1, 2]],
+    ["is no combined node of a quorum without a leader either", { brokers: 3, combined: true }, [0, 1, 2]],
+    ["is none whose peer has died, with the leader of the quorum", { brokers: 3, dead: [1] }, [0, 2]],
+    ["is not the only one, nor the last one of two, which may be all that is left", { brokers: 2, dead: [1] }, [0]],
+    ["is none whose peers are too busy to answer", { brokers: 3, busy: [1, 2] }, [0, 1, 2]],
+  ];
+  for (const [what, network, expected] of cases) {
+    it(what, async () => {
+      assert.deepEqual(await inService(network), expected);
+    });
+  }
+
+  it("says who does not count on it", async () => {
+    assert.deepEqual(await findUnreadyReasons(viewOf(1, { ...three, parts: [[0, 2, 100], [1]] })), [
+      "broker 1 is cut off: no answer from brokers 0, 2",
+    ]);
+    assert.deepEqual(
+      await findUnreadyReasons(
+        viewOf(1, {
+          ...three,
+          fenced: [1],
+          parts: [
+            [0, 2, 100],
+            [0, 1, 2],
+          ],
+        }),
+      ),
+      ["broker 1 is not registered, or fenced, by brokers 0, 2"],
+    );
+  });
+
+  it("costs the others one question at a time while all is well", async () => {
+    asked.length = 0;
+    await findUnreadyReasons(viewOf(0, { brokers: 30, leader: 100 }), true);
+    assert.deepEqual(asked, [1]);
+  });
+
+  it("is not made a controller by having served: without a leader, one that starts waits", async () => {
+    assert.deepEqual(await findUnreadyReasons(viewOf(0, { brokers: 3, combined: true })), [
+      "the metadata quorum has no leader that answers",
+    ]);
+  });
+});

@@ -1,0 +1,142 @@
+/** Peers of a stack that is deleted as a whole: the Service that names its pods goes before these have stopped. */
+import assert from "node:assert/strict";
+import dns from "node:dns";
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Server } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type ClusterView, createClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import { createStopGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
+import { createMinimalHttpServer } from "../../../../../components/brokers/job/sidecar/http.ts";
+import { runningPeer } from "../../../../support/fakes/peers.ts";
+import { quorumServer } from "../../../../support/fakes/quorumServer.ts";
+
+const hostOf = (id: number) => `controller-${id - 100}.headless.kafka.svc.test`;
+const ADDRESSES: Readonly<Record<string, string>> = { [hostOf(101)]: "127.0.0.2", [hostOf(102)]: "127.0.0.3" };
+const HOSTS = new Map([101, 102].map((id) => [id, hostOf(id)]));
+
+describe("sidecar names", () => {
+  const usual = dns.lookup;
+  let servers: Server[] = [];
+  /** Names that exist; each of the others is refused as a DNS server does it. */
+  let names: Readonly<Record<string, string>>;
+  /** What else may be wrong with a name. */
+  let code: string;
+  let port: number;
+
+  const lookup = (host: string, _: unknown, done: (error: Error | null, found?: dns.LookupAddress[]) => void) => {
+    const address = host.startsWith("127.") ? host : names[host.replace(/\.$/, "")];
+    if (address === undefined) done(Object.assign(new Error(`${code} ${host}`), { code }));
+    else done(null, [{ address, family: 4 }]);
+  };
+
+  beforeEach(async () => {
+    names = ADDRESSES;
+    code = "ENOTFOUND";
+    dns.lookup = lookup as unknown as typeof dns.lookup;
+    port = 0;
+    servers = [];
+    for (const [index, address] of Object.values(ADDRESSES).entries()) {
+      const state = runningPeer(101 + index, { stopping: true });
+      const server = createMinimalHttpServer(() => ({ status: 200, text: JSON.stringify(state) })).listen(
+        port,
+        address,
+      );
+      await once(server, "listening");
+      ({ port } = server.address() as AddressInfo);
+      servers.push(server);
+    }
+    const refusing = createServer((socket) => socket.once("data", () => socket.destroy()));
+    servers.push(refusing.listen(port, "127.0.0.1"));
+    await once(refusing, "listening");
+  });
+  afterEach(() => {
+    dns.lookup = usual;
+    for (const server of servers) server.close();
+  });
+
+  /** A controller whose server takes connections and leads nothing. */
+  const controller = (change: Partial<Parameters<typeof createClusterView>[0]> = {}) => {
+    const own = { host: "127.0.0.1", port };
+    const voters = new Map([[100, own], ...[...HOSTS].map(([id, host]) => [id, { host, port: 1 }] as const)]);
+    return createClusterView({ id: 100, kraft: true, broker: undefined, controller: own, voters, ...change }, port);
+  };
+  const looks = async (clusterView: ClusterView, times: number) => {
+    for (let look = 0; look < times; look += 1) await clusterView.quorum();
+  };
+  const asked = async (clusterView: ClusterView) => [...(await clusterView.peers(HOSTS)).keys()];
+
+  it("are not needed to find peers that were found before, once none has one", async () => {
+    const clusterView = controller();
+    await looks(clusterView, 2);
+    names = {};
+    await asked(clusterView);
+    assert.deepEqual(await asked(clusterView), [101, 102]);
+  });
+
+  it("are needed while a peer has one, or where the DNS server says nothing of them", async () => {
+    const clusterView = controller();
+    await looks(clusterView, 2);
+    names = { [hostOf(101)]: "127.0.0.2" };
+    await asked(clusterView);
+    assert.deepEqual(
+      await asked(clusterView),
+      [101],
+      "the other one's pod is away, and its address may be another pod's",
+    );
+    names = {};
+    code = "EAI_AGAIN";
+    await asked(clusterView);
+    assert.deepEqual(await asked(clusterView), []);
+  });
+
+  it("are asked for as they are: a search domain of the machine may have a DNS server that nobody reaches", async () => {
+    const asked: string[] = [];
+    dns.lookup = ((host: string, ...rest: [unknown, Parameters<typeof lookup>[2]]) => {
+      asked.push(host);
+      lookup(host, ...rest);
+    }) as unknown as typeof dns.lookup;
+    const clusterView = controller();
+    await looks(clusterView, 1);
+    await clusterView.peers(HOSTS);
+    assert.deepEqual(
+      [...new Set(asked.filter((host) => !host.startsWith("127.")))],
+      [101, 102].map((id) => `${hostOf(id)}.`),
+    );
+  });
+
+  it("hold up no stop of all nodes where they go first", async () => {
+    const clusterView = controller();
+    await looks(clusterView, 2);
+    names = {};
+    const started = Date.now();
+    const gate = createStopGate(clusterView, { budget: 60_000, log: () => undefined, pause: () => sleep(10) });
+    assert.equal(await gate.enter(), "no controller goes on, and no broker is left");
+    assert.ok(Date.now() - started < 5_000);
+  });
+
+  it("tell who may vote where none has led yet: a pod that never was holds up no stop", async () => {
+    const voters = new Map([100, 101, 102, 103].map((id) => [id, { host: hostOf(id), port: 1 }] as const));
+    const clusterView = controller({ voters, dynamic: { listener: "CONTROLLER", bootstrap: [100, 101, 102] } });
+    const members = async () => {
+      const { all, active } = await clusterView.members();
+      return [[...all], [...active]];
+    };
+    const both = [101, 102];
+    assert.deepEqual(await members(), [both, both]);
+    names = {};
+    code = "EAI_AGAIN";
+    assert.deepEqual((await members())[0], [101, 102, 103], "the DNS server may be ill");
+  });
+
+  it("are not needed by the only controller to see that it leads", async () => {
+    names = {};
+    const leader = await quorumServer(() => 100);
+    servers.push(leader);
+    const own = { host: "127.0.0.1", port: (leader.address() as AddressInfo).port };
+    const clusterView = controller({
+      controller: own,
+      voters: new Map([[100, { host: hostOf(100), port: 1 }]]),
+    });
+    assert.equal((await clusterView.quorum())?.leader, 100);
+  });
+});

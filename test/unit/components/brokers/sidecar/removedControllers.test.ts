@@ -1,0 +1,116 @@
+import assert from "node:assert/strict";
+import { type ClusterView, createClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import type { LocalKafkaNode } from "../../../../../components/brokers/job/sidecar/node.ts";
+import type {
+  FeatureLevels,
+  OutdatedNode,
+} from "../../../../../components/brokers/job/sidecar/protocol/featureRequests.ts";
+import type { QuorumStatus } from "../../../../../components/brokers/job/sidecar/protocol/quorumRequests.ts";
+import { watchRemovedControllers } from "../../../../../components/brokers/job/sidecar/removedControllers.ts";
+
+const replicas = (ids: readonly number[], votes: boolean) =>
+  ids.map((id) => ({ id, directory: `a${id}`, votes, silent: 100, lag: 100 }));
+
+interface Place {
+  /** Those that vote, the leader first. */
+  readonly voters: readonly number[];
+  readonly observers: readonly number[];
+  /** Nodes of which the voters' addresses are listed. */
+  readonly bootstrap?: readonly number[];
+  /** Registrations that are older than the release, in the order in which the controller finds them. */
+  readonly behind: readonly OutdatedNode[];
+  readonly finalised?: number;
+}
+
+/** Runs the watch beside node `id` for some looks. @returns controllers that it has registered anew, and the looks that it took to end */
+async function watched(id: number, place: Place, most = 20) {
+  const { voters, observers, bootstrap, finalised = 29 } = place;
+  let behind = [...place.behind];
+  const registered: number[] = [];
+  const node: LocalKafkaNode = {
+    id,
+    kraft: true,
+    broker: undefined,
+    controller: undefined,
+    voters: new Map(),
+    dynamic: bootstrap && { listener: "CONTROLLER", bootstrap },
+  };
+  const quorum: QuorumStatus = {
+    leader: voters[0] ?? -1,
+    lag: new Map(),
+    observers: new Map(),
+    endpoints: new Map(),
+    replicas: [...replicas(voters, true), ...replicas(observers, false)],
+  };
+  const features: FeatureLevels = {
+    supported: new Map([["metadata.version", [7, 30]]]),
+    finalised: new Map([["metadata.version", finalised]]),
+  };
+  const clusterView: ClusterView = {
+    ...createClusterView(node),
+    quorum: () => Promise.resolve(quorum),
+    askLeader: ({ name, body }) => {
+      if (name === "UpdateFeatures") return Promise.resolve(behind[0] as never);
+      assert.equal(name, "ControllerRegistration");
+      const former = body.readInt32BE();
+      registered.push(former);
+      behind = behind.filter((one) => one.node === "broker" || one.id !== former);
+      return Promise.resolve(undefined as never);
+    },
+  };
+  let looks = 1;
+  const ended = await new Promise<boolean>((done) => {
+    const pause = () => {
+      looks += 1;
+      if (looks <= most) return Promise.resolve();
+      done(false);
+      return new Promise<void>(() => undefined);
+    };
+    const own = () => Promise.resolve(features);
+    void watchRemovedControllers(clusterView, own, () => undefined, pause).then(() => {
+      done(true);
+    });
+  });
+  return { registered, looks: ended ? looks : undefined };
+}
+
+const controller = (id: number): OutdatedNode => ({ node: "controller", id });
+
+describe("controllers that have left the quorum", () => {
+  const dedicated = { voters: [100, 101, 102], observers: [0, 1, 2], bootstrap: [100, 101, 102] };
+
+  it("are registered anew: those of a scale-down, and brokers that were controllers", async () => {
+    const behind = [0, 1, 2, 103, 104].map(controller);
+    assert.deepEqual(await watched(100, { ...dedicated, behind }), { registered: [0, 1, 2, 103, 104], looks: 2 });
+  });
+
+  it("are left to the sidecar beside the leader for a while", async () => {
+    assert.deepEqual(await watched(101, { ...dedicated, behind: [controller(0)] }), { registered: [0], looks: 7 });
+  });
+
+  it("are known from those that live and have yet to restart, voters or not, which keep what they say themselves", async () => {
+    for (const id of [101, 103]) {
+      const place = { ...dedicated, observers: [0, 103], behind: [controller(id), controller(0)] };
+      assert.deepEqual(await watched(100, place), { registered: [], looks: undefined });
+    }
+    // Combined nodes, and brokers until dedicated controllers have taken over: one that lost its volume does not vote yet.
+    for (const bootstrap of [
+      [0, 1, 2],
+      [0, 1, 2, 100, 101, 102],
+    ]) {
+      const place = { voters: [0, 1], observers: [2], bootstrap, behind: [controller(2)] };
+      assert.deepEqual(await watched(0, place), { registered: [], looks: undefined });
+    }
+  });
+
+  it("can wait while brokers have yet to restart, and need nothing once the version is raised", async () => {
+    const behind: OutdatedNode[] = [{ node: "broker", id: 0 }, controller(0)];
+    assert.deepEqual(await watched(100, { ...dedicated, behind }), { registered: [], looks: undefined });
+    assert.deepEqual(await watched(100, { ...dedicated, behind, finalised: 30 }), { registered: [], looks: 2 });
+  });
+
+  it("are found in a static quorum as well, whose voters are listed", async () => {
+    const { voters, observers } = dedicated;
+    assert.deepEqual((await watched(100, { voters, observers, behind: [controller(0)] })).registered, [0]);
+  });
+});

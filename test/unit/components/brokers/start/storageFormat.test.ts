@@ -1,0 +1,168 @@
+/** How a node formats its storage, once, and which storage it refuses. */
+import assert from "node:assert/strict";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { kafkaInitScript } from "../../../../../components/brokers/start/startScripts.ts";
+import type { QuorumVoter } from "../../../../../kafka/quorum.ts";
+import { CLUSTER, initRuns } from "../../../../support/nodes/initRuns.ts";
+
+describe("init script", () => {
+  const { at, run, refused } = initRuns();
+
+  describe("with users from the start", () => {
+    /** Stands in for kafka-run-class.sh, and for the JVM's reading of an argument file. */
+    const RUN_CLASS = `#!/bin/sh
+echo "$@" > seen
+file=\${1#@}
+cat "$file" > arguments
+eval "set -- $(tr '\\n' ' ' < "$file")"
+[ "$1" = kafka.tools.StorageTool ] && shift
+exec ./storage.sh "$@"
+`;
+    const format = () => {
+      writeFileSync(at("run-class.sh"), RUN_CLASS, { mode: 0o755 });
+      writeFileSync(at("secrets/broker-password"), "s3cret");
+      return run({}, { runClass: at("run-class.sh"), initialScramUsers: { "kafka-broker": "broker-password" } });
+    };
+
+    it("R-CRD-27 gives the formatter their passwords by a file that is gone afterwards", () => {
+      const { status, stdout, stderr } = format();
+      assert.equal(status, 0, stderr);
+      assert.match(stdout, /formatted its storage/);
+      assert.equal(readFileSync(at("seen"), "utf8"), `@${at("rendered/arguments")}\n`);
+      const given = readFileSync(at("arguments"), "utf8").trimEnd().split("\n");
+      assert.deepEqual(given.slice(0, 4), [
+        '"kafka.tools.StorageTool"',
+        '"format"',
+        '"--ignore-formatted"',
+        `"--cluster-id=${CLUSTER}"`,
+      ]);
+      assert.deepEqual(given.slice(-2), ['"--add-scram"', '"SCRAM-SHA-512=[name=kafka-broker,password=s3cret]"']);
+      assert.equal(existsSync(at("rendered/arguments")), false);
+      assert.ok(!`${stdout}${stderr}`.includes("s3cret"));
+    });
+
+    it("R-CRD-27 leaves no password behind where formatting fails", () => {
+      writeFileSync(at("fail"), "");
+      const { status, stderr } = format();
+      assert.equal(status, 1);
+      assert.match(stderr, /formatting the storage failed: StorageTool says why/);
+      assert.equal(existsSync(at("rendered/arguments")), false);
+    });
+  });
+
+  it("starts new storage at the metadata version that is asked for, else at Kafka's own", () => {
+    const script = (metadataVersion?: string) =>
+      kafkaInitScript({ distribution: "apache", nodeIdBase: 0, metadataVersion });
+    assert.match(script("4.2-IV1"), /"--config=\$properties" --release-version=4.2-IV1 2>&1/);
+    assert.ok(!script().includes("--release-version"));
+  });
+
+  it("R-CRD-26 formats an empty volume once, with the stack's cluster id, and skips the JVM from then on", () => {
+    assert.equal(run().status, 0);
+    const again = run();
+    assert.equal(again.status, 0, again.stderr);
+    assert.deepEqual(again.calls, [
+      `format --ignore-formatted --cluster-id=${CLUSTER} --config=${at("rendered/server.properties")}`,
+    ]);
+    assert.ok(!existsSync(at("data/.formatting")));
+  });
+
+  it("keeps what the formatter prints out of the log", () => {
+    const { stdout, stderr } = run();
+    assert.doesNotMatch(stdout + stderr, /SCRAM/);
+  });
+
+  it("R-CRD-26 refuses the volume of another cluster or node, and changes nothing", () => {
+    run();
+    const meta = readFileSync(at("data/kafka-log0/meta.properties"), "utf8");
+    refused(run({ CLUSTER_ID: "another" }), /cluster\.id '-kU3.*expected 'another'.*another cluster/);
+    refused(run({ HOSTNAME: "kafka-0" }), /node\.id '2', expected '0'.*another node/);
+    assert.equal(readFileSync(at("data/kafka-log0/meta.properties"), "utf8"), meta);
+    assert.equal(run().calls.length, 1);
+  });
+
+  it("refuses data without identity, and a volume of which a part is gone", () => {
+    run();
+    rmSync(at("data/kafka-log0/meta.properties"));
+    writeFileSync(at("data/kafka-log0/topic-0"), "");
+    refused(run(), /has data but no meta\.properties/);
+    rmSync(at("data/kafka-log0"), { recursive: true });
+    refused(run(), /only part of a node's storage/);
+  });
+
+  it("refuses an empty volume of a node that has voted, and of no other", () => {
+    writeFileSync(at("config/voted"), "kafka-1\nkafka-20\n");
+    assert.equal(run().status, 0);
+    for (const directory of ["kafka-log0", "kafka-metadata"]) rmSync(at("data", directory), { recursive: true });
+    writeFileSync(at("config/voted"), "kafka-1\nkafka-2\n");
+    const lost = run();
+    refused(lost, /has voted before.*Nothing was changed.*emptyVoters: \[kafka-2\]/s);
+    assert.equal(lost.calls.length, 1, "nothing is formatted");
+    assert.ok(!existsSync(at("data/.formatting")));
+  });
+
+  it("begins a dynamic quorum with its first voters alone, and lets others join it", () => {
+    const voter = (id: number): QuorumVoter => ({ id, pod: `kafka-${id}`, host: `kafka-${id}.kafka`, port: 9093 });
+    const optionOf = (...ids: number[]) => {
+      rmSync(at("data"), { recursive: true });
+      mkdirSync(at("data"));
+      const { calls, stderr } = run({}, { firstVoters: ids.map(voter) });
+      return `${calls.at(-1)?.split(" ").at(-1) ?? ""}${stderr}`;
+    };
+    assert.equal(
+      optionOf(0, 2),
+      "--initial-controllers=0@kafka-0.kafka:9093:-kU3OEVBNTcwNTJE00000A,2@kafka-2.kafka:9093:-kU3OEVBNTcwNTJE00002A",
+    );
+    assert.equal(optionOf(0, 1), "--no-initial-controllers");
+    assert.equal(optionOf(), "--no-initial-controllers");
+    writeFileSync(at("config/voted"), "kafka-1\nkafka-2\n");
+    assert.equal(optionOf(0, 1, 2), "--no-initial-controllers", "what it had may be with the others");
+    writeFileSync(at("config/voted"), "kafka-2\n");
+    assert.match(optionOf(2), /no other node has the metadata.*emptyVoters: \[kafka-2\]/s);
+    writeFileSync(at("config/voted"), "kafka-2 may-be-empty\n");
+    assert.equal(optionOf(2), "--standalone");
+  });
+
+  it("begins a dynamic quorum anew with one voter where all may be empty, also if it has waited for the others", () => {
+    const firstVoters = [0, 1, 2].map(
+      (id): QuorumVoter => ({ id, pod: `kafka-${id}`, host: `kafka-${id}.kafka`, port: 9093 }),
+    );
+    const start = (pod: string) => {
+      const { calls, stdout, stderr } = run({ HOSTNAME: pod }, { firstVoters });
+      return `${calls.length} ${calls.at(-1)?.split(" ").at(-1) ?? ""} ${stdout}${stderr}`;
+    };
+    const voted = (...lines: string[]) => {
+      writeFileSync(at("config/voted"), lines.map((line) => `${line}\n`).join(""));
+    };
+    const log = at("data/kafka-metadata/__cluster_metadata-0");
+    voted("kafka-0", "kafka-1", "kafka-2");
+    assert.match(start("kafka-0"), /^1 --no-initial-controllers .*has no metadata, and waits for voters/s);
+    mkdirSync(log);
+    writeFileSync(join(log, "00000000000000000000.log"), "");
+    writeFileSync(join(log, "quorum-state"), "{}");
+    voted("kafka-0 may-be-empty", "kafka-1", "kafka-2");
+    assert.match(start("kafka-0"), /^1 .*is formatted/s);
+    voted(...["kafka-0", "kafka-1", "kafka-2"].map((pod) => `${pod} may-be-empty`));
+    assert.match(start("kafka-0"), /^2 --standalone /);
+    assert.equal(existsSync(log), false);
+    // What it has begun stays.
+    mkdirSync(log);
+    writeFileSync(join(log, "00000000000000000000-0000000000.checkpoint"), "voters");
+    assert.match(start("kafka-0"), /^2 .*is formatted/s);
+    rmSync(at("data"), { recursive: true });
+    mkdirSync(at("data"));
+    assert.match(start("kafka-1"), /^3 --no-initial-controllers /);
+  });
+
+  it("finishes a format that was cut short, of a node that has voted meanwhile too", () => {
+    writeFileSync(at("fail"), "");
+    refused(run(), /formatting the storage failed: StorageTool says why/);
+    mkdirSync(at("data/kafka-metadata"));
+    writeFileSync(at("data/kafka-metadata/bootstrap.checkpoint"), "half");
+    rmSync(at("fail"));
+    writeFileSync(at("config/voted"), "kafka-2\n");
+    assert.equal(run().status, 0);
+    assert.ok(existsSync(at("data/kafka-metadata/meta.properties")));
+  });
+});

@@ -1,0 +1,304 @@
+/** The agent's connectors role against a small Connect of its own on loopback. */
+import assert from "node:assert/strict";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import {
+  type ConnectorSpec,
+  DECLARED_CONNECTOR_KEY,
+  parseConnector,
+  renderConnector,
+  SWITCHED_OVER_CONNECTOR_KEY,
+} from "../../../../components/connect/config/connector.ts";
+import { reconcileConnectors } from "../../../../components/connect/job/connectors.ts";
+import { ConnectRestClient } from "../../../../components/connect/job/rest.ts";
+import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
+import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
+
+interface Running {
+  config: Record<string, string>;
+  state: string;
+}
+
+const CHECKPOINTS = "org.apache.kafka.connect.mirror.MirrorCheckpointConnector";
+const CLASSES = ["org.example.MirrorConnector", CHECKPOINTS];
+
+const SECRET = "opensesame";
+
+/** Keeps connectors as Connect does, fills in references before it checks, and refuses a setting `topics` that is empty. */
+class SmallConnect {
+  readonly connectors = new Map<string, Running>();
+  readonly writes: string[] = [];
+  /** How often the next connectors fail before they run. */
+  failures = 0;
+  /** How often it still answers as a worker does that is starting. */
+  starting = 0;
+  /** How often it is not healthy yet, and knows of no connector until then. */
+  reading = 0;
+  /** Whether its plugin fails at each check. */
+  broken = false;
+  /** Whether the plugin's checks begin to fail when a task has failed. */
+  breaksOnFailure = false;
+  checks = 0;
+  #server: Server | undefined;
+
+  async start(): Promise<ConnectRestClient> {
+    this.#server = createServer((request, answer) => {
+      let body = "";
+      request.on("data", (part: Buffer) => (body += part.toString()));
+      request.on("end", () => {
+        if (this.starting-- > 0) return void answer.writeHead(404).end("<html>Not Found</html>");
+        const { pathname, searchParams } = new URL(request.url ?? "", "http://x");
+        if (pathname === "/health") {
+          const status = this.reading > 0 ? 503 : 200;
+          this.reading -= 1;
+          return void answer.writeHead(status).end('{"status":"","message":"Worker is still starting up."}');
+        }
+        if (request.method === "GET" && pathname === "/connectors") {
+          const list = this.reading > 0 ? [] : [...this.connectors];
+          const expand = searchParams.getAll("expand");
+          const shown = list
+            // As Connect does: a connector without a status is left out of those that are asked for it.
+            .filter(([, { state }]) => state !== "" || !expand.includes("status"))
+            .map(([key, one]) => [key, this.#show(one, expand)] as const);
+          return void answer.writeHead(200).end(JSON.stringify(Object.fromEntries(shown)));
+        }
+        if (this.broken && pathname.endsWith("/validate")) {
+          this.checks += 1;
+          return void answer.writeHead(500).end('{"error_code":500,"message":"Cannot invoke String.trim()"}');
+        }
+        const found = this.#answer(request.method ?? "", pathname, body);
+        answer.writeHead(found === undefined ? 204 : 200).end(found === undefined ? "" : JSON.stringify(found));
+      });
+    });
+    await new Promise<void>((resolve) => this.#server?.listen(0, "127.0.0.1", resolve));
+    return new ConnectRestClient(`http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`);
+  }
+
+  stop(): void {
+    this.#server?.close();
+  }
+
+  #answer(method: string, path: string, body: string): unknown {
+    const [, first, name = "", action] = path.split("/").map(decodeURIComponent);
+    const config = (body === "" ? {} : JSON.parse(body)) as Record<string, string>;
+    if (first === "connector-plugins" && method === "GET") return CLASSES.map((one) => ({ class: one }));
+    if (first === "connector-plugins") return { configs: checked(config) };
+    if (method === "POST" && name === "") {
+      const made = JSON.parse(body) as { name: string; config: Record<string, string>; initial_state: string };
+      this.writes.push(`POST ${made.name} ${made.initial_state}`);
+      this.connectors.set(made.name, { config: made.config, state: made.initial_state });
+      return made;
+    }
+    this.writes.push(`${method} ${name}${action === undefined ? "" : ` ${action}`}`);
+    const there = this.connectors.get(name);
+    if (method === "DELETE") this.connectors.delete(name);
+    else if (action === "config") this.connectors.set(name, { config, state: there?.state ?? "RUNNING" });
+    else if (there) there.state = action === "pause" ? "PAUSED" : action === "stop" ? "STOPPED" : "RUNNING";
+    return undefined;
+  }
+
+  #show({ config, state }: Running, expand: readonly string[]) {
+    if (!expand.includes("status")) return { info: { config } };
+    const failed = state === "RUNNING" && this.failures > 0;
+    if (failed) this.failures -= 1;
+    if (failed && this.breaksOnFailure) this.broken = true;
+    const url = resolved(config["url"] ?? "dr");
+    const trace = `java.lang.Exception: no\nCaused by: java.net.UnknownHostException: ${url}`;
+    const task = failed ? { id: 0, state: "FAILED", trace } : { id: 0, state };
+    return { info: { config }, status: { connector: { state }, tasks: [task] } };
+  }
+}
+
+const resolved = (text: string): string => text.replace(/\$\{secret:[^}]*\}/g, SECRET);
+
+/** What a plugin makes of its settings: `url` needs a database, `port` a number, which it tells nothing else of. */
+function checked(config: Readonly<Record<string, string>>) {
+  const silent = { definition: { name: "of no interest" }, value: null };
+  const told = Object.entries(config).map(([name, declared]) => {
+    const value = resolved(declared);
+    const wrong = (why: string) => [`Invalid value ${value} for configuration ${name}: ${why}`];
+    if (name === "port") return { value: { name, value: null, errors: wrong("Not a number of type INT") } };
+    if (name === "url" && !value.endsWith("/shop")) return { value: { name, value, errors: wrong("no database") } };
+    return { value: { name, value, errors: name === "topics" && value === "" ? ["must not be empty"] : [] } };
+  });
+  return [silent, ...told];
+}
+
+const connector = (name: string, change: Partial<ConnectorSpec> = {}): ConnectorSpec => ({
+  name,
+  state: "running",
+  config: { "connector.class": "Mirror", topics: "orders" },
+  ...change,
+});
+
+describe("agent connectors", () => {
+  let connect: SmallConnect;
+  let api: ConnectRestClient;
+  let said: string;
+  const run = (...declared: ConnectorSpec[]) => {
+    said = "";
+    const out = createReporter(false, { out: { write: (text) => (said += text) }, err: { write: () => undefined } });
+    return reconcileConnectors(api, declared, Date.now() + 20_000, out);
+  };
+
+  beforeEach(async () => {
+    connect = new SmallConnect();
+    api = await connect.start();
+  });
+  afterEach(() => {
+    connect.stop();
+  });
+
+  it("waits for a worker that is starting, and knows none of its paths yet", async () => {
+    connect.starting = 2;
+    assert.equal(await run(connector("a")), AGENT_EXIT_CODES.ok);
+  });
+
+  it("makes what is missing, and writes nothing the second time", async () => {
+    assert.equal(await run(connector("a"), connector("b", { state: "paused" })), AGENT_EXIT_CODES.ok);
+    assert.deepEqual(connect.writes, ["POST a RUNNING", "POST b PAUSED"]);
+    connect.writes.length = 0;
+    assert.equal(await run(connector("a"), connector("b", { state: "paused" })), AGENT_EXIT_CODES.ok);
+    assert.deepEqual(connect.writes, []);
+  });
+
+  it("has the connector that tells positions run before the copy begins", async () => {
+    const positions = { "connector.class": CHECKPOINTS };
+    connect.failures = 2;
+    assert.equal(await run(connector("a", { config: positions }), connector("b")), AGENT_EXIT_CODES.ok);
+    assert.deepEqual(connect.writes, ["POST a RUNNING", "POST b RUNNING"]);
+  });
+
+  it("does so too where both were paused", async () => {
+    const both = (state: ConnectorSpec["state"]) => [
+      connector("a", { config: { "connector.class": CHECKPOINTS }, state }),
+      connector("b", { state }),
+    ];
+    await run(...both("paused"));
+    connect.writes.length = 0;
+    connect.failures = 2;
+    assert.equal(await run(...both("running")), AGENT_EXIT_CODES.ok);
+    assert.deepEqual(connect.writes, ["PUT a resume", "PUT b resume"]);
+  });
+
+  it("takes the empty list of a worker that has read nothing yet for no answer", async () => {
+    await run(connector("a"), connector("b"));
+    connect.writes.length = 0;
+    connect.reading = 3;
+    assert.equal(await run(connector("b", { state: "absent" })), AGENT_EXIT_CODES.ok);
+    assert.deepEqual(connect.writes, ["DELETE b", "PUT a stop"]);
+  });
+
+  it("knows a connector too whose status no worker has told yet", async () => {
+    connect.connectors.set("a", { config: { [DECLARED_CONNECTOR_KEY]: "true" }, state: "" });
+    assert.equal(await run(connector("a", { state: "absent" })), AGENT_EXIT_CODES.ok);
+    assert.deepEqual(connect.writes, ["DELETE a"]);
+  });
+
+  it("pauses a connector before its settings change, and has it run only after they did", async () => {
+    const changed = { config: { "connector.class": "Mirror", topics: "payments" } };
+    await run(connector("a"));
+    connect.writes.length = 0;
+    assert.equal(await run(connector("a", { ...changed, state: "paused" })), AGENT_EXIT_CODES.ok);
+    assert.equal(await run(connector("a")), AGENT_EXIT_CODES.ok);
+    assert.deepEqual(connect.writes, ["PUT a pause", "PUT a config", "PUT a config", "PUT a resume"]);
+  });
+
+  it("tells no secret that Connect has filled in, neither of a refused setting nor of a failed task", async () => {
+    const password = "${secret:/logins/a.login:password}";
+    const url = (database: string) => `jdbc:shop:${password}@db/${database}`;
+    const config = { "connector.class": "Mirror", url: url("sho"), port: password };
+    assert.equal(await run(connector("a", { config })), AGENT_EXIT_CODES.refused);
+    assert.ok(
+      said.includes(`url: found ${url("sho")}: Invalid value ${url("sho")} for configuration url: no database`),
+    );
+    assert.ok(said.includes(`port: found ${password}: Invalid value ${password} for configuration port: Not a number`));
+    assert.ok(!said.includes(SECRET), said);
+    connect.failures = 100;
+    assert.equal(
+      await run(connector("a", { config: { "connector.class": "Mirror", url: url("shop") } })),
+      AGENT_EXIT_CODES.failed,
+    );
+    assert.ok(said.includes(`UnknownHostException: ${url("shop")}`), said);
+    assert.ok(!said.includes(SECRET), said);
+  });
+
+  it("withholds a failed task's reason if the workers cannot say which secrets it may contain", async () => {
+    const url = "jdbc:shop:${secret:/logins/a.login:password}@db/shop";
+    connect.failures = 100;
+    connect.breaksOnFailure = true;
+    assert.equal(await run(connector("a", { config: { "connector.class": "Mirror", url } })), AGENT_EXIT_CODES.failed);
+    assert.ok(!said.includes(SECRET), said);
+    assert.match(said, /failed: a: the reason is not shown/);
+  });
+
+  it("asks a few times only where a plugin fails as it checks the settings", async () => {
+    connect.broken = true;
+    assert.equal(await run(connector("a")), AGENT_EXIT_CODES.refused);
+    assert.match(said, /refused: a: its plugin fails as it checks the settings: .*Cannot invoke String\.trim/);
+    assert.ok(connect.checks < 10, `asked ${connect.checks} times`);
+  });
+
+  it("changes none where one is refused", async () => {
+    const wrong = connector("b", { config: { "connector.class": "Mirror", topics: "" } });
+    assert.equal(await run(connector("a"), wrong), AGENT_EXIT_CODES.refused);
+    assert.deepEqual(connect.writes, []);
+    assert.match(said, /refused: b: topics: found .*must not be empty/);
+  });
+
+  it("R-CON-09 changes none where no worker has the plugin, and says which", async () => {
+    const unknown = connector("b", { config: { "connector.class": "org.example.MirorConnector", topics: "orders" } });
+    assert.equal(await run(connector("a"), unknown), AGENT_EXIT_CODES.refused);
+    assert.deepEqual(connect.writes, []);
+    assert.match(
+      said,
+      /refused: b: connector.class: found org.example.MirorConnector, .* did you mean org.example.MirrorConnector\?/,
+    );
+  });
+
+  it("stops what is no longer declared, deletes what is absent, and leaves alone what others made", async () => {
+    await run(connector("a"), connector("b"));
+    connect.connectors.set("by-hand", { config: { "connector.class": "Other" }, state: "RUNNING" });
+    connect.writes.length = 0;
+    assert.equal(await run(connector("b", { state: "absent" })), AGENT_EXIT_CODES.ok);
+    assert.deepEqual(connect.writes, ["DELETE b", "PUT a stop"]);
+    assert.match(said, /no longer declared, stopped: a/);
+    assert.match(said, /left alone: by-hand/);
+    assert.equal(connect.connectors.get("a")?.config[DECLARED_CONNECTOR_KEY], "true");
+  });
+
+  it("leaves stopped what clients have changed over from, with settings as they are declared", async () => {
+    await run(connector("a"));
+    const config = { ...connect.connectors.get("a")?.config, [SWITCHED_OVER_CONNECTOR_KEY]: "true" };
+    connect.connectors.set("a", { state: "STOPPED", config });
+    assert.equal(
+      await run(connector("a", { config: { "connector.class": "Mirror", topics: "stock" } })),
+      AGENT_EXIT_CODES.ok,
+    );
+    assert.match(said, /left stopped after a switchover or failover: a/);
+    const found = connect.connectors.get("a");
+    assert.deepEqual(
+      [found?.state, found?.config["topics"], found?.config[SWITCHED_OVER_CONNECTOR_KEY]],
+      ["STOPPED", "stock", "true"],
+    );
+  });
+
+  it("starts again what fails, and names the cause where that does not help", async () => {
+    connect.failures = 1;
+    assert.equal(await run(connector("a")), AGENT_EXIT_CODES.ok);
+    assert.ok(connect.writes.includes("POST a restart"));
+    connect.failures = 100;
+    assert.equal(await run(connector("a")), AGENT_EXIT_CODES.failed);
+    assert.match(said, /failed: a: Caused by: java.net.UnknownHostException: dr/);
+  });
+
+  it("are read back as they were written, and refused where they are not whole", () => {
+    const one = connector("a");
+    assert.deepEqual(parseConnector("a.json", renderConnector(one)), one);
+    assert.throws(
+      () => parseConnector("a.json", '{"name":"a","state":"on","config":{}}'),
+      /state: found "on", expected/,
+    );
+    assert.throws(() => parseConnector("a.json", "{"), /a.json: expected JSON/);
+  });
+});

@@ -1,0 +1,96 @@
+/** The certificate of the external listener: what is asked for, who gets it, and what the exporter reports of it. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { createServer } from "node:tls";
+import { ServedCertificateMetrics } from "../../../../components/monitoring/job/servedCertificates.ts";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import { getAtPath } from "../../../../components/shared/settings/path.ts";
+import { renderStackManifests } from "../../../../deploy/render/objects.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
+import { createTestCa, serverCertificate } from "../../../support/security/certificates.ts";
+import { loadTestSettings } from "../../../support/settings/load.ts";
+
+const DAY = 86_400;
+const STACK: SettingsInput = {
+  security: { mode: "scram-tls", networkPolicies: true },
+  kafka: { replicas: 3 },
+  controllers: { mode: "dedicated" },
+  monitoring: { enabled: true },
+  externalAccess: {
+    enabled: true,
+    hostTemplate: "b{id}.main.corp.test",
+    bootstrapHost: "kafka.main.corp.test",
+    sharedHost: "kafka.corp.test",
+    certificate: { issuer: { name: "public", kind: "ClusterIssuer" } },
+  },
+};
+
+async function render(externalAccess: SettingsInput["externalAccess"] = {}) {
+  const all = await renderStackManifests(loadTestSettings(deepMergeSettings(STACK, { externalAccess })).settings);
+  const named = all.map(
+    ({ kind, object }) => [`${kind} ${String(getAtPath(object, ["metadata", "name"]))}`, object] as const,
+  );
+  return {
+    names: getAtPath(new Map(named).get("Certificate kafka-outside-certificate"), ["spec", "dnsNames"]),
+    /** The objects that have a text. */
+    having: (text: RegExp) =>
+      named
+        .filter(([, object]) => text.test(JSON.stringify(object)))
+        .map(([name]) => name)
+        .sort(),
+  };
+}
+
+describe("a certificate for clients outside", () => {
+  it("R-TLS-06 names each host, or a wildcard and the hosts that it does not cover", async () => {
+    const brokers = [0, 1, 2].map((id) => `b${id}.main.corp.test`);
+    assert.deepEqual((await render()).names, [...brokers, "kafka.main.corp.test", "kafka.corp.test"]);
+    const issuer = { name: "public", kind: "ClusterIssuer" };
+    const { names } = await render({ certificate: { issuer, wildcard: true } });
+    assert.deepEqual(names, ["*.main.corp.test", "kafka.corp.test"]);
+  });
+
+  it("R-TLS-04 is mounted and served by brokers alone, and by nobody where the setting or the access is off", async () => {
+    assert.deepEqual((await render()).having(/outside\.pem/), ["ConfigMap kafka-config", "StatefulSet kafka"]);
+    for (const off of [{ certificate: null }, { enabled: false, sharedHost: null }])
+      assert.deepEqual((await render(off)).having(/outside\.pem|outside-certificate/), []);
+  });
+
+  it("R-TLS-10 is read by the exporter, which the network policies let in", async () => {
+    const reads = /servedPorts\\":{\\"client\\":9092,\\"external\\":9094}/;
+    const letIn = /"kafka-exporter"}}}],"ports":\[{"protocol":"TCP","port":9094}/;
+    const [on, off] = [await render(), await render({ certificate: null })];
+    assert.deepEqual(on.having(reads), ["Deployment kafka-exporter"]);
+    assert.deepEqual(on.having(letIn), ["NetworkPolicy kafka-platform-access"]);
+    assert.deepEqual([off.having(reads), off.having(letIn)], [[], []]);
+  });
+
+  it("R-TLS-10 is reported as it is served, also when it has expired; a closed port is said once", async () => {
+    const server = createServer({ ...serverCertificate(createTestCa("test"), "kafka", ["b0.corp.test"], [-47, -1]) });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const lines: string[] = [];
+    const served = new ServedCertificateMetrics((line) => lines.push(line), {
+      external: (server.address() as AddressInfo).port,
+    });
+    const cluster = {
+      call: () => Promise.resolve({ brokers: [{ nodeId: 4, host: "127.0.0.1" }] }),
+    } as unknown as KafkaClusterClient;
+    const days = async () => {
+      await served.look(cluster);
+      const samples = served.families().flatMap((family) => family.samples);
+      return samples.map(([labels, seconds]) => [labels, Math.round((seconds - Date.now() / 1000) / DAY)]);
+    };
+    const labels = { broker: "4", listener: "external" };
+    try {
+      assert.deepEqual(await days(), [
+        [labels, -47],
+        [labels, -1],
+      ]);
+    } finally {
+      server.close();
+    }
+    assert.deepEqual([await days(), await days(), lines.length], [[], [], 1]);
+  });
+});

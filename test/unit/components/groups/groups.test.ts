@@ -1,0 +1,228 @@
+/** `npm run deploy -- groups`, from its arguments to the requests that brokers get. */
+import assert from "node:assert/strict";
+import { runConsumerGroupAction } from "../../../../components/groups/job/groups.ts";
+import type { OffsetResetTarget } from "../../../../components/groups/job/input.ts";
+import { parseJobReport } from "../../../../deploy/cluster/adminPod.ts";
+import {
+  applyOffsetReset,
+  type ConsumerGroupsAgent,
+  listGroupLags,
+  OffsetResetRejectedError,
+  planOffsetReset,
+} from "../../../../deploy/cluster/groups.ts";
+import {
+  formatGroupLags,
+  formatOffsetReset,
+  parseResetPosition,
+  parseTopicOption,
+} from "../../../../deploy/commands/groups.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { TransientError } from "../../../../kafka/client/retry.ts";
+import { loadTestSettings } from "../../../support/settings/load.ts";
+
+const GROUP = "shop.billing";
+const UNKNOWN_MEMBER = 25;
+type Asked = readonly {
+  name: string;
+  partitions: { partitionIndex: number; timestamp: bigint; committedOffset: bigint }[];
+}[];
+
+/** One broker with `orders`, whose record at offset n was written at second n. */
+function broker() {
+  const logs = [
+    { start: 10, end: 100, leaderId: 0 },
+    { start: 0, end: 50, leaderId: 0 },
+    { start: 0, end: 7, leaderId: 0 },
+  ];
+  const own = { members: 0, offsets: new Map(Object.entries({ 0: 60, 1: 20 })) };
+  const groups = new Map([
+    ["audit", { members: 2, offsets: new Map([["0", 100]]) }],
+    [GROUP, own],
+  ]);
+  const offsetAt = (partition: number, time: number) => {
+    const { start = 0, end = 0 } = logs[partition] ?? {};
+    if (time < 0) return time === -1 ? end : start;
+    return time / 1000 < end ? Math.max(start, Math.ceil(time / 1000)) : -1;
+  };
+  const answers: Record<string, (...args: never[]) => unknown> = {
+    Metadata: () => ({
+      brokers: [{ nodeId: 0, host: "broker", port: 9092 }],
+      topics: [
+        { name: "orders", partitions: logs.map(({ leaderId }, partitionIndex) => ({ partitionIndex, leaderId })) },
+      ],
+    }),
+    DescribeLogDirs: () => ({ results: [] }),
+    FindCoordinator: () => ({ coordinators: [{ errorCode: 0, host: "broker", port: 9092 }] }),
+    ListGroups: () => ({
+      errorCode: 0,
+      groups: [...groups].map(([groupId, { members }]) => ({ groupId, groupState: members > 0 ? "Stable" : "Empty" })),
+    }),
+    DescribeGroups: () => ({
+      groups: [...groups].map(([groupId, { members }]) => ({ errorCode: 0, groupId, members: Array(members) })),
+    }),
+    OffsetFetch: () => ({
+      groups: [...groups].map(([groupId, { offsets }]) => {
+        const partitions = [...offsets].map(([index, offset]) => ({
+          partitionIndex: Number(index),
+          committedOffset: BigInt(offset),
+          errorCode: 0,
+        }));
+        return { groupId, errorCode: 0, topics: [{ name: "orders", partitions }] };
+      }),
+    }),
+    ListOffsets: (_replica, _isolation, asked: Asked) => ({
+      topics: asked.map(({ name, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex, timestamp }) => ({
+          partitionIndex,
+          errorCode: 0,
+          offset: BigInt(offsetAt(partitionIndex, Number(timestamp))),
+        })),
+      })),
+    }),
+    OffsetCommit: (_group, _generation, _member, _instance, asked: Asked) => ({
+      topics: asked.map(({ name, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex, committedOffset }) => {
+          if (own.members === 0) own.offsets.set(String(partitionIndex), Number(committedOffset));
+          return { partitionIndex, errorCode: own.members === 0 ? 0 : UNKNOWN_MEMBER };
+        }),
+      })),
+    }),
+  };
+  const hooks: Record<string, () => void> = {};
+  const call = (_target: unknown, name: string, ...args: never[]) => {
+    hooks[name]?.();
+    return Promise.resolve(answers[name]?.(...args));
+  };
+  const agent: ConsumerGroupsAgent = (order) =>
+    runConsumerGroupAction({ call } as KafkaClusterClient, JSON.parse(JSON.stringify(order)) as typeof order);
+  const plan = (to: OffsetResetTarget, ...topics: string[]) =>
+    planOffsetReset(agent, { group: GROUP, to, topics: topics.flatMap((topic) => parseTopicOption(topic)) });
+  return { logs, own, hooks, agent, plan, committed: () => Object.fromEntries(own.offsets) };
+}
+
+const refusal = (text: RegExp) => (error: unknown) =>
+  error instanceof OffsetResetRejectedError && text.test(error.message);
+const UNTOUCHED = { 0: 60, 1: 20 };
+
+describe("the lag of consumer groups", () => {
+  const { settings } = loadTestSettings({ teams: { items: { shop: {} } } });
+
+  it("is shown by team, and groups of no team come last", async () => {
+    assert.deepEqual(formatGroupLags(await listGroupLags(broker().agent, settings)).split("\n"), [
+      "TEAM  GROUP         STATE   MEMBERS  TOPIC   LAG",
+      "shop  shop.billing  Empty   0        orders  70",
+      "-     audit         Stable  2        orders  0",
+    ]);
+  });
+
+  it("is no number where a partition has no leader", async () => {
+    const { agent, logs } = broker();
+    Object.assign(logs[1] ?? {}, { leaderId: -1 });
+    assert.deepEqual((await listGroupLags(agent, settings))[0]?.topics, [{ topic: "orders", lag: null }]);
+  });
+});
+
+describe("a reset of a consumer group", () => {
+  it("says what will be read twice or skipped, and changes nothing by that", async () => {
+    const { plan, committed } = broker();
+    assert.deepEqual(formatOffsetReset(GROUP, await plan({ time: 30_000 })).split("\n"), [
+      "TOPIC   PARTITION  OFFSET  NEW OFFSET  READ TWICE  SKIPPED  NEW LAG",
+      "orders  0          60      30          30          0        70",
+      "orders  1          20      30          0           10       20",
+      "orders  2          -       7           0           0        0",
+      "Group shop.billing will read up to 30 records twice, and skip up to 10 records.",
+      "Not counted: 1 partition without a committed offset.",
+    ]);
+    assert.deepEqual(committed(), UNTOUCHED);
+  });
+
+  it("goes to the earliest or the latest record, or to an offset, in the partitions that are named", async () => {
+    const { plan } = broker();
+    const targets = async (...asked: Parameters<typeof plan>) => (await plan(...asked)).map(({ to }) => to);
+    assert.deepEqual(await targets("earliest"), [10, 0, 0]);
+    assert.deepEqual(await targets("latest", "orders:1,2", "orders:1"), [50, 7]);
+    assert.deepEqual(await targets({ offset: 61 }, "orders:0"), [61]);
+  });
+
+  it("doesn't count as skipped what retention has deleted", async () => {
+    const { plan, own } = broker();
+    own.offsets.set("0", 3);
+    assert.equal((await plan("latest", "orders:0"))[0]?.skipped, 90);
+  });
+
+  it("commits the offsets that were shown, though records have arrived since, and may run twice", async () => {
+    const { plan, agent, logs, committed } = broker();
+    const shown = await plan("latest");
+    Object.assign(logs[0] ?? {}, { end: 500 });
+    await applyOffsetReset(agent, GROUP, shown);
+    await applyOffsetReset(agent, GROUP, shown);
+    assert.deepEqual(committed(), { 0: 100, 1: 50, 2: 7 });
+  });
+
+  it("is refused for a group with members, whenever they join", async () => {
+    const { plan, agent, own, hooks, committed } = broker();
+    const shown = await plan("latest");
+    own.members = 1;
+    await assert.rejects(plan("latest"), refusal(/has members/));
+    await assert.rejects(applyOffsetReset(agent, GROUP, shown), refusal(/has members/));
+    own.members = 0;
+    hooks["FindCoordinator"] = () => {
+      own.members = 1;
+    };
+    await assert.rejects(applyOffsetReset(agent, GROUP, shown), /rejected orders\/0: UNKNOWN_MEMBER_ID/);
+    assert.deepEqual(committed(), UNTOUCHED);
+  });
+
+  it("is refused where the group has read on since the plan", async () => {
+    const { plan, agent, own, committed } = broker();
+    const shown = await plan("earliest");
+    own.offsets.set("1", 21);
+    await assert.rejects(applyOffsetReset(agent, GROUP, shown), refusal(/since the plan, in orders-1\./));
+    assert.deepEqual(committed(), { ...UNTOUCHED, 1: 21 });
+  });
+
+  it("is refused for what Kafka doesn't have", async () => {
+    const { plan, agent } = broker();
+    const slip = planOffsetReset(agent, { group: "shop.biling", topics: [], to: "latest" });
+    await assert.rejects(slip, refusal(/Did you mean shop\.billing\?/));
+    await assert.rejects(plan("latest", "order"), refusal(/"order", expected a topic/));
+    await assert.rejects(plan("latest", "orders:3"), refusal(/from 0 to 2/));
+    await assert.rejects(plan({ offset: 20 }), refusal(/3 partitions for offset 20/));
+    for (const offset of [9, 101]) await assert.rejects(plan({ offset }, "orders:0"), refusal(/from 10 to 100/));
+  });
+
+  it("waits for a partition without a leader, in place of leaving it out", async () => {
+    const { plan, logs } = broker();
+    Object.assign(logs[1] ?? {}, { leaderId: -1 });
+    await assert.rejects(plan("latest"), TransientError);
+  });
+});
+
+describe("the position of a reset", () => {
+  const now = Date.parse("2027-03-31T12:00Z");
+
+  it("is a word, an offset, a time with its zone, or how long ago", () => {
+    assert.deepEqual(
+      ["latest", "0", "2027-03-31T12:00+02:00", "2h"].map((text) => parseResetPosition(text, now)),
+      ["latest", { offset: 0 }, { time: now - 7_200_000 }, { time: now - 7_200_000 }],
+    );
+  });
+
+  it("is no time without a zone, no day that doesn't exist, and none to come", () => {
+    for (const text of ["2027-03-31T08:00", "2027-02-30T08:00Z", "2027-13-01T08:00Z", "-5", "yesterday", "9999w"])
+      assert.throws(() => parseResetPosition(text, now), /Expected earliest/, text);
+    assert.throws(() => parseResetPosition("2027-03-31T12:01Z", now), /has passed/);
+  });
+});
+
+describe("the report of a Job", () => {
+  it("is found among its lines, or the Job's own words are", () => {
+    const ended = (log: string, exitCode = 0) => parseJobReport({ succeeded: exitCode === 0, log, exitCode });
+    assert.deepEqual(ended('waiting\n{\n  "outcome": "reset"\n}'), { outcome: "reset" });
+    assert.throws(() => ended('{\n  "outcome": "failed",\n  "message": "no broker"\n}', 1), /failed: no broker/);
+    assert.throws(() => ended("ImagePullBackOff", 1), /ImagePullBackOff/);
+    assert.throws(() => ended("error: unknown command 'groups'", 64), /run `up` first/);
+  });
+});

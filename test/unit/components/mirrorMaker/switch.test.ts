@@ -1,0 +1,411 @@
+/** Clients that change over, step by step: what is cut off in between, or was done before, costs no record and no position. */
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { AuthenticationError, type Connection, Reader, Writer } from "@platformatic/kafka";
+import type { ConnectorSpec } from "../../../../components/connect/config/connector.ts";
+import { planConnectors } from "../../../../components/connect/job/plan.ts";
+import { runFailback } from "../../../../components/mirrorMaker/job/failback.ts";
+import { openPartitionLogs } from "../../../../components/mirrorMaker/job/partition.ts";
+import { readLastRecord } from "../../../../components/mirrorMaker/job/recordSearch.ts";
+import { reportMirrorStatus } from "../../../../components/mirrorMaker/job/reports.ts";
+import { runFailover, runSwitchover, undoSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
+import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { FETCH_BY_NAME_APIS } from "../../../../kafka/client/fetchByName.ts";
+import { mirroredClusters } from "../../../support/fakes/mirroredClusters.ts";
+
+const ALL = { yes: true, within: 3_000 };
+const BACK: ConnectorSpec = {
+  name: "eu-to-old.Source",
+  state: "running",
+  config: {
+    "source.cluster.alias": "eu",
+    "target.cluster.alias": "old",
+    "connector.class": "MirrorSourceConnector",
+  },
+};
+
+/** A broker's answer to a reader that has used up its quota: no error, and no topic. */
+const throttled = {
+  send: (...args: readonly unknown[]) => {
+    const answer = Writer.create().appendInt32(1_000).appendInt16(0).appendInt32(0);
+    answer.appendArray([], () => undefined).appendTaggedFields();
+    const parse = args[3] as (correlation: number, key: number, version: number, reader: Reader) => unknown;
+    (args.at(-1) as (error: null, answer: unknown) => void)(null, parse(0, 1, 12, Reader.from(answer)));
+  },
+} as unknown as Connection;
+
+/** What a cluster answers to a request that is passed on as it is. */
+const asked = (cluster: KafkaClusterClient, args: readonly unknown[]): Promise<unknown> =>
+  (cluster as unknown as { readonly call: (...args: readonly unknown[]) => Promise<unknown> }).call(...args);
+
+describe("clients that change over to the stack", () => {
+  it("R-DR-02 lose no record that a quota of the copy keeps from being read", async () => {
+    const { old, scene, said, workers } = await mirroredClusters();
+    old.write("orders", "a", "b");
+    workers.room = 1;
+    const call = ((...args: readonly unknown[]): Promise<unknown> =>
+      args[1] === "FetchNamedLog"
+        ? FETCH_BY_NAME_APIS.FetchNamedLog.async(throttled, { topic: "orders", partition: 0, offset: 0, size: 1 })
+        : asked(old.cluster, args)) as KafkaClusterClient["call"];
+    const retry = () => ({ deadline: Date.now() + 300, say: () => undefined });
+    const running = runSwitchover({ ...scene, retry, from: { ...old.cluster, call } }, ALL);
+    await assert.rejects(running, /THROTTLING_QUOTA_EXCEEDED/, said.join("\n"));
+    assert.ok(old.isOpen("orders"));
+  });
+
+  it("R-DR-02 lose no record that a broker takes before it hears that it may not", async () => {
+    const { old, here, scene, said } = await mirroredClusters();
+    old.write("orders", "a", "b");
+    old.lateMs = 1_500;
+    const running = runSwitchover(scene, ALL);
+    const begun = Date.now();
+    while (Date.now() < begun + 3_000 && (old.isOpen("orders", 1) || Date.now() < begun + 500)) {
+      if (Date.now() > begun + 1_300 && old.valuesOf("orders").length === 2) old.write("orders", "late");
+      await sleep(50);
+    }
+    assert.equal(await running, AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.deepEqual(here.valuesOf("orders"), ["a", "b", "late"]);
+    assert.ok(!old.isOpen("orders"));
+  });
+
+  it("R-DR-02 wait for the last record where an equal one of before has come with a broker's time", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    here.appendTime = true;
+    old.write("orders", "tick");
+    await sleep(5);
+    old.write("orders", "tick");
+    await sleep(5);
+    workers.room = 1;
+    assert.equal(await runSwitchover(scene, { ...ALL, within: 1_200 }), AGENT_EXIT_CODES.failed, said.join("\n"));
+    assert.match(said.at(-1) ?? "", /not copied yet: orders\/0/);
+    workers.room = Infinity;
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.deepEqual(here.valuesOf("orders"), ["tick", "tick"]);
+  });
+
+  it("R-DR-02 need no more than that all was copied, whatever has become of the last record since", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    const begun = Date.now() - 3_600_000;
+    for (let index = 0; index < 2_500; index += 1)
+      old.add("events", { time: begun + index * 1_000, value: `e${index}` });
+    // Of a phone that was offline.
+    old.add("events", { time: begun + 60_000, value: "late" });
+    old.commit("shop", "events", 2_500);
+    old.write("settings", "a", "tombstone");
+    workers.copy();
+    here.forget("settings", "tombstone");
+    assert.equal(await reportMirrorStatus(scene, { here: "eu", note: false }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.doesNotMatch(said.join("\n"), /behind|by others/);
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.equal(here.groups.get("shop")?.get("events"), 2_500);
+  });
+
+  it("R-DR-02 lose no record that a new leader doesn't know as committed yet", async () => {
+    const [{ old }, { old: late }] = [await mirroredClusters(), await mirroredClusters()];
+    old.write("orders", "a", "b");
+    late.write("orders", "a");
+    let fetches = 0;
+    const call = (async (...args: readonly unknown[]) => {
+      const isLate = args[1] === "FetchNamedLog" && (fetches += 1) <= 3;
+      const answer = (await asked((isLate ? late : old).cluster, args)) as object;
+      return isLate ? { ...answer, stable: 1 } : answer;
+    }) as KafkaClusterClient["call"];
+    const retry = { deadline: Date.now() + 3_000, say: () => undefined };
+    const log = (await openPartitionLogs({ ...old.cluster, call }, ["orders"], retry)).get("orders")?.[0];
+    assert.equal(log && (await readLastRecord(log))?.offset, 1);
+  });
+
+  for (const side of ["old", "here"] as const)
+    it(`R-DR-02 stay where the topic was deleted and made again (${side}), whatever was noted of it before`, async () => {
+      const { scene, said, workers, ...kafkas } = await mirroredClusters();
+      kafkas.old.write("orders", "a", "b", "c");
+      workers.copy();
+      workers.room = 0;
+      kafkas[side].topics.set("orders", { records: [], end: 0 });
+      if (side === "old") kafkas.old.write("orders", "d");
+      assert.equal(await runSwitchover(scene, { ...ALL, within: 300 }), AGENT_EXIT_CODES.failed, said.join("\n"));
+      assert.match(said.join("\n"), /^x orders {2}1 partition {2}[13] offsets? and /m);
+      assert.match(said.at(-1) ?? "", /not copied yet: orders\/0/);
+    });
+
+  it("R-DR-05 have records copied after their return that the source alone had, where the copy had none", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    old.write("orders", "a");
+    workers.room = 0;
+    here.write("orders");
+    const answering = old.before;
+    old.before = () => {
+      throw new Error("connect ECONNREFUSED");
+    };
+    assert.equal(await runFailover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    [old.before, workers.room] = [answering, Infinity];
+    assert.equal(await runFailback(scene, { ...ALL, connector: BACK }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.deepEqual(here.valuesOf("orders"), ["a"]);
+  });
+
+  it("are told that copies are whole while they write, though workers note it late", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    old.write("orders", "a");
+    const offsets = workers.api.offsets.bind(workers.api);
+    workers.api.offsets = async (name) => (await offsets(name)).map((one) => ({ ...one, offset: { offset: -1 } }));
+    let written = 0;
+    const copying = here.before;
+    here.before = (name) => {
+      old.add("orders", { time: Date.now() + written, value: `w${(written += 1)}` });
+      copying(name);
+    };
+    assert.equal(await reportMirrorStatus(scene, { here: "eu", note: false }), AGENT_EXIT_CODES.ok, said.join("\n"));
+  });
+
+  it("R-DR-05 return with what is new alone, though compaction has taken copies from the middle", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    const keys = Array.from({ length: 100 }, (_, index) => `k${index}`);
+    old.write("settings", ...keys.map((key) => `${key}=1`));
+    workers.room = 90;
+    workers.copy();
+    const answering = old.before;
+    old.before = () => {
+      throw new Error("connect ECONNREFUSED");
+    };
+    assert.equal(await runFailover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    for (const key of keys.slice(40, 80)) {
+      here.forget("settings", `${key}=1`);
+      here.write("settings", `${key}=2`);
+    }
+    [old.before, workers.room] = [answering, Infinity];
+    assert.equal(
+      await runFailback(scene, { ...ALL, yes: false, connector: BACK }),
+      AGENT_EXIT_CODES.ok,
+      said.join("\n"),
+    );
+    assert.match(said.join("\n"), /with 40 offsets that it lacks/);
+    assert.match(said.join("\n"), /settings\/0: old alone has offsets 90 to 99/);
+  });
+
+  it("R-DR-02 leave no records behind in topics that MirrorMaker doesn't take", async () => {
+    const { old, scene, said, workers } = await mirroredClusters();
+    old.write("orders", "a");
+    old.write("_schemas", "{}");
+    old.write("device.heartbeats", "x");
+    assert.equal(await runSwitchover(scene, { ...ALL, topics: "orders" }), AGENT_EXIT_CODES.refused);
+    assert.match(said.join("\n"), /^ {2}_schemas {2}stays at old: a schema registry's$/m);
+    assert.match(said.join("\n"), /^refused: old has records in device\.heartbeats, .*topics\.exclude/m);
+    assert.ok(old.isOpen("orders"));
+    assert.equal(await reportMirrorStatus(scene, { here: "eu", note: false }), AGENT_EXIT_CODES.drift);
+
+    const { source } = scene.flow;
+    const config = { ...source.config, "topics.exclude": `${source.config["topics.exclude"]},device\\.heartbeats` };
+    const flow = { ...scene.flow, source: { ...source, config } };
+    workers.copy();
+    assert.equal(await runSwitchover({ ...scene, flow }, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+  });
+
+  it("R-DR-02 are told where copies keep records for less than their originals", async () => {
+    const { old, here, scene, said } = await mirroredClusters();
+    old.write("orders", "a");
+    old.configs = { "cleanup.policy": "delete", "retention.ms": "2592000000", "retention.bytes": "-1" };
+    here.configs = { "cleanup.policy": "delete", "retention.ms": "604800000", "retention.bytes": "-1" };
+    assert.equal(await reportMirrorStatus(scene, { here: "eu", note: false }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.ok(said.includes("! orders: retention.ms is 30d at old, 7d at eu"), said.join("\n"));
+  });
+
+  it("R-DR-02 return with the topics that they came from alone, unless others are named", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    old.write("orders", "a");
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    here.write("orders", "b");
+    here.write("native", "n");
+    said.length = 0;
+    assert.equal(await runFailback(scene, { ...ALL, yes: false, connector: BACK }), AGENT_EXIT_CODES.ok);
+    assert.match(said.join("\n"), /^plan: failback from eu to old, with 1 offset that it lacks: orders$/m);
+    assert.match(said.join("\n"), /^ {2}native {2}stays at eu: old never had it; --topics names it$/m);
+    const all = { ...ALL, yes: false, connector: BACK, topics: "native" };
+    assert.equal(await runFailback(scene, all), AGENT_EXIT_CODES.ok);
+    assert.match(said.join("\n"), /with 2 offsets that it lacks: native, orders$/m);
+    old.before = () => {
+      workers.copy();
+    };
+    assert.equal(await runFailback(scene, { ...ALL, connector: BACK }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.deepEqual([old.valuesOf("orders"), old.valuesOf("native")], [["a", "b"], []]);
+    assert.ok(here.isOpen("native"));
+  });
+
+  it("R-DR-02 keep the places that they have reached there in topics that came before", async () => {
+    const { old, here, scene, said } = await mirroredClusters();
+    old.write("orders", "a", "b");
+    old.write("stock", "x", "y");
+    old.commit("shop", "orders", 1);
+    old.commit("shop", "stock", 1);
+    assert.equal(await runSwitchover(scene, { ...ALL, topics: "orders" }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.deepEqual(Object.fromEntries(here.groups.get("shop") ?? []), { orders: 1 });
+    here.write("orders", "c", "d", "e");
+    here.commit("shop", "orders", 4);
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.deepEqual(Object.fromEntries(here.groups.get("shop") ?? []), { orders: 4, stock: 1 });
+  });
+
+  it("R-DR-02 keep their offsets there while other applications are still copied", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    const [shop, stays] = ["shop, eu", "shop. eu"];
+    old.write("orders", "a", "b");
+    old.write("stock", "x");
+    old.commit(shop, "orders", 1);
+    old.commit(stays, "stock", 1);
+    const checkpoint = () => workers.found.get("old-to-eu.Checkpoint");
+    /** Groups whose offsets MirrorMaker leaves alone, as it reads its list. */
+    const left = (list = checkpoint()?.config["groups.exclude"]) =>
+      [shop, stays, "connect-s3"].filter((group) =>
+        list?.split(/\s*,\s*/).some((pattern) => new RegExp(`^(?:${pattern})$`).test(group)),
+      );
+    const copying = here.before;
+    here.before = (name, about) => {
+      copying(name);
+      if (name === "OffsetCommit" && about === shop) assert.deepEqual(left(), [shop, "connect-s3"]);
+    };
+    assert.equal(await runSwitchover(scene, { ...ALL, topics: "orders" }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.equal(here.groups.get(shop)?.get("orders"), 1);
+    assert.deepEqual([left(), checkpoint()?.state], [[shop, "connect-s3"], "RUNNING"]);
+
+    const { changes } = planConnectors(scene.flow.connectors, await workers.api.connectors());
+    const updates = changes.flatMap((one) => (one.kind === "update" ? [one] : []));
+    const kept = updates.find(({ name }) => name === "old-to-eu.Checkpoint");
+    assert.deepEqual(left(kept?.config["groups.exclude"]), [shop, "connect-s3"], "an `up` syncs it again");
+
+    assert.equal(await undoSwitchover(scene, { ...ALL, topics: "orders" }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.deepEqual([left(), checkpoint()?.state], [["connect-s3"], "RUNNING"]);
+  });
+
+  it("R-DR-02 have their offsets copied again once they have returned", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    const declared = workers.found.get("old-to-eu.Checkpoint")?.config["groups.exclude"];
+    old.write("orders", "a");
+    old.commit("shop", "orders", 1);
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    here.write("orders", "b", "c");
+    here.commit("shop", "orders", 2);
+    old.before = () => {
+      workers.copy();
+    };
+    assert.equal(await runFailback(scene, { ...ALL, connector: BACK }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.match(said.join("\n"), /^plan: .*, with 2 offsets that it lacks: orders$/m);
+    assert.equal(old.groups.get("shop")?.get("orders"), 2);
+    const found = workers.found.get("old-to-eu.Checkpoint");
+    assert.deepEqual([found?.config["groups.exclude"], found?.state], [declared, "RUNNING"]);
+  });
+
+  it("change over with the last topic though copies of the first are compacted away by then", async () => {
+    const { old, here, scene, said } = await mirroredClusters();
+    old.write("orders", "a", "b");
+    old.write("stock", "x");
+    assert.equal(await runSwitchover(scene, { ...ALL, topics: "orders" }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    await sleep(5);
+    here.write("orders", "c");
+    here.forget("orders", "b");
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.ok(!old.isOpen("orders") && !old.isOpen("stock"));
+  });
+
+  it("end their copy by another run where the first was cut off as it had stopped it", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    old.write("orders", "a");
+    workers.before = (change) => {
+      if (change.startsWith("put")) throw new Error("cut off");
+    };
+    await assert.rejects(runSwitchover(scene, ALL), /cut off/);
+    workers.before = () => undefined;
+    here.write("orders", "b");
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.match(said.at(-1) ?? "", /has ended/);
+    assert.equal(await undoSwitchover(scene, ALL), AGENT_EXIT_CODES.refused);
+  });
+
+  it("have one copy alone again after a return that did not come to its end", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    old.write("orders", "a");
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    here.write("orders", "b");
+    await workers.api.create(BACK.name, BACK.config, "stopped");
+    await workers.api.setOffsets("eu-to-old.Source", [{ partition: { topic: "orders" }, offset: { offset: 0 } }]);
+    await workers.api.change("eu-to-old.Source", "resume");
+    workers.copy();
+    assert.equal(await undoSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    const running = [...workers.found].filter(([, { state }]) => state === "RUNNING").map(([name]) => name);
+    assert.deepEqual(running.sort(), ["old-to-eu.Checkpoint", "old-to-eu.Heartbeat", "old-to-eu.Source"]);
+    assert.ok(old.isOpen("orders"));
+    old.write("orders", "c");
+    workers.copy();
+    for (const kafka of [old, here]) assert.deepEqual(kafka.valuesOf("orders"), ["a", "b", "c"]);
+  });
+
+  it("R-DR-02 may return as long as nobody has written there, whatever is written to other topics meanwhile", async () => {
+    const { old, here, scene, said } = await mirroredClusters();
+    old.write("orders", "a");
+    old.write("stock", "x");
+    assert.equal(await runSwitchover(scene, { ...ALL, topics: "orders" }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    const copying = here.before;
+    here.before = (name) => {
+      if (name === "Metadata") old.write("stock", "y");
+      copying(name);
+    };
+    assert.equal(await undoSwitchover(scene, { ...ALL, topics: "orders|stock" }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.ok(old.isOpen("orders"));
+    assert.equal(await runSwitchover(scene, { ...ALL, topics: "orders" }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.equal(await undoSwitchover(scene, { ...ALL, yes: false }), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.match(said.at(-2) ?? "", /consumer groups of 1 topic go on at old/);
+    await reportMirrorStatus(scene, { here: "eu", note: false });
+    assert.ok(said.includes("no longer written to at old: orders"), said.join("\n"));
+  });
+
+  it("R-DR-05 don't wait for connectors that ask a lost cluster once more", async () => {
+    const { old, here, scene, said, workers } = await mirroredClusters();
+    old.write("orders", "a");
+    workers.copy();
+    old.before = () => {
+      throw new Error("connect ECONNREFUSED");
+    };
+    workers.hang = true;
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.refused);
+    assert.match(said.at(-1) ?? "", /--source-lost/);
+    assert.equal(await runFailover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.deepEqual(here.valuesOf("orders"), ["a"]);
+  });
+
+  it("are not told to fail over from a running cluster that rejects the login, but can still do so", async () => {
+    const { old, scene, said, workers } = await mirroredClusters();
+    old.write("orders", "a");
+    workers.copy();
+    old.before = () => {
+      throw new AuthenticationError("invalid credentials");
+    };
+    await assert.rejects(runSwitchover(scene, ALL), /is running, but rejects the login \(invalid credentials\)/);
+    assert.doesNotMatch(said.join("\n"), /--source-lost/);
+    assert.equal(await runFailover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
+    assert.match(said.join("\n"), /^! the source cluster is running/m);
+  }).timeout(30_000);
+
+  it("are told by the status if it could not check which topics are closed to writers", async () => {
+    const { old, scene, said } = await mirroredClusters();
+    const before = old.before;
+    old.before = (name) => {
+      before(name);
+      if (name === "DescribeAcls") throw new Error("not authorized");
+    };
+    await reportMirrorStatus(scene, { here: "eu", note: false });
+    assert.match(said.join("\n"), /not checked whether topics are closed to writers at old: not authorized/);
+  });
+
+  it("may write where they were after any failure before they have changed over", async () => {
+    const { old, here, scene, said } = await mirroredClusters();
+    old.write("orders", "a");
+    const copying = here.before;
+    here.before = (name) => {
+      copying(name);
+      if (name === "DescribeAcls") throw new Error("no right to that");
+    };
+    assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.failed, said.join("\n"));
+    assert.ok(old.isOpen("orders"));
+    assert.match(said.at(-1) ?? "", /Writers may go on at old/);
+  });
+});

@@ -1,0 +1,158 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { ALL_ALERTS } from "../../../../components/monitoring/alerts/catalogue.ts";
+import { prometheusRecordingRules } from "../../../../components/monitoring/alerts/recordingRules.ts";
+import {
+  createAlertQueryContext,
+  type PrometheusAlertRule,
+  prometheusRuleGroups,
+} from "../../../../components/monitoring/alerts/ruleGroups.ts";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import { FAULT_SERIES_BY_ALERT } from "../../../support/monitoring/alertCases.ts";
+import { ALERT_STACK_IDENTITY, alertStack } from "../../../support/monitoring/alertStack.ts";
+import { exposedMetricMatcher } from "../../../support/monitoring/exposedMetrics.ts";
+import { projectPath } from "../../../support/paths.ts";
+import { loadTestSettings, settingsProblems } from "../../../support/settings/load.ts";
+
+const alertsIn = (groups: ReturnType<typeof prometheusRuleGroups>): PrometheusAlertRule[] =>
+  groups.flatMap(({ rules }) => rules.flatMap((rule) => ("alert" in rule ? [rule] : [])));
+const ofPreset = (input: SettingsInput) =>
+  alertsIn(prometheusRuleGroups(loadTestSettings(input).settings, ALERT_STACK_IDENTITY));
+const brief = ({ alert, for: lasting, labels }: PrometheusAlertRule) =>
+  `${alert} ${lasting} ${String(labels["severity"])}`;
+
+describe("alerts", () => {
+  it("R-ALR-01 R-MON-13 voicecore has its eight", () => {
+    assert.deepEqual(ofPreset({ preset: "voicecore", environment: "prod" }).map(brief).sort(), [
+      "KafkaBrokerDown 5m critical",
+      "KafkaConsumerLagHigh 10m critical",
+      "KafkaDiskUsageHigh 10m critical",
+      "KafkaISRShrink 10m critical",
+      "KafkaLeaderElectionRateHigh 10m critical",
+      "KafkaOfflinePartitions 5m critical",
+      "KafkaProducerLatencyHigh 5m critical",
+      "KafkaUnderReplicatedPartitions 10m critical",
+    ]);
+  });
+
+  it("R-ALR-02 R-ALR-05 selfmonitor has its five, and counts its own brokers", () => {
+    const alerts = ofPreset({ preset: "selfmonitor", environment: "prod" });
+    assert.deepEqual(alerts.map(brief).sort(), [
+      "KafkaBrokerDown 1m critical",
+      "KafkaConsumerLagHigh 5m critical",
+      "KafkaDiskUsageHigh 10m critical",
+      "KafkaOfflinePartitions 1m critical",
+      "KafkaUnderReplicatedPartitions 5m critical",
+    ]);
+    assert.match(alerts.find(({ alert }) => alert === "KafkaBrokerDown")?.expr ?? "", / < 5 - /);
+  });
+
+  it("R-ALR-03 R-TLS-10 llm-analytics-hub has every alert on what it has", () => {
+    const names = ofPreset({ preset: "llm-analytics-hub", environment: "prod" }).map(({ alert }) => alert);
+    assert.ok(names.length >= 25);
+    assert.ok(names.includes("KafkaCertificateExpiring") && names.includes("ZookeeperNoLeader"));
+    assert.ok(!names.includes("KafkaControllerDown"));
+    // Its MirrorMaker 2 waits for another cluster, and has no worker before.
+    assert.ok(!names.includes("KafkaConnectDown"));
+  });
+
+  it("R-ALR-04 follow the stack's thresholds, times and severities, each name once", () => {
+    const changed = alertStack({ alerts: { KafkaConsumerLagHigh: { threshold: 5e6, for: "1h", severity: "info" } } });
+    const rules = alertsIn(prometheusRuleGroups(changed, ALERT_STACK_IDENTITY));
+    const lag = rules.find(({ alert }) => alert === "KafkaConsumerLagHigh");
+    assert.match(lag?.expr ?? "", / > 5000000$/);
+    assert.deepEqual([lag?.for, lag?.labels["severity"]], ["1h", "info"]);
+    assert.deepEqual(rules.map(({ alert }) => alert).sort(), Object.keys(ALL_ALERTS).sort());
+  });
+
+  it("have a case each, which test/engine/alerts.test.ts gives to Prometheus", () => {
+    assert.deepEqual(Object.keys(FAULT_SERIES_BY_ALERT).sort(), Object.keys(ALL_ALERTS).sort());
+  });
+
+  it("of a component are there only with it", () => {
+    const has = (enabled: boolean) =>
+      ofPreset({ monitoring: { enabled: true }, backup: { enabled } }).some(
+        ({ alert }) => alert === "KafkaBackupJobFailed",
+      );
+    assert.deepEqual([has(true), has(false)], [true, false]);
+  });
+
+  it("say which one was meant by a wrong name, or by that of another rule set", () => {
+    const meant = {
+      UnderReplicatedPartitions: "KafkaUnderReplicatedPartitions",
+      ConsumerGroupLag: "KafkaConsumerLagHigh",
+      KafkaBrokersDown: "KafkaBrokerDown",
+      KafkaConsumerLagHgih: "KafkaConsumerLagHigh",
+      OfflinePartitions: "KafkaOfflinePartitions",
+      KafkaHeapUsageTooHigh: "KafkaHeapUsageHigh",
+    };
+    for (const [name, known] of Object.entries(meant)) {
+      const [problem] = settingsProblems({ monitoring: { enabled: true, alerts: { [name]: {} } } });
+      assert.equal(problem?.path, `monitoring.alerts.${name}`);
+      assert.equal(problem.remedy, `did you mean ${known}?`);
+    }
+    assert.match(settingsProblems({ monitoring: { alerts: { PaymentsSlow: {} } } })[0]?.remedy ?? "", /^take it out/);
+  });
+
+  it("R-BKP-08 wait for a backup as long as its schedule has it", () => {
+    const stack = alertStack();
+    const exprOf = (schedule: string) => {
+      const rules = alertsIn(
+        prometheusRuleGroups({ ...stack, backup: { ...stack.backup, schedule } }, ALERT_STACK_IDENTITY),
+      );
+      return rules.find(({ alert }) => alert === "KafkaBackupJobFailed")?.expr ?? "";
+    };
+    assert.match(exprOf("17 2 * * *"), / > 26$/);
+    assert.match(exprOf("0 3 * * 0"), / > 170$/);
+  });
+
+  it("judge sinks by time: SelfMonitor's closes its files once an hour, and commits only then", () => {
+    const settings = loadTestSettings({
+      preset: "selfmonitor",
+      environment: "prod",
+      monitoring: { allAlerts: true },
+    }).settings;
+    const rules = new Map(
+      alertsIn(prometheusRuleGroups(settings, ALERT_STACK_IDENTITY)).map(({ alert, expr }) => [alert, expr]),
+    );
+    for (const name of ["KafkaConsumerLagHigh", "KafkaConsumerLagCritical", "KafkaConsumerGroupStalled"]) {
+      assert.match(rules.get(name) ?? "", /consumergroup!~"connect-backup-user-events"/, name);
+    }
+    assert.match(rules.get("KafkaSinkLate") ?? "", /consumergroup=~"connect-backup-user-events".* > 7200$/);
+  });
+
+  it("R-ALR-06 name system, environment and what to do, under a heading that is there", () => {
+    const anchorOf = (title = "") =>
+      title
+        .toLowerCase()
+        .replaceAll(/[^\w -]/g, "")
+        .replaceAll(" ", "-");
+    const exists = (url = "") => {
+      const [page = "", anchor] = url.replace("https://git.example.com/runbooks/", "").split("#");
+      const headings = readFileSync(projectPath("docs/runbooks", page), "utf8").matchAll(/^#+ (.+)$/gm);
+      return [...headings].some(([, title]) => anchorOf(title) === anchor);
+    };
+    const stack = alertStack({ runbooks: "https://git.example.com/runbooks/" });
+    for (const { alert, labels, annotations } of alertsIn(prometheusRuleGroups(stack, ALERT_STACK_IDENTITY))) {
+      assert.deepEqual([labels["system"], labels["environment"]], ["kafka", "prod"], alert);
+      assert.ok(annotations["summary"], alert);
+      assert.ok(exists(annotations["runbook_url"]), `${alert}: ${String(annotations["runbook_url"])}`);
+    }
+  });
+
+  it("R-MON-10 R-MON-11 read only what is told", () => {
+    const stack = alertStack();
+    const isTold = exposedMetricMatcher(stack, prometheusRecordingRules(createAlertQueryContext(stack)));
+    const read = prometheusRuleGroups(stack, ALERT_STACK_IDENTITY).flatMap(({ rules }) =>
+      rules.flatMap(({ expr }) => [...expr.matchAll(/([a-z_]\w*)\{/g)].map(([, name = ""]) => name)),
+    );
+    assert.ok(read.length > 40);
+    assert.deepEqual(
+      read.filter((name) => !isTold(name)),
+      [],
+    );
+    const wanted = "kafka_brokers kafka_topic_partitions kafka_log_size kafka_consumergroup_lag kafka_consumer_lag";
+    for (const name of [...wanted.split(" "), "kafka_messages_per_sec", "kafka_bytes_per_sec"])
+      assert.ok(isTold(name), name);
+  });
+});

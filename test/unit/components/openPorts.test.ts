@@ -1,0 +1,111 @@
+/** Which ports of its pods a stack opens to whom, with network policies on: for every stack, and for namespaces and parts in odd combinations. */
+import assert from "node:assert/strict";
+import { activeNetworkFlows, componentNetworkFlows } from "../../../components/networkPolicies/flows.ts";
+import { sharesNamespaceWithClients } from "../../../components/networkPolicies/policies.ts";
+import { enabledComponentPods } from "../../../components/optionalComponents.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { listKubernetesObjects, type PlatformObject } from "../../../components/shared/objects.ts";
+import { componentSpecsForSettings } from "../../../stacks/contents.ts";
+import { ALL_COMPONENTS_STACK, ALL_STACKS } from "../../support/mocks/stacks.ts";
+import {
+  isConnectionAllowed,
+  matchesSelector,
+  type PolicyLabels,
+  type PolicyManifest,
+  type PolicyPod,
+} from "../../support/security/networkPolicy.ts";
+
+interface Template {
+  readonly metadata: { readonly labels: PolicyLabels };
+  readonly spec: { readonly containers: readonly { readonly ports?: readonly { readonly containerPort: number }[] }[] };
+}
+
+/** The same with policies, in a namespace of its own and in one that exists, with a Prometheus and without. */
+const combinations = (settings: Settings): Settings[] =>
+  [true, false].flatMap((create) =>
+    ["monitoring", null].map((namespace) => ({
+      ...settings,
+      namespace: { ...settings.namespace, create },
+      security: { ...settings.security, networkPolicies: true },
+      monitoring: { ...settings.monitoring, prometheus: { ...settings.monitoring.prometheus, namespace } },
+    })),
+  );
+
+const podsOf = (objects: readonly PlatformObject[]) =>
+  listKubernetesObjects(objects).flatMap((object) => {
+    const spec =
+      "body" in object ? (object.body as { spec?: { template?: Template; jobTemplate?: unknown } }).spec : {};
+    const job = spec?.jobTemplate as { spec: { template: Template } } | undefined;
+    const template = spec?.template ?? job?.spec.template;
+    return template ? [{ name: `${object.kind} ${object.name}`, template }] : [];
+  });
+
+describe("with network policies every pod of a stack", () => {
+  for (const { title, settings } of [...ALL_STACKS, ALL_COMPONENTS_STACK])
+    it(`is selected by one, and open to those alone that its flows name: ${title}`, () => {
+      for (const stack of combinations(settings())) {
+        const own = stack.namespace.name;
+        const where = `create=${stack.namespace.create}, Prometheus in ${stack.monitoring.prometheus.namespace}`;
+        const objects = componentSpecsForSettings(stack);
+        const policies = listKubernetesObjects(objects).flatMap((one): PolicyManifest[] =>
+          one.kind === "NetworkPolicy"
+            ? [
+                {
+                  metadata: { name: one.name, namespace: own },
+                  spec: one.body.spec as unknown as PolicyManifest["spec"],
+                },
+              ]
+            : [],
+        );
+        const pods = podsOf(objects);
+        assert.ok(pods.length > 5);
+        const pod = (labels: PolicyLabels, namespace = own): PolicyPod => ({
+          namespace,
+          labels,
+          ip: "10.0.0.1",
+          namespaceLabels: { "kubernetes.io/metadata.name": namespace },
+        });
+        const sources: Readonly<Record<string, PolicyPod>> = {
+          ...Object.fromEntries(
+            pods.map(({ template: { metadata } }) => [metadata.labels["app"] ?? "", pod(metadata.labels)] as const),
+          ),
+          neighbour: pod({ app: "shop" }),
+          stranger: pod({ app: "kafka" }, "stranger"),
+          prometheus: pod(stack.monitoring.prometheus.labels, "monitoring"),
+        };
+        const parts = enabledComponentPods(stack);
+        const flows = [...activeNetworkFlows(stack), ...componentNetworkFlows(parts, stack)];
+        // Parts whose pages say who gets in have a policy for that whatever the stack says.
+        const fences = policies.filter(({ metadata: { name } }) => /-(?:http|rest)$/.test(name));
+        const isPeer = (peer: string, source: string) =>
+          peer === "outside" ||
+          (peer === source && (peer !== "prometheus" || stack.monitoring.prometheus.namespace !== null)) ||
+          (peer === "clients" && sharesNamespaceWithClients(stack) && sources[source]?.namespace === own);
+        const isStated = (source: string, to: string, port: number) =>
+          flows.some(
+            (flow) => flow.to === to && flow.ports.includes(port) && flow.from.some((peer) => isPeer(peer, source)),
+          );
+        for (const { name, template } of pods) {
+          const { labels } = template.metadata;
+          const target = pod(labels);
+          assert.ok(
+            policies.some(({ spec }) => matchesSelector(spec.podSelector, labels)),
+            `no policy selects ${name} (${where})`,
+          );
+          for (const port of template.spec.containers.flatMap(({ ports = [] }) =>
+            ports.map((one) => one.containerPort),
+          ))
+            for (const [source, from] of Object.entries(sources)) {
+              const isOfPart =
+                fences.some((one) => matchesSelector(one.spec.podSelector, labels)) &&
+                isConnectionAllowed(fences, from, target, port);
+              assert.equal(
+                isConnectionAllowed(policies, from, target, port),
+                isOfPart || isStated(source, labels["app"] ?? "", port),
+                `${source} to ${name}:${port} (${where})`,
+              );
+            }
+        }
+      }
+    });
+});

@@ -1,0 +1,162 @@
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import type { PartitionLoad } from "../../../../../components/rollout/job/planner/model.ts";
+import { planReplicationFactors } from "../../../../../components/rollout/job/planner/plan.ts";
+import {
+  arbitraryClusters,
+  arbitraryFilledClusters,
+  brokersInRacks,
+  copiedReplicas,
+  countRacks,
+  emptyPartition,
+  placementAfterMoves,
+  replicasPerBroker,
+  topicPartitionLabel,
+} from "../../../../support/generators/placements.ts";
+
+type Held = PartitionLoad & { readonly isr: readonly number[] };
+
+/** Clusters of which a seed says who is in sync, and how many copies each topic is to have. */
+const changes = fc
+  .tuple(fc.oneof(arbitraryClusters, arbitraryFilledClusters), fc.infiniteStream(fc.nat(1000)))
+  .map(([{ brokers, placements }, deal]) => {
+    const next = (): number => deal.next().value as number;
+    const held = placements.map((one): Held => {
+      const isr = one.replicas.filter(() => next() % 4 > 0);
+      return { ...one, isr: isr.length > 0 ? isr : one.replicas.slice(-1) };
+    });
+    const copies = new Map(
+      [...new Set(placements.map(({ topic }) => topic))].map((topic) => [topic, 1 + (next() % 5)]),
+    );
+    return { brokers, placements: held, copies };
+  });
+const subsets = (ids: readonly number[], size: number): number[][] =>
+  size === 0 ? [[]] : ids.flatMap((id, at) => subsets(ids.slice(at + 1), size - 1).map((rest) => [id, ...rest]));
+const held = (replicas: number[], isr = replicas): Held => ({ ...emptyPartition("a", 0, replicas), isr });
+
+describe("plans for another number of copies", () => {
+  it("R-OPS-02 give each partition its number, or name it where there are fewer brokers, and leave other topics alone", () => {
+    fc.assert(
+      fc.property(changes, ({ brokers, placements, copies }) => {
+        copies.delete("t0");
+        const { moves, impossible } = planReplicationFactors(brokers, placements, copies);
+        const short = placements.filter(({ topic }) => (copies.get(topic) ?? 0) > brokers.length);
+        assert.deepEqual(impossible, short);
+        for (const { topic, replicas } of placementAfterMoves(placements, moves)) {
+          const wanted = copies.get(topic);
+          if (wanted === undefined || wanted > brokers.length) continue;
+          assert.equal(replicas.length, wanted);
+          assert.equal(new Set(replicas).size, wanted, "a broker twice");
+        }
+        for (const move of moves)
+          assert.ok(
+            copies.has(move.topic) && !impossible.some((one) => topicPartitionLabel(one) === topicPartitionLabel(move)),
+          );
+      }),
+    );
+  });
+
+  it("R-OPS-02 move nothing that is there, and go on from wherever an earlier run was cut short", () => {
+    fc.assert(
+      fc.property(changes, fc.nat(40), ({ brokers, placements, copies }, done) => {
+        const { moves } = planReplicationFactors(brokers, placements, copies);
+        for (const { replicas, from } of moves) {
+          const [fewer, more] = replicas.length < from.length ? [replicas, from] : [from, replicas];
+          assert.deepEqual(
+            fewer,
+            more.filter((id) => fewer.includes(id)),
+            "the others keep their places",
+          );
+        }
+        const half = placementAfterMoves(placements, moves.slice(0, done));
+        const rest = planReplicationFactors(brokers, half, copies).moves;
+        assert.equal(copiedReplicas(moves.slice(0, done)) + copiedReplicas(rest), copiedReplicas(moves));
+        assert.deepEqual(planReplicationFactors(brokers, placementAfterMoves(half, rest), copies).moves, []);
+      }),
+    );
+  });
+
+  it("cover as many racks as they can, keep the preferred leader, and one that is in sync", () => {
+    fc.assert(
+      fc.property(changes, ({ brokers, placements, copies }) => {
+        const { moves } = planReplicationFactors(brokers, placements, copies);
+        const all = new Set(brokers.map(({ rack }) => rack).filter((rack) => rack !== null)).size;
+        const isrOf = new Map(placements.map((one) => [topicPartitionLabel(one), one.isr]));
+        for (const move of moves) {
+          const { replicas, from } = move;
+          const isr = isrOf.get(topicPartitionLabel(move)) ?? [];
+          if (replicas.length > from.length) {
+            assert.equal(
+              countRacks(replicas, brokers),
+              Math.min(all, countRacks(from, brokers) + replicas.length - from.length),
+            );
+            continue;
+          }
+          assert.ok(
+            replicas.some((id) => isr.includes(id)),
+            "every record that is acknowledged has a copy",
+          );
+          const leads = replicas.length > 1 || isr.includes(from[0] ?? -1);
+          if (leads) assert.equal(replicas[0], from[0]);
+          const sound = subsets(from, replicas.length).filter(
+            (some) => some.some((id) => isr.includes(id)) && (!leads || some.includes(from[0] ?? -1)),
+          );
+          assert.equal(countRacks(replicas, brokers), Math.max(...sound.map((some) => countRacks(some, brokers))));
+        }
+      }),
+    );
+  });
+
+  it("put no new copy where a broker with two fewer could have taken it", () => {
+    fc.assert(
+      fc.property(changes, ({ brokers: places, placements: filled, copies }) => {
+        const brokers = brokersInRacks(places.length, 0);
+        const placements = filled.map((one) => ({ ...one, size: 0 }));
+        const { moves, impossible } = planReplicationFactors(brokers, placements, copies);
+        const possible = placements.filter((one) => !impossible.includes(one));
+        const now = replicasPerBroker(placementAfterMoves(possible, moves), brokers);
+        for (const { replicas, from } of moves) {
+          for (const id of replicas.filter((one) => !from.includes(one))) {
+            for (const { id: other } of brokers.filter((one) => !replicas.includes(one.id)))
+              assert.ok((now[id] ?? 0) - (now[other] ?? 0) < 2, now.join());
+          }
+        }
+      }),
+    );
+  });
+
+  const TABLE: readonly { what: string; racks: number; from: Held; copies: number; to: number[] }[] = [
+    { what: "a rack that it does not have yet", racks: 2, from: held([0]), copies: 2, to: [0, 1] },
+    { what: "the rack's only copy stays", racks: 2, from: held([0, 2, 1]), copies: 2, to: [0, 1] },
+    { what: "of equals one that lags behind goes", racks: 0, from: held([0, 1, 2], [0, 2]), copies: 2, to: [0, 2] },
+    {
+      what: "a preferred leader that lags behind stays beside one that does not",
+      racks: 0,
+      from: held([0, 1, 2], [2]),
+      copies: 2,
+      to: [0, 2],
+    },
+    { what: "the last copy is one that is in sync", racks: 0, from: held([0, 1, 2], [2]), copies: 1, to: [2] },
+  ];
+  for (const { what, racks, from, copies, to } of TABLE) {
+    it(`[${from.replicas.join()}] → ${copies}: ${what}`, () => {
+      const { moves } = planReplicationFactors(brokersInRacks(4, racks), [from], new Map([["a", copies]]));
+      assert.deepEqual(
+        moves.map(({ replicas }) => replicas),
+        [to],
+      );
+    });
+  }
+
+  it("take copies from the fullest brokers", () => {
+    const three = (partition: number) =>
+      emptyPartition("a", partition, [partition % 3, (partition + 1) % 3, (partition + 2) % 3]);
+    const other = Array.from({ length: 6 }, (_, partition) => emptyPartition("b", partition, [2]));
+    const placements = [...Array.from({ length: 6 }, (_, partition) => three(partition)), ...other].map((one) => ({
+      ...one,
+      isr: one.replicas,
+    }));
+    const { moves } = planReplicationFactors(brokersInRacks(3, 0), placements, new Map([["a", 2]]));
+    assert.deepEqual(replicasPerBroker(placementAfterMoves(placements, moves), brokersInRacks(3, 0)), [5, 5, 8]);
+  });
+});

@@ -1,0 +1,35 @@
+/** Whether the cluster that answers is the stack's own, and keeps its voters. */
+import assert from "node:assert/strict";
+import { UnsupportedApiError } from "@platformatic/kafka";
+import {
+  type ClusterIdentity,
+  findClusterMismatch,
+} from "../../../../../components/rollout/job/preflight/clusterIdentity.ts";
+import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
+
+const OWN: ClusterIdentity = { clusterId: fakeBrokers(1, {}).clusterId, voters: [102, 100, 101] };
+const CASES: readonly (readonly [what: string, change: Partial<ClusterIdentity>, refused: RegExp | null])[] = [
+  ["the cluster and its voters, in any order", {}, null],
+  ["another cluster", { clusterId: "b3RoZXItY2x1c3Rlci1pZA" }, /kubernetes\.context.*namespace\.name/],
+  ["fewer voters", { voters: [100] }, /has voters \[100, 101, 102\], .* gives it \[100\]/],
+  ["as many voters, others", { voters: [0, 1, 2] }, /controllers\.mode/],
+  ["nothing to compare with", { clusterId: null, voters: [] }, null],
+];
+
+describe("whose cluster answers, whatever was applied last", () => {
+  for (const [what, change, refused] of CASES) {
+    it(`R-PRG-17 ${what}: ${refused ? "refused" : "may be changed"}`, async () => {
+      const why = await findClusterMismatch(fakeBrokers(3, {}).cluster, { ...OWN, ...change });
+      if (refused) assert.match(why ?? "", refused);
+      else assert.equal(why, undefined);
+    });
+  }
+
+  it("has no voters to compare where ZooKeeper coordinates", async () => {
+    const fake = fakeBrokers(3, {});
+    fake.before = (call) => {
+      if (call === "DescribeQuorum") throw new UnsupportedApiError("Unsupported API DescribeQuorum.");
+    };
+    assert.equal(await findClusterMismatch(fake.cluster, { ...OWN, voters: [0] }), undefined);
+  });
+});

@@ -1,0 +1,75 @@
+/** Whether a ZooKeeper ensemble can spare one more member, by what its members answer. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer, type Server } from "node:net";
+import {
+  findEnsembleGrowthBlocker,
+  findEnsembleProblems,
+} from "../../../../../components/rollout/job/preflight/ensemble.ts";
+
+/** What a member answers to `mntr`: one that has no majority beside it, one that serves, with its list of so many. */
+const ALONE = "This ZooKeeper instance is not currently serving requests\n";
+const serving = (listed: number) => `zk_version\t3.8.4\nzk_server_state\tfollower\nzk_quorum_size\t${listed}\n`;
+
+const CASES: readonly (readonly [what: string, answers: readonly (string | null)[], refused: boolean])[] = [
+  ["all three serve", [serving(3), serving(3), serving(3)], false],
+  ["one of three is gone", [null, serving(3), serving(3)], true],
+  ["one of three serves nobody", [serving(3), ALONE, serving(3)], true],
+  ["the one is gone that a roll begins with", [serving(3), serving(3), null], false],
+  ["one of five is gone", [serving(5), serving(5), null, serving(5), serving(5)], false],
+  ["two of five are gone", [serving(5), null, null, serving(5), serving(5)], true],
+  ["no majority is left to lose", [ALONE, null, null], false],
+  ["the only one serves", [serving(1)], false],
+  ["two are to join three", [serving(3), serving(3), serving(3), null, null], false],
+];
+
+describe("a ZooKeeper ensemble before a roll", () => {
+  let servers: Server[] = [];
+  afterEach(() => {
+    for (const server of servers) server.close();
+    servers = [];
+  });
+
+  const member = async (answer: string | null): Promise<string> => {
+    const server = createServer((socket) => {
+      socket.once("data", (word) => socket.end(String(word) === "mntr\n" ? (answer ?? "") : "unknown word\n"));
+    }).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const { port } = server.address() as { port: number };
+    if (answer === null) server.close();
+    else servers.push(server);
+    return `127.0.0.1:${port}`;
+  };
+
+  for (const [what, answers, refused] of CASES) {
+    it(`R-CRD-12 ${refused ? "keeps a member from restarting" : "lets one restart"}: ${what}`, async () => {
+      const members = await Promise.all(answers.map(member));
+      const problems = await findEnsembleProblems(members);
+      if (!refused) assert.deepEqual(problems, []);
+      else {
+        const silent = members.filter((_, index) => answers[index] === null || answers[index] === ALONE);
+        assert.match(problems.join(), /^ZooKeeper has \d of \d members, and no majority without one of them: /);
+        assert.ok(problems.join().endsWith(`: ${silent.join(", ")}`), problems.join());
+      }
+    });
+  }
+
+  it("R-CRD-19 grows while the first member leads, and tells which one to delete else", async () => {
+    const leading = (listed: number) => serving(listed).replace("follower", "leader");
+    const blocker = async (...answers: (string | null)[]) =>
+      findEnsembleGrowthBlocker(await Promise.all(answers.map(member)));
+    assert.equal(await blocker(leading(3), serving(3), serving(3), null, null), undefined);
+    assert.match((await blocker(serving(3), leading(3), serving(3), null, null)) ?? "", /delete that pod/);
+    assert.equal(await blocker(serving(5), leading(5), serving(5), serving(5), serving(5)), undefined);
+    assert.equal(await blocker(serving(3), serving(3), serving(3), null, null), undefined, "an election");
+    assert.equal(await findEnsembleGrowthBlocker([]), undefined);
+    assert.match((await blocker(leading(3), serving(3), null, null, null)) ?? "", / is away: /);
+    assert.match((await blocker(serving(3), null, serving(3), null, null)) ?? "", / is away: /, "an election");
+    assert.equal(await blocker(leading(5), serving(5), serving(5), serving(5), null, null, null), undefined);
+    assert.equal(await blocker(leading(1), null, null), undefined);
+  });
+
+  it("has nothing to say where there is none", async () => {
+    assert.deepEqual(await findEnsembleProblems([]), []);
+  });
+});

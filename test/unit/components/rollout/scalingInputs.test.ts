@@ -1,0 +1,43 @@
+/** What a deployment that changes the number of brokers passes to its preflight and settle Jobs. */
+import assert from "node:assert/strict";
+import { preflightCommand, settleCommand } from "../../../../components/rollout/job/index.ts";
+import { platformComponentSpecs } from "../../../../stacks/contents.ts";
+import { createPlatformContext } from "../../../../stacks/context.ts";
+import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
+import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
+import { readCommandInput } from "../../../support/agent/commandInputs.ts";
+import { loadTestSettings } from "../../../support/settings/load.ts";
+
+const PROGRAMS = {
+  agent: { code: "", digest: "0".repeat(64) },
+  sidecar: { code: "" },
+  fetcher: { code: "" },
+  reporter: "",
+};
+const settingsWith = (replicas: number) =>
+  loadTestSettings({ preset: "none", kafka: { replicas, diskGuard: { free: 20 } } }).settings;
+const deployed = (replicas: number): PreviousUpdate => ({ applied: toAppliedValues(settingsWith(replicas)) });
+
+function orders(last: PreviousUpdate, replicas: number) {
+  const settings = settingsWith(replicas);
+  const inputs = platformComponentSpecs(createPlatformContext(settings, PROGRAMS, createRolloutRecord(settings, last)));
+  return {
+    preflight: readCommandInput(preflightCommand, { inputs }),
+    settle: readCommandInput(settleCommand, { inputs }),
+  };
+}
+
+describe("a deployment that changes the number of brokers", () => {
+  it("tells the settle Job which brokers join, so that it removes cordons left from a scale-down", () => {
+    const interrupted = { ...deployed(5), record: createRolloutRecord(settingsWith(4), deployed(5)) };
+    assert.deepEqual(
+      [deployed(3), interrupted, deployed(5), {}].map((last) => orders(last, 5).settle.joinedFrom),
+      [3, 4, undefined, undefined],
+    );
+  });
+
+  it("tells the preflight of a scale-down how much room the disk guard needs", () => {
+    assert.equal(orders(deployed(5), 3).preflight.keepFree, 0.3);
+  });
+});

@@ -1,0 +1,147 @@
+/** What the agent does once brokers have changed, against an in-memory cluster. */
+import assert from "node:assert/strict";
+import { UnsupportedApiError } from "@platformatic/kafka";
+import { readClusterState } from "../../../../components/rollout/job/reassign/state.ts";
+import {
+  findUnderfilledBrokers,
+  type SettleOptions,
+  settleCluster,
+} from "../../../../components/rollout/job/settle/settle.ts";
+import { countLeftoverConfigs, replicaLayout, runAgentCommand } from "../../../support/agent/runCommand.ts";
+import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
+
+const settling = (fake: FakeBrokers, change: Partial<SettleOptions> = {}) =>
+  runAgentCommand((out) =>
+    settleCluster(
+      fake.cluster,
+      {
+        replicas: fake.up.size,
+        spread: true,
+        throttle: null,
+        deadline: Date.now() + 10_000,
+        ...change,
+      },
+      out,
+    ),
+  );
+
+describe("settle", () => {
+  it("asks a healthy cluster and changes nothing", async () => {
+    const fake = fakeBrokers(3, { "a-0": [0, 1, 2], "a-1": [1, 2, 0] });
+    const { code, report } = await settling(fake);
+    assert.deepEqual([code, report], [0, { outcome: "settled", rescued: 0, spread: 0, elected: 0, unregistered: [] }]);
+    const changing = fake.calls.filter((call) => /Alter|Elect|Unregister/.test(call));
+    assert.deepEqual(changing, []);
+  });
+
+  it("R-OPS-02 spreads onto brokers that have joined, once", async () => {
+    const layout = Object.fromEntries(
+      Array.from({ length: 10 }, (_, n) => [`a-${n}`, [n % 3, (n + 1) % 3, (n + 2) % 3]]),
+    );
+    const fake = fakeBrokers(5, layout);
+    const { code, report } = await settling(fake, { throttle: 1_000_000 });
+    assert.equal(code, 0);
+    assert.ok(Number(report["spread"]) > 0);
+    const held = [0, 1, 2, 3, 4].map(
+      (id) => Object.values(replicaLayout(fake)).filter((replicas) => replicas.includes(id)).length,
+    );
+    assert.deepEqual(held, [6, 6, 6, 6, 6]);
+    assert.equal(countLeftoverConfigs(fake), 0);
+    assert.equal((await settling(fake)).report["spread"], 0);
+  });
+
+  it("R-OPS-02 throttles moves of a topic whose replicas no config could list", async () => {
+    const wide = Array.from({ length: 2_400 }, (_, n) => [`a-${n}`, [n % 3, (n + 1) % 3, (n + 2) % 3]]);
+    const fake = fakeBrokers(4, Object.fromEntries(wide) as Record<string, number[]>);
+    const held = new Set<string | undefined>();
+    fake.before = () => held.add(fake.configs.get("topic:a")?.get("follower.replication.throttled.replicas"));
+    const { code, report } = await settling(fake, { throttle: 1_000_000 });
+    assert.deepEqual([code, report["spread"], countLeftoverConfigs(fake)], [0, 1_800, 0]);
+    assert.ok(held.has("*"));
+  });
+
+  it("R-OPS-02 moves nothing onto a broker that has no room for its share, until its volume has grown", async () => {
+    const layout = Object.fromEntries(Array.from({ length: 12 }, (_, n) => [`a-${n}`, [n % 2]]));
+    const fake = fakeBrokers(3, layout);
+    fake.volume = 3 * 2 ** 30;
+    await assert.rejects(
+      settling(fake, { deadline: Date.now() + 1_000 }),
+      /too little room for an even share: broker 2 would hold 4 GiB of 3 GiB/,
+    );
+    assert.deepEqual(replicaLayout(fake), layout);
+    let looks = 0;
+    fake.before = (call) => {
+      if (call.startsWith("DescribeLogDirs") && ++looks > 6) fake.volume = 10 * 2 ** 30;
+    };
+    assert.equal((await settling(fake)).report["spread"], 4);
+  });
+
+  for (const [throttle, holds] of [
+    [5_000_000, "5000000"],
+    [null, undefined],
+  ] as const) {
+    it(`has its own limit hold for moves that an earlier run began: ${holds ?? "none"}`, async () => {
+      const fake = fakeBrokers(2, { "a-0": [0, 1] });
+      const rate = "follower.replication.throttled.rate";
+      fake.configs.set("broker:1", new Map([[rate, "1"]]));
+      Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0], target: { replicas: [0, 1], looks: 2 } });
+      const seen: (string | undefined)[] = [];
+      fake.before = (call) => {
+        if (call === "ListPartitionReassignments") seen.push(fake.configs.get("broker:1")?.get(rate));
+      };
+      assert.equal((await settling(fake, { throttle })).code, 0);
+      assert.deepEqual(seen.slice(0, 2), ["1", holds]);
+      assert.equal(countLeftoverConfigs(fake), 0);
+    });
+  }
+
+  it("leaves partitions where they are when the stack says so, and says it", async () => {
+    const fake = fakeBrokers(2, { "a-0": [0], "a-1": [0], "a-2": [0] });
+    const { report, lines } = await settling(fake, { spread: false });
+    assert.equal(report["spread"], 0);
+    assert.match(lines.join("\n"), /broker 1 hold few replicas; kafka.rebalance.onScaleUp says to leave it so/);
+    assert.deepEqual(findUnderfilledBrokers(await readClusterState(fake.cluster)), [1]);
+  });
+
+  it("brings leaders back to the first replica, where that one is in sync", async () => {
+    const fake = fakeBrokers(3, { "a-0": [0, 1], "a-1": [1, 2], "a-2": [2, 0] });
+    Object.assign(fake.partitions.get("a-0") ?? {}, { leader: 1 });
+    const { report } = await settling(fake);
+    assert.equal(report["elected"], 1);
+    assert.equal(fake.partitions.get("a-0")?.leader, 0);
+  });
+
+  it("R-OPS-02 forgets brokers that are gone, after moving away what was put there meanwhile", async () => {
+    const fake = fakeBrokers(5, { "a-0": [0, 3], "b-0": [1, 2] });
+    for (const id of [3, 4]) fake.up.delete(id);
+    Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0] });
+    const { code, report } = await settling(fake, { replicas: 3 });
+    assert.equal(code, 0);
+    assert.deepEqual([report["rescued"], report["unregistered"]], [1, [3, 4]]);
+    assert.deepEqual([...fake.registered], [0, 1, 2]);
+  });
+
+  it("finds brokers that are gone one by one where Kafka cannot list them", async () => {
+    const fake = fakeBrokers(3, {});
+    for (const id of [3, 4]) fake.registered.add(id);
+    fake.before = (call) => {
+      if (call === "DescribeCluster")
+        throw new UnsupportedApiError("DescribeCluster version 2: the brokers know 0 to 1");
+    };
+    assert.deepEqual((await settling(fake)).report["unregistered"], [3, 4]);
+  });
+
+  it("asks ZooKeeper's brokers for their controller, and to forget none", async () => {
+    const fake = fakeBrokers(3, {});
+    fake.before = (call) => {
+      if (/Quorum|Unregister|DescribeCluster/.test(call)) throw new UnsupportedApiError(`Unsupported API ${call}.`);
+    };
+    assert.deepEqual((await settling(fake)).report["unregistered"], []);
+  });
+
+  it("ends at its deadline with the partitions that it waits for", async () => {
+    const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
+    Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0, 1] });
+    await assert.rejects(settling(fake, { deadline: Date.now() + 300 }), /1 partition under-replicated: a-0/);
+  });
+});

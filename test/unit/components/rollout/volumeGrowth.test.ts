@@ -1,0 +1,127 @@
+/** Growth of volume claims, against an API server in memory. */
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import { nextClaimExpansionStep, type VolumeClaim } from "../../../../components/rollout/job/volumes/claims.ts";
+import { expandClaims } from "../../../../components/rollout/job/volumes/grow.ts";
+import type { VolumeClaimClient } from "../../../../components/rollout/job/volumes/kubernetes.ts";
+import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
+import { parseQuantityBytes } from "../../../../kafka/values/units.ts";
+
+const claim = (asked: string, capacity = asked, change: VolumeClaim["status"] = {}): VolumeClaim => ({
+  spec: { resources: { requests: { storage: asked } } },
+  status: { phase: "Bound", capacity: { storage: capacity }, ...change },
+});
+const want = { name: "data-kafka-0", size: "2Gi" };
+
+/** Claims by name; what grows has its new capacity at the next look, unless `stuck` says why not. */
+function fakeClaims(claims: Record<string, VolumeClaim | undefined>, stuck?: VolumeClaim["status"], refuses?: string) {
+  const patched: string[] = [];
+  const fake: VolumeClaimClient = {
+    read: (name) => Promise.resolve(claims[name]),
+    grow: (name, size) => {
+      if (refuses !== undefined) return Promise.reject(new Error(refuses));
+      patched.push(`${name}=${size}`);
+      claims[name] = claim(size, stuck ? "1Gi" : size, stuck);
+      return Promise.resolve();
+    },
+  };
+  return { fake, patched };
+}
+async function run(claims: VolumeClaimClient, milliseconds = 10_000, ...wanted: string[]) {
+  return runGrow(claims, milliseconds, wanted);
+}
+async function runGrow(claims: VolumeClaimClient, milliseconds: number, wanted: readonly string[], isNew = false) {
+  let [stdout, stderr] = ["", ""];
+  const out = createReporter(true, {
+    out: { write: (text: string) => (stdout += text) },
+    err: { write: (text: string) => (stderr += text) },
+  });
+  const sized = wanted.map((one) => one.split("=")).map(([name = "", size = ""]) => ({ name, size }));
+  const code = await expandClaims(claims, sized, Date.now() + milliseconds, out, isNew);
+  return { code, text: stderr, report: JSON.parse(stdout) as Record<string, unknown> };
+}
+
+describe("growth of claims", () => {
+  it("grows a smaller claim, leaves one of the size alone, and never shrinks a larger one", () => {
+    assert.deepEqual(nextClaimExpansionStep(want, claim("1Gi")), { kind: "grow", from: "1Gi" });
+    assert.deepEqual(nextClaimExpansionStep(want, claim("2Gi")), { kind: "done" });
+    assert.deepEqual(nextClaimExpansionStep(want, claim("2048Mi")), { kind: "done" });
+    assert.deepEqual(nextClaimExpansionStep(want, claim("3Gi")), { kind: "done" });
+    const inThousandths = claim("1319413953331200m", "1229Gi");
+    assert.deepEqual(
+      nextClaimExpansionStep({ name: "c", size: "1.2Ti" }, inThousandths),
+      { kind: "done" },
+      "no whole number of bytes",
+    );
+  });
+
+  it("asks for more exactly where a bound claim asks for less than is wanted", () => {
+    const sizes = fc.integer({ min: 1, max: 4096 }).map((mebi) => `${mebi}Mi`);
+    fc.assert(
+      fc.property(sizes, sizes, fc.constantFrom("Bound", "Pending", "Lost"), (asked, size, phase) => {
+        const step = nextClaimExpansionStep({ name: "c", size }, claim(asked, asked, { phase }));
+        const less = (parseQuantityBytes(asked) ?? 0) < (parseQuantityBytes(size) ?? 0);
+        assert.equal(step.kind === "grow", phase === "Bound" && less);
+      }),
+    );
+  });
+
+  it("waits for a claim that is still to be made or bound, and for its capacity, and says why", () => {
+    assert.match(JSON.stringify(nextClaimExpansionStep(want, undefined)), /does not exist yet/);
+    assert.match(
+      JSON.stringify(nextClaimExpansionStep(want, claim("1Gi", "1Gi", { phase: "Pending" }))),
+      /it is Pending/,
+    );
+    assert.match(
+      JSON.stringify(nextClaimExpansionStep(want, claim("2Gi", "1Gi"))),
+      /1 GiB of 2Gi, its storage class's provisioner/,
+    );
+    const conditions = [
+      { type: "Resizing", status: "False" },
+      { type: "FileSystemResizePending", status: "True", message: "waiting for the pod to be restarted" },
+    ];
+    assert.match(
+      JSON.stringify(nextClaimExpansionStep(want, claim("2Gi", "1Gi", { conditions }))),
+      /1 GiB of 2Gi, FileSystemResizePending: waiting for the pod to be restarted"/,
+    );
+  });
+
+  it("waits for no claim that a new stack has yet to make, and grows those that were there before it", async () => {
+    const { fake, patched } = fakeClaims({ "data-kafka-0": claim("1Gi") });
+    const { code } = await runGrow(fake, 10_000, ["data-kafka-0=2Gi", "data-kafka-1=2Gi"], true);
+    assert.deepEqual([code, patched], [0, ["data-kafka-0=2Gi"]]);
+    assert.equal((await run(fake, 100, "data-kafka-1=2Gi")).code, 1);
+  });
+
+  it("patches each claim once, those of replicas that joined at the old size too, and ends when the disks have grown", async () => {
+    const { fake, patched } = fakeClaims({
+      "data-kafka-0": claim("1Gi"),
+      "data-kafka-1": claim("2Gi"),
+      "data-kafka-2": claim("1Gi"),
+    });
+    const { code, report } = await run(fake, 10_000, "data-kafka-0=2Gi", "data-kafka-1=2Gi", "data-kafka-2=2Gi");
+    assert.deepEqual([code, report["outcome"]], [0, "grown"]);
+    assert.deepEqual(patched.sort(), ["data-kafka-0=2Gi", "data-kafka-2=2Gi"]);
+    assert.equal((await run(fake, 10_000, "data-kafka-0=2Gi")).report["outcome"], "unchanged");
+  });
+
+  it("fails with the API server's own words, and grows the other claims all the same", async () => {
+    const { fake } = fakeClaims(
+      { a: claim("1Gi"), b: claim("2Gi") },
+      undefined,
+      "claim a: the API server answered 403 no expansion",
+    );
+    const { code, text } = await run(fake, 10_000, "a=2Gi", "b=2Gi");
+    assert.equal(code, 1);
+    assert.match(text, /^x claim a: the API server answered 403 no expansion$/m);
+    assert.match(text, /^failed: 1 of 2 claims/m);
+  });
+
+  it("fails at its deadline with what the storage class says", async () => {
+    const conditions = [{ type: "ControllerResizeError", status: "True", message: "quota exceeded" }];
+    const { fake } = fakeClaims({ a: claim("1Gi") }, { conditions });
+    const { code, text } = await run(fake, 800, "a=2Gi");
+    assert.equal(code, 1);
+    assert.match(text, /^x claim a: it has 1 GiB of 2Gi, ControllerResizeError: quota exceeded$/m);
+  });
+});

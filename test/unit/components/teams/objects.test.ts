@@ -1,0 +1,17 @@
+/** Objects of teams' namespaces, as API servers answer. */
+import assert from "node:assert/strict";
+import type { ApiObjectRef, ApiServerResponse } from "../../../../components/shared/runtime/apiServer.ts";
+import { createTeamObjectsClient } from "../../../../components/teams/job/objects.ts";
+
+describe("requests in a namespace", () => {
+  it("are none where the API server answers with null, as it does for an empty list of metadata", async () => {
+    const asked: ApiObjectRef[] = [];
+    const send = <T>(_: string, place: ApiObjectRef): Promise<ApiServerResponse<T>> => {
+      asked.push(place);
+      const answer: unknown = { code: 200, body: { items: null } };
+      return Promise.resolve(answer as ApiServerResponse<T>);
+    };
+    assert.deepEqual(await createTeamObjectsClient({ namespace: "kafka", send }, "kafka").list("shop"), []);
+    assert.equal(asked[0]?.metadataOnly, true);
+  });
+});

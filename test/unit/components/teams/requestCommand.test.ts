@@ -1,0 +1,120 @@
+/** `kafka-platform request check`, as a team's CI runs it. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { buildTeamRulesFile } from "../../../../components/teams/request/rulesFile.ts";
+import { projectPath } from "../../../support/paths.ts";
+import { around, request, team } from "./support.ts";
+
+const COMMAND = projectPath("deploy/command.mjs");
+
+describe("request check", () => {
+  let dir: string;
+  beforeEach(() => {
+    dir = mkdtempSync(join(tmpdir(), "kafka-platform-request-"));
+  });
+  afterEach(() => {
+    rmSync(dir, { recursive: true });
+  });
+
+  const run = (...args: string[]) =>
+    spawnSync(process.execPath, [COMMAND, "request", "check", ...args], { cwd: dir, encoding: "utf8" });
+  function check(text: string | Uint8Array, ...args: string[]) {
+    writeFileSync(join(dir, "kafka.yaml"), text);
+    const { status, stdout } = run("kafka.yaml", ...args);
+    return { status, lines: stdout.trim().split("\n") };
+  }
+
+  it("reads what editors on Windows write, and names a file that isn't there", () => {
+    const text = Buffer.from("\ufefftopics: { shop.a: {} }\r\n", "utf16le");
+    assert.deepEqual(check(text), { status: 0, lines: ["the text is fine"] });
+    assert.match(check(Buffer.from([0x23, 0xff])).lines.join(), /kafka\.yaml:1: found bytes that are not UTF-8/);
+    const { status, stderr } = run("none.yaml");
+    assert.equal(status, 1);
+    assert.match(stderr, /^error: none\.yaml can't be read: [^\n]*\n$/);
+  });
+
+  it("says what the text has wrong, with its line, and ends with 1", () => {
+    assert.deepEqual(check("topics: { shop.a: {} }\n"), { status: 0, lines: ["the text is fine"] });
+    const { status, lines } = check("topics:\n  shop.a: { partitons: 3 }\n");
+    assert.equal(status, 1);
+    assert.match(
+      lines[0] ?? "",
+      /^error {2}\[unknown-key\] kafka\.yaml:2 topics\["shop\.a"\]\.partitons: .*did you mean partitions\?$/,
+    );
+  });
+
+  it("reads what a ConfigMap has below data, with the lines of the file", () => {
+    const object = (name: string, data: string) =>
+      `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n  kafka.yaml: ${data}\n`;
+    const block = "|\n    topics:\n      shop.orders: { partitions: 12, retention: 1m }";
+    assert.deepEqual(check(object("a", block.replace("1m", "7d"))), { status: 0, lines: ["the text is fine"] });
+    const { status, lines } = check(
+      `${object("a", block)}---\n${object("b", '"topics: { shop.b: { partitions: no } }"')}`,
+    );
+    assert.equal(status, 1);
+    assert.match(
+      lines[0] ?? "",
+      /^warning {2}\[retention-under-check\] kafka\.yaml:7 topics\["shop\.orders"\]\.retention: /,
+    );
+    assert.match(lines[1] ?? "", /^error {2}\[invalid-value\] kafka\.yaml:13 topics\["shop\.b"\]\.partitions: /);
+  });
+
+  it("judges by the rules of the team, which tell nothing of what others keep to themselves", () => {
+    const teams = [team("shop", { limits: { partitions: 4 } }), team("billing", { limits: { partitions: 9 } })];
+    const billing = request("topics: { billing.invoices: { purpose: I, readers: [shop] }, billing.secret: {} }");
+    const defaults = { partitions: 3, retention: 1000, retentionBytes: "unlimited", contact: "#kafka" };
+    const rules = buildTeamRulesFile("shop", around(teams, { billing }), defaults, []);
+    const text = JSON.stringify(rules);
+    assert.doesNotMatch(text, /billing\.secret/);
+    writeFileSync(join(dir, "rules.yaml"), text);
+    const users = "users: { app: { reads: [billing.invoices] } }\n";
+    assert.deepEqual(check(`topics: { shop.a: {} }\n${users}`, "--rules", "rules.yaml"), {
+      status: 0,
+      lines: ["the request is fine"],
+    });
+    const { status, lines } = check(
+      `topics: { orders: {}, shop.a: {}, shop.b: {} }\n${users}`,
+      "--rules",
+      "rules.yaml",
+    );
+    assert.equal(status, 1);
+    assert.deepEqual(
+      lines.map((line) => /\[([a-z-]+)\]/.exec(line)?.[1]),
+      ["team-name-outside", "team-over-limit"],
+    );
+  });
+
+  it("has its rules from the stack", () => {
+    writeFileSync(join(dir, "Pulumi.yaml"), "name: kafka-platform\nruntime: nodejs\n");
+    const teams = "{ defaults: { limits: { partitions: 4 } }, items: { shop: {}, billing: {} } }";
+    writeFileSync(join(dir, "Pulumi.prod.yaml"), `config:\n  kafka-platform:teams: ${teams}\n`);
+    mkdirSync(join(dir, "teams"));
+    writeFileSync(
+      join(dir, "teams", "billing.yaml"),
+      "topics: { billing.a: { purpose: A, readers: [shop] }, billing.b: {} }",
+    );
+    const run = (team: string) =>
+      spawnSync(process.execPath, [COMMAND, "request", "rules", team, "--stack", "prod"], {
+        cwd: dir,
+        encoding: "utf8",
+      });
+    writeFileSync(join(dir, "rules.yaml"), run("shop").stdout);
+    const text = "topics: { shop.a: { partitions: 5 } }\nusers: { app: { reads: [billing.a, billing.b] } }\n";
+    const rules = check(text, "--rules", "rules.yaml").lines.map((line) => /\[([a-z-]+)\]/.exec(line)?.[1]);
+    assert.deepEqual(rules, ["user-topic-unknown", "team-over-limit"]);
+    // What billing keeps to itself may be there: it is no error.
+    assert.equal(check(text.replace("5", "3"), "--rules", "rules.yaml").status, 0);
+    assert.match(run("shpo").stderr, /found no team shpo, expected one of shop, billing/);
+
+    const whole = run("shop").stdout;
+    appendFileSync(join(dir, "teams", "billing.yaml"), "\nusers: { app: { reads: 7 } }");
+    const beside = run("shop");
+    assert.deepEqual([beside.status, beside.stdout], [0, whole], "another team's file is wrong");
+    assert.match(beside.stderr, /^warning {2}the rules may lack this: .*teams\/billing\.yaml:2 users\.app\.reads/);
+    appendFileSync(join(dir, "Pulumi.prod.yaml"), "  kafka-platform:kafka: { replicationFactor: 9 }\n");
+    assert.equal(run("shop").status, 1, "the stack file is wrong");
+  });
+});

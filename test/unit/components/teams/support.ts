@@ -1,0 +1,34 @@
+/** Teams and what they ask for, for tests. */
+import type { Team } from "../../../../components/teams/request/owner.ts";
+import { parseTeamRequest, type TeamRequest } from "../../../../components/teams/request/request.ts";
+import type { RequestValidationContext } from "../../../../components/teams/request/rule.ts";
+import { collectSharedTopics } from "../../../../components/teams/request/rules.ts";
+
+export const team = (name: string, more: Partial<Team> = {}): Team => ({
+  name,
+  contact: `#${name}`,
+  namespaces: [name],
+  prefixes: [`${name}.`],
+  names: [],
+  limits: {},
+  configs: [],
+  ...more,
+});
+
+/** A request that has nothing wrong with its text. */
+export function request(text: string): TeamRequest {
+  const { request: read, problems } = parseTeamRequest(text);
+  if (problems.length > 0) throw new Error(JSON.stringify(problems));
+  return read;
+}
+
+/** What all of them say, as each is judged. */
+export const around = (
+  teams: readonly Team[],
+  requests: Readonly<Record<string, TeamRequest>>,
+  platform: { readonly topics?: readonly string[]; readonly users?: readonly string[] } = {},
+): RequestValidationContext => ({
+  teams,
+  topics: collectSharedTopics(new Map(Object.entries(requests)), teams),
+  platform: { contact: "#kafka", topics: new Set(platform.topics), users: new Set(platform.users) },
+});

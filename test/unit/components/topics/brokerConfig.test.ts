@@ -1,0 +1,271 @@
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import { prepareDynamicQuorum } from "../../../../components/rollout/job/settle/prepareQuorum.ts";
+import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
+import { parseBrokerConfigFile, renderBrokerConfigFile } from "../../../../components/topics/brokerConfigFile.ts";
+import {
+  isThreadCountKey,
+  nextThreadCountStep,
+  planBrokerConfig,
+} from "../../../../components/topics/job/brokerConfig.ts";
+import { reconcileCluster } from "../../../../components/topics/job/reconcile.ts";
+import { knownConfigKeys } from "../../../../kafka/catalogue/catalogue.ts";
+import { defaultMetadataVersion, finalisedFeatureLevels, metadataVersionLevel } from "../../../../kafka/features.ts";
+import { KAFKA_VERSION_LINES } from "../../../../kafka/versions.ts";
+import { type FakeKafka, fakeKafka } from "../../../support/fakes/fakeKafka.ts";
+
+/** Runs the role against a fake cluster without topics. */
+async function run(
+  kafka: FakeKafka,
+  brokerConfig: Record<string, string> | undefined,
+  check = false,
+  metadataVersion?: string,
+) {
+  const lines: string[] = [];
+  let document = "";
+  const out = createReporter(true, {
+    out: { write: (text: string) => (document += text) },
+    err: { write: (text: string) => lines.push(text.trimEnd()) },
+  });
+  const options = { brokers: ["kafka:9092"], check, unattended: false, wait: true, deadline: Date.now() + 1_500 };
+  const code = await reconcileCluster(kafka.cluster, { topics: [], brokerConfig, metadataVersion }, options, out);
+  return { code, lines, report: JSON.parse(document) as Record<string, unknown> };
+}
+const sent = (kafka: FakeKafka) => kafka.calls.filter((call) => call.startsWith("IncrementalAlterConfigs"));
+
+describe("broker configuration", () => {
+  it("sets what is declared and resets what is not; run again, asks once and changes nothing", async () => {
+    const kafka = fakeKafka();
+    kafka.brokerConfig.set("message.max.bytes", "5");
+    const first = await run(kafka, { "num.io.threads": "16" });
+    assert.equal(first.code, 0, first.lines.join("\n"));
+    assert.equal(first.lines[0], "~ configure brokers  message.max.bytes 5 → default, num.io.threads default → 16");
+    assert.equal(first.lines[1], "plan: 2 broker configs to change, 0 unchanged, 0 unmanaged");
+    assert.deepEqual([...kafka.brokerConfig], [["num.io.threads", "16"]]);
+    kafka.calls.length = 0;
+    const second = await run(kafka, { "num.io.threads": "16" });
+    assert.deepEqual([second.code, kafka.calls], [0, ["ListPartitionReassignments", "Metadata", "DescribeConfigs"]]);
+  });
+
+  it("writes anew what brokers do not show, but takes it for no drift; resets it where nobody declares it", () => {
+    const found = { "prometheus.metrics.reporter.allowlist": null };
+    const wanted = { "prometheus.metrics.reporter.allowlist": "kafka_.*" };
+    assert.deepEqual(
+      planBrokerConfig(wanted, found).map(({ to }) => to),
+      ["kafka_.*"],
+    );
+    assert.deepEqual(planBrokerConfig(wanted, found, false), []);
+    assert.deepEqual(
+      planBrokerConfig({}, found, false).map(({ to }) => to),
+      [null],
+    );
+  });
+
+  it("reports drift with --check and changes nothing", async () => {
+    const kafka = fakeKafka();
+    const { code, lines } = await run(kafka, { "num.io.threads": "9" }, true);
+    assert.deepEqual([code, sent(kafka)], [2, []]);
+    assert.match(lines.at(-1) ?? "", /^drift: 1 change needed/);
+  });
+
+  it("leaves it alone where none is declared", async () => {
+    const kafka = fakeKafka();
+    kafka.brokerConfig.set("message.max.bytes", "5");
+    assert.equal((await run(kafka, undefined)).code, 0);
+    assert.deepEqual(kafka.calls, ["ListPartitionReassignments", "Metadata"]);
+  });
+
+  it("does not reset the throttle of a running reassignment", async () => {
+    const kafka = fakeKafka();
+    kafka.brokerConfig.set("leader.replication.throttled.rate", "1000");
+    assert.equal((await run(kafka, {})).report["outcome"], "unchanged");
+  });
+
+  it("steps thread counts up and down by what a broker takes at a time, and says so", async () => {
+    const kafka = fakeKafka();
+    kafka.brokerFile.set("log.cleaner.threads", "16");
+    const { code, lines } = await run(kafka, { "num.io.threads": "100", "log.cleaner.threads": "2" });
+    assert.equal(code, 0, lines.join("\n"));
+    assert.deepEqual(
+      [kafka.brokerConfig.get("num.io.threads"), kafka.brokerConfig.get("log.cleaner.threads")],
+      ["100", "2"],
+    );
+    assert.equal(sent(kafka).filter((call) => !call.endsWith("?")).length, 4);
+    assert.ok(
+      lines.includes("brokers: log.cleaner.threads at 8 on its way to 2, num.io.threads at 16 on its way to 100"),
+    );
+  });
+
+  it("steps a thread count down to the default that its reset leads to", async () => {
+    const kafka = fakeKafka();
+    kafka.brokerConfig.set("num.io.threads", "40");
+    const { code, lines } = await run(kafka, {});
+    assert.equal(code, 0, lines.join("\n"));
+    assert.deepEqual([...kafka.brokerConfig], []);
+    assert.ok(lines.includes("brokers: num.io.threads at 10 on its way to its default"), lines.join("\n"));
+  });
+
+  it("sends nothing but the rehearsal where the brokers do not take a value, and gives their words", async () => {
+    const kafka = fakeKafka();
+    const { code, report } = await run(kafka, { "no.such.key": "1" });
+    assert.deepEqual([code, sent(kafka)], [1, ["IncrementalAlterConfigs?"]]);
+    assert.deepEqual(report["failures"], [{ topic: "brokers", message: "INVALID_REQUEST: broker says 42" }]);
+  });
+
+  it("fails where a broker does not run with what the cluster has, and names it", async () => {
+    const kafka = fakeKafka();
+    type Call = typeof kafka.cluster.call;
+    const stubborn = { name: "message.max.bytes", value: "7", configSource: 4, synonyms: [] };
+    const cluster = {
+      ...kafka.cluster,
+      call: ((target, name, ...args) =>
+        name === "DescribeConfigs" && JSON.stringify(args).includes('"resourceName":"1"')
+          ? Promise.resolve({ results: [{ resourceName: "1", errorCode: 0, configs: [stubborn] }] })
+          : kafka.cluster.call(target, name, ...args)) as Call,
+    };
+    await assert.rejects(run({ ...kafka, cluster }, { "message.max.bytes": "9" }), {
+      message: /^broker 1 runs with message.max.bytes=7 although the cluster has 9/,
+    });
+  });
+
+  it("accepts a value that one broker has of its own", async () => {
+    const kafka = fakeKafka();
+    kafka.brokerOwn.set("2 message.max.bytes", "7");
+    assert.equal((await run(kafka, { "message.max.bytes": "9" })).code, 0);
+  });
+
+  it("puts Kafka's default in place of a key that brokers still have in their file, and resets it once they have not", async () => {
+    const kafka = fakeKafka();
+    kafka.brokerFile.set("message.max.bytes", "9");
+    kafka.brokerConfig.set("message.max.bytes", "9");
+    const removed = await run(kafka, {});
+    assert.equal(removed.lines[0], "~ configure brokers  message.max.bytes 9 → 1048588");
+    assert.equal((await run(kafka, {}, true)).code, 0, "which is no drift");
+    kafka.brokerFile.clear();
+    const restarted = await run(kafka, {});
+    assert.equal(restarted.lines[0], "~ configure brokers  message.max.bytes 1048588 → default");
+    assert.deepEqual([...kafka.brokerConfig], []);
+  });
+
+  it("knows every key of a pool of threads", () => {
+    const pools = knownConfigKeys("4.3.1", "broker").filter(isThreadCountKey);
+    for (const key of [
+      "num.io.threads",
+      "num.recovery.threads.per.data.dir",
+      "num.replica.fetchers",
+      "background.threads",
+    ])
+      assert.ok(pools.includes(key), key);
+    assert.ok(pools.includes("remote.log.manager.copier.thread.pool.size"));
+    assert.ok(!pools.includes("message.max.bytes"));
+  });
+
+  it("reaches any number of threads from any in steps that every broker takes", () => {
+    const size = fc.integer({ min: 1, max: 5_000 });
+    fc.assert(
+      fc.property(size, size, (start, goal) => {
+        let now = start;
+        for (let step = 0; now !== goal; step += 1) {
+          assert.ok(step < 32);
+          const next = Number(nextThreadCountStep([{ value: String(now), fallback: null }], String(goal)));
+          assert.ok(next <= now * 2 && next >= Math.floor(now / 2) && next !== now);
+          now = next;
+        }
+      }),
+    );
+    const pool = (value: string | null) => ({ value, fallback: "8" });
+    assert.equal(nextThreadCountStep([pool("4"), pool("6")], "32"), "8");
+    assert.equal(nextThreadCountStep([pool("x"), pool(null)], "32"), "32");
+    assert.deepEqual(
+      ["40", "20", "16"].map((value) => nextThreadCountStep([pool(value)], null)),
+      ["20", "10", null],
+    );
+  });
+
+  it("is read back as it was written, and refused with the file's name", () => {
+    const config = { b: "1", a: 'x "y"' };
+    assert.deepEqual(parseBrokerConfigFile("f", renderBrokerConfigFile(config)), config);
+    assert.equal(renderBrokerConfigFile(config), renderBrokerConfigFile({ a: 'x "y"', b: "1" }));
+    assert.throws(() => parseBrokerConfigFile("f", "{"), { message: /^f: expected a JSON object/ });
+    assert.throws(() => parseBrokerConfigFile("f", "[]"), { message: /^f: found \[\], expected an object/ });
+    assert.throws(() => parseBrokerConfigFile("f", '{"a":1}'), {
+      message: "f: found a: 1, expected a text, as Kafka's configs are",
+    });
+  });
+});
+
+describe("features of the cluster", () => {
+  /** A cluster formatted at 3.9 whose brokers are of 4.3. */
+  const upgraded = () => {
+    const kafka = fakeKafka();
+    kafka.finalised.set("metadata.version", 21);
+    const newest = { ...finalisedFeatureLevels("4.3-IV0"), "kraft.version": 1 };
+    for (const [feature, level] of Object.entries(newest)) kafka.supported.set(feature, level);
+    return kafka;
+  };
+  const raise = (kafka: FakeKafka, level: string, check = false) => run(kafka, undefined, check, level);
+  const updates = (kafka: FakeKafka) => kafka.calls.filter((call) => call.startsWith("UpdateFeatures"));
+
+  it("raises the metadata version and what belongs to it, but not the kind of quorum; then nothing", async () => {
+    const kafka = upgraded();
+    const { code, lines } = await raise(kafka, "4.1-IV1");
+    assert.equal(code, 0, lines.join("\n"));
+    assert.equal(
+      lines[0],
+      "^ finalise metadata.version 3.9-IV0 → 4.1-IV1, group.version 0 → 1, transaction.version 0 → 2, eligible.leader.replicas.version 0 → 1; cannot be taken back",
+    );
+    assert.deepEqual(Object.fromEntries(kafka.finalised), finalisedFeatureLevels("4.1-IV1"));
+    kafka.calls.length = 0;
+    assert.equal((await raise(kafka, "4.1-IV1")).report["outcome"], "unchanged");
+    assert.deepEqual(updates(kafka), []);
+  });
+
+  it("never lowers one", async () => {
+    const kafka = upgraded();
+    kafka.finalised.set("metadata.version", 30);
+    kafka.finalised.set("group.version", 1);
+    assert.equal((await raise(kafka, "4.0-IV0")).report["outcome"], "unchanged");
+    assert.deepEqual([kafka.finalised.get("metadata.version"), updates(kafka)], [30, []]);
+  });
+
+  it("reports with --check what is not finalised yet", async () => {
+    const kafka = upgraded();
+    assert.equal((await raise(kafka, "4.3-IV0", true)).code, 2);
+    assert.deepEqual(updates(kafka), []);
+  });
+
+  it("fails with the controller's words where a node is too old, after all else was done", async () => {
+    const kafka = upgraded();
+    kafka.supported.set("metadata.version", 29);
+    const { code, report, lines } = await run(kafka, { "num.io.threads": "16" }, false, "4.3-IV0");
+    assert.deepEqual([code, [...kafka.brokerConfig]], [1, [["num.io.threads", "16"]]]);
+    assert.deepEqual(report["failures"], [{ topic: "features", message: "INVALID_UPDATE_VERSION: too old" }]);
+    assert.match(lines.at(-1) ?? "", /^failed: features of the cluster; everything else is as declared/);
+  });
+
+  it("asks again where the controller has yet to hear what nodes read, also for a log that knows its voters", async () => {
+    const answers = [95, 0];
+    const asked: string[] = [];
+    const call = (_target: unknown, name: string) => {
+      asked.push(name);
+      if (name === "UpdateFeatures")
+        return Promise.resolve({ errorCode: answers.shift(), errorMessage: null, results: [] });
+      const replicaDirectoryId = answers.length > 0 ? "00000000-0000-0000-0000-000000000000" : "8a1f";
+      return Promise.resolve({ errorCode: 0, topics: [{ partitions: [{ currentVoters: [{ replicaDirectoryId }] }] }] });
+    };
+    const cluster = { call, close: () => Promise.resolve() } as unknown as FakeKafka["cluster"];
+    assert.equal(await prepareDynamicQuorum(cluster, { deadline: Date.now() + 5_000, say: () => undefined }), true);
+    assert.deepEqual(asked, ["DescribeQuorum", "UpdateFeatures", "UpdateFeatures", "DescribeQuorum"]);
+  });
+
+  it("leaves a cluster alone that has no features, as with ZooKeeper", async () => {
+    assert.equal((await raise(fakeKafka(), "3.9-IV0")).report["outcome"], "unchanged");
+  });
+
+  it("knows the level of every line, in the order of the lines", () => {
+    const levels = KAFKA_VERSION_LINES.map((line) => metadataVersionLevel(defaultMetadataVersion(`${line}.0`)) ?? 0);
+    assert.deepEqual(levels, [21, 25, 27, 29, 30, 33]);
+    assert.equal(metadataVersionLevel("4.3"), undefined);
+    assert.throws(() => finalisedFeatureLevels("5.0-IV0"), { message: /expected one of 3.9-IV0/ });
+  });
+});

@@ -1,0 +1,339 @@
+import assert from "node:assert/strict";
+import { NetworkError, ScramMechanisms } from "@platformatic/kafka";
+import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
+import {
+  type DesiredClusterState,
+  type ReconcileOptions,
+  reconcileCluster,
+} from "../../../../components/topics/job/reconcile.ts";
+import type { TopicSpec } from "../../../../kafka/topicFile.ts";
+import { fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
+import { type FakeKafka, type FakeTopic, fakeKafka } from "../../../support/fakes/fakeKafka.ts";
+
+const topic = (name: string, spec: Partial<TopicSpec> = {}): TopicSpec => ({
+  name,
+  partitions: 3,
+  replicationFactor: 3,
+  config: { "retention.ms": "1000" },
+  state: "present",
+  recreate: false,
+  ...spec,
+});
+const existing = (spec: Partial<TopicSpec> = {}) => {
+  const { partitions, replicationFactor, config } = topic("", spec);
+  return { partitions, replicationFactor, config: { ...config } };
+};
+
+/** Runs the role against a fake cluster and gives its exit code, lines and document. */
+async function run(
+  kafka: FakeKafka,
+  desired: readonly TopicSpec[],
+  options: Partial<ReconcileOptions & DesiredClusterState> = {},
+) {
+  const { brokerConfig, metadataVersion, access, ...others } = options;
+  let stdout = "";
+  let stderr = "";
+  const streams = {
+    out: { write: (text: string) => (stdout += text) },
+    err: { write: (text: string) => (stderr += text) },
+  };
+  const out = createReporter(true, streams);
+  const defaults = {
+    brokers: ["kafka:9092"],
+    check: false,
+    unattended: false,
+    wait: true,
+    deadline: Date.now() + 3_000,
+  };
+  const code = await reconcileCluster(
+    kafka.cluster,
+    { topics: desired, brokerConfig, metadataVersion, access },
+    { ...defaults, ...others },
+    out,
+  );
+  return { code, lines: stderr.trimEnd().split("\n"), report: JSON.parse(stdout) as Record<string, unknown>, out };
+}
+const changes = (kafka: FakeKafka) => kafka.calls.filter((call) => !/\?$|^Metadata|^Describe|^List/.test(call));
+
+describe("reconcile", () => {
+  it("creates what is missing and, run again, changes nothing", async () => {
+    const kafka = fakeKafka();
+    const first = await run(kafka, [topic("a"), topic("b")]);
+    assert.deepEqual([first.code, first.report["outcome"]], [0, "applied"]);
+    assert.deepEqual([...kafka.topics.keys()], ["a", "b"]);
+    kafka.calls.length = 0;
+    const second = await run(kafka, [topic("a"), topic("b")]);
+    assert.deepEqual([second.code, second.report["outcome"]], [0, "unchanged"]);
+    assert.deepEqual(changes(kafka), []);
+  });
+
+  it("sets, changes and resets configs of an existing topic without touching the rest", async () => {
+    const kafka = fakeKafka({ a: existing({ config: { "retention.ms": "1", "max.message.bytes": "9" } }) });
+    const { code, lines } = await run(kafka, [
+      topic("a", { config: { "retention.ms": "2", "compression.type": "snappy" } }),
+    ]);
+    assert.equal(code, 0);
+    assert.deepEqual(kafka.topics.get("a")?.config, { "retention.ms": "2", "compression.type": "snappy" });
+    assert.deepEqual(changes(kafka), ["IncrementalAlterConfigs"]);
+    assert.match(lines[0] ?? "", /^~ alter a {2}compression.type default → snappy, max.message.bytes 9 → default/);
+  });
+
+  it("grows partitions", async () => {
+    const kafka = fakeKafka({ a: existing() });
+    assert.equal((await run(kafka, [topic("a", { partitions: 6 })])).code, 0);
+    assert.equal(kafka.topics.get("a")?.partitions, 6);
+  });
+
+  it("changes nothing at all where one topic is refused, exit 3", async () => {
+    const kafka = fakeKafka({ a: existing({ partitions: 6 }) });
+    const { code, report, out } = await run(kafka, [topic("a"), topic("new")]);
+    assert.deepEqual([code, report["outcome"]], [3, "refused"]);
+    assert.deepEqual(changes(kafka), []);
+    assert.match(out.terminationMessage[0] ?? "", /^! refuse a {2}partitions 6 → 3/);
+  });
+
+  it("R-USR-14 shuts a user out although a topic is refused, or not accepted", async () => {
+    const gone = { name: "gone", state: "absent", logins: [], acls: [], quotas: {} } as const;
+    const brokerEndpoint = { brokers: [], security: { protocol: "SASL_PLAINTEXT" as const } };
+    const access = { users: [gone], passwords: new Map(), kept: new Set<string>(), brokerEndpoint };
+    const withUser = (kafka: FakeKafka): FakeKafka => {
+      kafka.credentials.set("gone", { mechanism: ScramMechanisms.SCRAM_SHA_512, iterations: 4096 });
+      return kafka;
+    };
+    const shrunk = withUser(fakeKafka({ a: existing({ partitions: 12 }) }));
+    const refused = await run(shrunk, [topic("a", { partitions: 6 })], { access });
+    assert.match(refused.lines.at(-1) ?? "", /^refused: 1 change; users that are to go were shut out/);
+    const unacceptable = withUser(fakeKafka());
+    const failed = await run(unacceptable, [topic("a", { config: { "no.such": "key" } })], { access });
+    assert.match(failed.lines.at(-1) ?? "", /^failed: the brokers do not accept 1 change; users that are to go/);
+    assert.deepEqual([refused.code, failed.code], [3, 1]);
+    for (const { calls } of [shrunk, unacceptable]) assert.equal(calls.at(-1), "AlterUserScramCredentials");
+    const looked = withUser(fakeKafka({ a: existing({ partitions: 12 }) }));
+    await run(looked, [topic("a", { partitions: 6 })], { access, check: true });
+    assert.ok(!looked.calls.includes("AlterUserScramCredentials"));
+  });
+
+  it("touches no cluster but the stack's own, wherever the kubeconfig led", async () => {
+    const { cluster, up } = fakeBrokers(3, {});
+    assert.equal(up.size, 3);
+    const kafka = { ...fakeKafka(), cluster };
+    const { code, lines } = await run(kafka, [topic("a")], { clusterId: "another" });
+    assert.equal(code, 3);
+    assert.match(lines.at(-1) ?? "", /^refused: Kafka cluster MkU3OEVBNTcwNTJENDM2Qg runs here.*the other stack's/);
+  });
+
+  it("leaves a topic that was there before, compacted, as it is, until somebody lets it end that", async () => {
+    const kafka = fakeKafka({ a: existing({ config: { "cleanup.policy": "compact" } }) });
+    const desired = [topic("a", { config: { "cleanup.policy": "delete" } }), topic("new")];
+    const { code, out } = await run(kafka, desired);
+    assert.equal(code, 3);
+    assert.deepEqual(changes(kafka), []);
+    assert.match(
+      out.terminationMessage[0] ?? "",
+      /^! refuse a {2}cleanup\.policy compact → delete: .*compaction-ended/,
+    );
+    const unattended = await run(kafka, desired, { unattended: true });
+    assert.deepEqual([unattended.code, [...kafka.topics.keys()]], [2, ["a", "new"]]);
+    assert.equal(kafka.topics.get("a")?.config["cleanup.policy"], "compact");
+    assert.equal((await run(kafka, desired, { endOfCompaction: true })).code, 0);
+    assert.equal(kafka.topics.get("a")?.config["cleanup.policy"], "delete");
+  });
+
+  it("leaves everything to the next run where nobody looks and brokers took long to answer", async () => {
+    const kafka = fakeKafka({ a: existing() });
+    const now = Date.now;
+    const begun = now();
+    // Half a minute passes between what was read and the first look.
+    Date.now = () => now() + (kafka.calls.length > 0 ? 30_000 : 0);
+    try {
+      const grown = [topic("a", { partitions: 6 })];
+      const options = { deadline: begun + 90_000 };
+      const { code, lines } = await run(kafka, grown, { ...options, unattended: true });
+      assert.deepEqual([code, changes(kafka)], [1, []]);
+      assert.match(lines.join("\n"), /something else may be declared by now/);
+      kafka.calls.length = 0;
+      assert.equal((await run(kafka, grown, options)).code, 0);
+    } finally {
+      Date.now = now;
+    }
+  });
+
+  it("changes nothing at all where the brokers would not accept one topic, and says why", async () => {
+    const kafka = fakeKafka({ a: existing() });
+    const desired = [topic("a", { partitions: 6 }), topic("bad", { config: { nonsense: "1" } }), topic("good")];
+    const { code, report } = await run(kafka, desired);
+    assert.equal(code, 1);
+    assert.deepEqual(changes(kafka), []);
+    assert.deepEqual(report["failures"], [{ topic: "bad", message: "INVALID_CONFIG: broker says 40" }]);
+  });
+
+  it("tries a recreated topic under another name first, then deletes and creates it", async () => {
+    const kafka = fakeKafka({ a: existing({ partitions: 6 }) });
+    const bad = await run(kafka, [topic("a", { recreate: true, config: { nonsense: "1" } })]);
+    assert.deepEqual([bad.code, kafka.topics.get("a")?.partitions], [1, 6]);
+    assert.deepEqual(bad.report["failures"], [{ topic: "a", message: "INVALID_CONFIG: broker says 40" }]);
+    const good = await run(kafka, [topic("a", { recreate: true })]);
+    assert.deepEqual([good.code, kafka.topics.get("a")?.partitions], [0, 3]);
+    assert.deepEqual(changes(kafka), ["DeleteTopics", "CreateTopics"]);
+  });
+
+  it("deletes a topic that is declared absent", async () => {
+    const kafka = fakeKafka({ a: existing(), b: existing() });
+    assert.equal((await run(kafka, [topic("a", { state: "absent" })])).code, 0);
+    assert.deepEqual([...kafka.topics.keys()], ["b"]);
+  });
+
+  it("deletes by name where topics have no ids", async () => {
+    const kafka = fakeKafka({ a: existing(), b: existing() });
+    kafka.hasIds = false;
+    assert.equal((await run(kafka, [topic("a", { state: "absent" })])).code, 0);
+    assert.deepEqual([...kafka.topics.keys()], ["b"]);
+  });
+
+  it("leaves a topic that it has made anew alone, though a broker still tells of the former one", async () => {
+    const kafka = fakeKafka({ a: existing({ partitions: 6 }) });
+    const former = kafka.topics.get("a") ?? assert.fail();
+    let lost = false;
+    let made: FakeTopic | undefined;
+    kafka.before = (call) => {
+      if (call === "DeleteTopics" && !lost) {
+        lost = kafka.topics.delete("a");
+        throw new NetworkError("the answer is lost");
+      }
+      if (made) {
+        kafka.topics.set("a", made);
+        kafka.before = () => undefined;
+      } else if (call === "Metadata" && lost) {
+        made = kafka.topics.get("a");
+        kafka.topics.set("a", former);
+      }
+    };
+    assert.equal((await run(kafka, [topic("a", { recreate: true })])).code, 0);
+    assert.deepEqual(made, existing());
+    assert.equal(kafka.topics.get("a"), made);
+  });
+
+  it("--check reports drift with exit 2 and changes nothing", async () => {
+    const kafka = fakeKafka();
+    const { code, report } = await run(kafka, [topic("a")], { check: true });
+    assert.deepEqual([code, report["outcome"]], [2, "drift"]);
+    assert.ok(kafka.calls.every((call) => /^Metadata|^Describe|^List/.test(call)));
+  });
+
+  it("--check ends with 0 where all is as declared", async () => {
+    assert.equal((await run(fakeKafka({ a: existing() }), [topic("a")], { check: true })).code, 0);
+  });
+
+  it("looks again when somebody else creates the same topic at the same time", async () => {
+    const kafka = fakeKafka();
+    kafka.before = (call) => {
+      if (call === "CreateTopics") kafka.topics.set("a", existing({ partitions: 1 }));
+      kafka.before = call === "CreateTopics" ? () => undefined : kafka.before;
+    };
+    const { code } = await run(kafka, [topic("a")]);
+    assert.deepEqual([code, kafka.topics.get("a")], [0, existing()]);
+    assert.deepEqual(changes(kafka), ["CreateTopics", "CreatePartitions"]);
+  });
+
+  it("sends topics again whose error passes, and those only", async () => {
+    const kafka = fakeKafka();
+    const NOT_CONTROLLER = 41;
+    let left = 2;
+    kafka.answer = (call, name) => (call === "CreateTopics" && name === "b" && left-- > 0 ? NOT_CONTROLLER : 0);
+    assert.equal((await run(kafka, [topic("a"), topic("b")])).code, 0);
+    assert.deepEqual(
+      kafka.sizes.filter((_, index) => kafka.calls[index] === "CreateTopics"),
+      [2, 1, 1],
+    );
+    assert.deepEqual([...kafka.topics.keys()], ["a", "b"]);
+  });
+
+  it("waits until new partitions have leaders on every broker, unless told not to", async () => {
+    const kafka = fakeKafka();
+    let asked = 0;
+    kafka.leader = () => ((asked += 1) > 12 ? 0 : -1);
+    assert.equal((await run(kafka, [topic("a")])).code, 0);
+    assert.ok(asked > 12);
+    kafka.leader = () => -1;
+    assert.equal((await run(kafka, [topic("a"), topic("b")], { wait: false })).code, 0);
+    await assert.rejects(run(kafka, [topic("a"), topic("b"), topic("c")], { deadline: Date.now() + 200 }), {
+      message: /^broker \d at broker:909\d: 1 topic of 1 without a leader for every partition, such as c$/,
+    });
+  });
+
+  it("ends with the broker's message where an error does not pass before the deadline", async () => {
+    const kafka = fakeKafka();
+    kafka.answer = () => 41;
+    const { code, report } = await run(kafka, [topic("a")], { deadline: Date.now() + 300 });
+    assert.deepEqual([code, report["failures"]], [1, [{ topic: "a", message: "NOT_CONTROLLER: broker says 41" }]]);
+  });
+
+  it("keeps the errors of single topics beside what succeeded", async () => {
+    const kafka = fakeKafka();
+    const POLICY_VIOLATION = 44;
+    kafka.answer = (_call, name) => (changes(kafka).length > 0 && name === "b" ? POLICY_VIOLATION : 0);
+    const { code, report, lines } = await run(kafka, [topic("a"), topic("b")]);
+    assert.deepEqual([code, [...kafka.topics.keys()]], [1, ["a"]]);
+    assert.deepEqual(report["failures"], [{ topic: "b", message: "POLICY_VIOLATION: broker says 44" }]);
+    assert.match(lines.at(-1) ?? "", /^failed: 1 of 2 changes/);
+  });
+
+  it("throws an error that no second try would mend", async () => {
+    const kafka = fakeKafka();
+    kafka.before = () => {
+      throw new Error("socket closed");
+    };
+    await assert.rejects(run(kafka, [topic("a")]), { message: "socket closed" });
+  });
+
+  it("creates 1,000 topics in few requests, none over the controller's limit of records, with progress", async () => {
+    const kafka = fakeKafka();
+    const desired = Array.from({ length: 1_000 }, (_, index) => topic(`t${index}`, { partitions: 12 }));
+    const { code, lines } = await run(kafka, desired);
+    assert.equal(code, 0);
+    const sizes = kafka.sizes.filter((_, index) => kafka.calls[index] === "CreateTopics");
+    assert.equal(
+      sizes.reduce((sum, size) => sum + size, 0),
+      1_000,
+    );
+    assert.ok(
+      sizes.every((size) => size * 14 <= 5_000),
+      `sizes ${sizes.join()}`,
+    );
+    assert.ok(lines.includes("created 1000/1000 topics"));
+  });
+
+  it("R-TOP-09 counts the copies that a partition will have, though all of a topic's are being moved", async () => {
+    const kafka = fakeKafka({ a: { ...existing(), partitions: 1, replicationFactor: 4 } });
+    const move = { partitionIndex: 0, replicas: [0, 1, 2, 3], addingReplicas: [3], removingReplicas: [0] };
+    kafka.moving = [{ name: "a", partitions: [move] }];
+    const { code, report } = await run(kafka, [topic("a", { partitions: 1, replicationFactor: 3 })]);
+    assert.deepEqual([code, report["outcome"]], [0, "unchanged"]);
+  });
+
+  it("R-TOP-11 keeps data where nobody looks: other changes are made, and the exit code tells of what is left", async () => {
+    const own = { "min.insync.replicas": "2" };
+    const other = existing({ config: { ...own, "retention.ms": "1000" } });
+    const kafka = fakeKafka({ gone: existing(), smaller: existing({ partitions: 12 }), other });
+    const desired = [
+      topic("gone", { state: "absent" }),
+      topic("smaller", { partitions: 6, recreate: true }),
+      topic("other", { config: { ...own, "retention.ms": "5", "max.message.bytes": "5" } }),
+    ];
+    const { code, lines } = await run(kafka, desired, { unattended: true });
+    assert.equal(code, 2);
+    assert.deepEqual([kafka.topics.has("gone"), kafka.topics.get("smaller")?.partitions], [true, 12]);
+    assert.deepEqual(kafka.topics.get("other")?.config, { ...own, "max.message.bytes": "5", "retention.ms": "1000" });
+    assert.match(lines.at(-1) ?? "", /^drift: 3 changes left to the Job of an `up`; applied: 1 change/);
+    await run(kafka, desired);
+    assert.deepEqual([kafka.topics.has("gone"), kafka.topics.get("smaller")?.partitions], [false, 6]);
+  });
+
+  it("asks 10,000 declared topics for their configs in batches and nothing else", async () => {
+    const desired = Array.from({ length: 10_000 }, (_, index) => topic(`t${index}`));
+    const kafka = fakeKafka(Object.fromEntries(desired.map((spec) => [spec.name, existing()])));
+    assert.equal((await run(kafka, desired)).code, 0);
+    assert.deepEqual([...new Set(kafka.calls)], ["ListPartitionReassignments", "Metadata", "DescribeConfigs"]);
+    assert.equal(kafka.calls.length, 22);
+  });
+});

@@ -1,0 +1,174 @@
+/** Other numbers of copies, by the role `reconcile`: in an order in which no partition ever asks for more copies than are in sync. */
+import assert from "node:assert/strict";
+import { type ReconcileOptions, reconcileCluster } from "../../../../components/topics/job/reconcile.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import type { TopicSpec } from "../../../../kafka/topicFile.ts";
+import { replicaLayout, runAgentCommand } from "../../../support/agent/runCommand.ts";
+import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
+import { type FakeKafka, fakeKafka } from "../../../support/fakes/fakeKafka.ts";
+
+const MIN_ISR = "min.insync.replicas";
+const OF_REPLICAS = /^(Metadata|ListPartitionReassignments|AlterPartitionReassignments|DescribeLogDirs)$/;
+
+interface World {
+  readonly cluster: KafkaClusterClient;
+  /** Where replicas are. */
+  readonly brokers: FakeBrokers;
+  /** What is configured. */
+  readonly kafka: FakeKafka;
+  /** Partitions that took no write with acks=all at some moment. */
+  readonly shut: Set<string>;
+}
+
+/** @param minInSync of the brokers, and of the topics that state it themselves: all but `__consumer_offsets` */
+function world(count: number, layout: Record<string, number[]>, minInSync: number): World {
+  const brokers = fakeBrokers(count, layout);
+  const topics = Object.entries(layout).map(([name, { length: replicationFactor }]) => {
+    const config: Record<string, string> = name.startsWith("__consumer") ? {} : { [MIN_ISR]: String(minInSync) };
+    return [name.slice(0, -2), { partitions: 1, replicationFactor, config }] as const;
+  });
+  const kafka = fakeKafka(Object.fromEntries(topics), count);
+  kafka.brokerConfig.set(MIN_ISR, String(minInSync));
+  const shut = new Set<string>();
+  const look = () => {
+    for (const [name, { isr }] of brokers.partitions) {
+      const own = kafka.topics.get(name.slice(0, -2))?.config[MIN_ISR];
+      if (isr.length < Number(own ?? kafka.brokerConfig.get(MIN_ISR))) shut.add(name);
+    }
+  };
+  const call = async (target: never, name: never, ...args: never) => {
+    look();
+    const answer: unknown = await (OF_REPLICAS.test(name) ? brokers : kafka).cluster.call(target, name, ...args);
+    look();
+    return answer;
+  };
+  return {
+    cluster: { call: call as KafkaClusterClient["call"], close: () => Promise.resolve() },
+    brokers,
+    kafka,
+    shut,
+  };
+}
+
+const orders = (replicationFactor: number, minInSync: number): TopicSpec => ({
+  name: "orders",
+  partitions: 1,
+  replicationFactor,
+  config: { [MIN_ISR]: String(minInSync) },
+  state: "present",
+  recreate: false,
+});
+/** Brings `orders` and Kafka's own topics to a number of copies, or only says what it would take. */
+const run = (of: World, copies: number, minInSync: number, change: Partial<ReconcileOptions> = {}) =>
+  runAgentCommand((out) =>
+    reconcileCluster(
+      of.cluster,
+      {
+        topics: [orders(copies, minInSync)],
+        brokerConfig: { [MIN_ISR]: String(minInSync) },
+        metadataVersion: undefined,
+      },
+      {
+        brokers: ["kafka:9092"],
+        check: false,
+        unattended: false,
+        wait: true,
+        replication: { internal: copies, throttle: null, room: true },
+        deadline: Date.now() + 8_000,
+        ...change,
+      },
+      out,
+    ),
+  );
+const minima = ({ kafka }: World) => [
+  kafka.brokerConfig.get(MIN_ISR),
+  ...[...kafka.topics.values()].map(({ config }) => config[MIN_ISR]),
+];
+const on = (...ids: number[]) => ({
+  "orders-0": ids,
+  "__consumer_offsets-0": ids,
+  "__transaction_state-0": ids,
+  "by.hand-0": ids,
+});
+const begun = ({ brokers }: World) => brokers.calls.filter((call) => call === "AlterPartitionReassignments").length;
+
+describe("reconcile with another replication factor", () => {
+  it("R-OPS-02 R-TOP-16 adds copies first and asks for more of them in sync afterwards", async () => {
+    const one = world(3, on(0), 1);
+    const { code, lines } = await run(one, 3, 2);
+    assert.equal(code, 0, lines.join("\n"));
+    assert.ok(
+      lines.includes("~ replication factor of orders  1 → 3") &&
+        lines.includes("~ replication factor of __consumer_offsets  1 → 3"),
+    );
+    const { "by.hand-0": left, ...others } = replicaLayout(one.brokers);
+    for (const [name, replicas] of Object.entries(others)) assert.deepEqual(replicas.toSorted(), [0, 1, 2], name);
+    assert.deepEqual(left, [0], "nobody declared it");
+    assert.deepEqual(minima(one), ["2", "2", undefined, "2", "1"]);
+    assert.deepEqual([...one.shut], []);
+    assert.match((await run(one, 3, 2)).lines.join("\n"), /^no drift/m);
+  });
+
+  it("R-OPS-02 asks for fewer copies in sync first and takes some away afterwards", async () => {
+    const three = world(3, on(0, 1, 2), 2);
+    assert.equal((await run(three, 1, 1)).code, 0);
+    assert.deepEqual(replicaLayout(three.brokers), { ...on(0), "by.hand-0": [0, 1, 2] });
+    assert.deepEqual([minima(three).slice(0, 4), [...three.shut]], [["1", "1", undefined, "1"], []]);
+  });
+
+  it("R-PRG-15 goes on where it was cut short, and nobody asks for more copies in sync before they are", async () => {
+    const one = world(3, on(0), 1);
+    one.brokers.pace = 12;
+    await assert.rejects(run(one, 3, 2, { deadline: Date.now() + 500 }), /still to move/);
+    assert.deepEqual([begun(one), minima(one)[0]], [1, "1"]);
+    // A scheduled run finds the numbers of copies as they are declared.
+    await assert.rejects(
+      run(one, 3, 2, { deadline: Date.now() + 300, replication: undefined, unattended: true }),
+      /still to move/,
+    );
+    const { code, lines } = await run(one, 3, 2);
+    assert.equal(code, 0, lines.join("\n"));
+    assert.ok(lines.includes("~ replication factor of orders  3, under way"), lines.join("\n"));
+    assert.deepEqual([begun(one), minima(one).slice(0, 2), [...one.shut]], [1, ["2", "2"], []]);
+  });
+
+  it("shows what it would do, and does nothing of it", async () => {
+    const one = world(3, on(0), 1);
+    const { code, lines } = await run(one, 3, 2, { check: true });
+    assert.equal(code, 2);
+    assert.ok(lines.includes("~ replication factor of orders  1 → 3"));
+    assert.deepEqual([replicaLayout(one.brokers), minima(one)[0]], [on(0), "1"]);
+  });
+
+  for (const [what, change, says] of [
+    [
+      "where nobody asked for it",
+      { replication: undefined },
+      /^! refuse orders {2}replication\.factor 1 → 3: .*allow the rule/m,
+    ],
+    [
+      "with fewer brokers than copies",
+      { deadline: Date.now() },
+      /^refused: .* than the 2 usable brokers: orders-0 × 3/m,
+    ],
+  ] as const) {
+    it(`R-OPS-02 changes nothing ${what}`, async () => {
+      const one = world(2, on(0), 1);
+      const { code, lines } = await run(one, 3, 2, change);
+      assert.equal(code, 3);
+      assert.match(lines.join("\n"), says);
+      assert.deepEqual([replicaLayout(one.brokers), minima(one)], [on(0), minima(world(2, on(0), 1))]);
+    });
+  }
+
+  it("changes nothing where brokers have too little room, unless that is not asked", async () => {
+    const one = world(3, on(0), 1);
+    one.brokers.volume = 4 * 2 ** 30;
+    one.brokers.partitions.set("large-0", { replicas: [1, 2], isr: [1, 2], leader: 1 });
+    const { code, lines } = await run(one, 3, 2);
+    assert.equal(code, 3);
+    assert.match(lines.join("\n"), /too little disk space for more replicas: broker 1 would hold 4 GiB/);
+    assert.deepEqual([begun(one), minima(one)[0]], [0, "1"]);
+    assert.equal((await run(one, 3, 2, { replication: { internal: 3, throttle: null, room: false } })).code, 0);
+  });
+});

@@ -1,0 +1,151 @@
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import { PREVIOUS_CLUSTER_SUFFIX } from "../../../../components/backup/job/metadata/format.ts";
+import { recoverPlatform } from "../../../../deploy/backup/recover.ts";
+import { type FakeJobs, startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
+
+const [OF_BEFORE, NEWER] = ["2024-01-31T02-17-04Z-3f9a", "2999-01-01T00-00-00Z-0001"];
+const KEYS = { AWS_ACCESS_KEY_ID: "id", AWS_SECRET_ACCESS_KEY: "key" };
+const SETTINGS = {
+  preset: "none",
+  topics: { items: { orders: {}, clicks: {} } },
+  connect: { enabled: true },
+  backup: { enabled: true, endpoint: "http://s3:7070", bucket: "ours", secret: "keys", topics: ["orders", "clicks"] },
+};
+
+const recordsOf = (topic: string) => `restore-records --topic ${topic} --to ${topic} --backup ${OF_BEFORE} --yes`;
+
+describe("R-BKP-05 backup -- recover", () => {
+  let folder: string;
+  let api: FakeJobs;
+  /** Parts that each `up` left out. */
+  let ups: (readonly string[])[];
+  let refuses: (call: number) => boolean;
+
+  const attempt = async (
+    options: { readonly yes?: boolean; readonly env?: NodeJS.ProcessEnv; readonly backup?: string } = {},
+    more = {},
+  ) => {
+    const config = Object.entries({ ...SETTINGS, ...more }).map(([key, value]) => [`kafka-platform:${key}`, value]);
+    const configFile = join(folder, "Pulumi.lost.yaml");
+    writeFileSync(configFile, stringify({ config: Object.fromEntries(config) as object }));
+    const said: string[] = [];
+    const up = (without: readonly string[]) => {
+      ups.push(without);
+      return refuses(ups.length) ? Promise.reject(new Error("no node has room")) : Promise.resolve();
+    };
+    const say = (text: string) => said.push(text);
+    const engine = { configFile, env: { KUBECONFIG: api.kubeconfig } };
+    await recoverPlatform("lost", engine, { yes: true, env: KEYS, ...options, say, up });
+    return said.join("\n");
+  };
+  /** What pods were told to do, without their login. */
+  const roles = () =>
+    api.jobs
+      .map(({ spec }) => spec.template.spec.containers[0]?.command.slice(2).join(" ") ?? "")
+      .filter((one) => !one.startsWith("backup-list"));
+
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), "recover-"));
+    api = await startFakeJobs();
+    for (const role of ["backup", "restore"])
+      api.scheduled.push({ containers: [{ name: role, command: ["node", "agent.mjs", role] }] });
+    api.log = [NEWER, OF_BEFORE].map((id) => `${id}  by schedule: 2 topics`).join("\n");
+    ups = [];
+    refuses = () => false;
+  });
+  afterEach(() => {
+    api.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  it("shows its steps, and changes nothing before it is told to", async () => {
+    const said = await attempt({ yes: false });
+    assert.match(said, /^\+ up without connect$[^]*^\+ restore records of clicks$\n^\+ up$/m);
+    assert.deepEqual([ups, api.jobs, api.secrets.size, api.configMaps.size], [[], [], 0, 0]);
+  });
+
+  it("restores the newest backup of the lost cluster, records after it, and starts applications last", async () => {
+    assert.match(await attempt(), /recovered in \d+ s: applications can start/);
+    assert.deepEqual(ups, [["connect"], []]);
+    assert.deepEqual(roles(), [`restore ${OF_BEFORE} --yes`, recordsOf("orders"), recordsOf("clicks")]);
+    assert.deepEqual(api.secrets.get("keys"), KEYS);
+    assert.equal(api.configMaps.size, 0);
+  });
+
+  it("continues after the last step that was done, though brokers are there by then", async () => {
+    refuses = (call) => call === 2;
+    await assert.rejects(attempt(), /no node has room/);
+    const before = roles().length;
+    api.objects.set("statefulsets", [{ metadata: { name: "kafka" } }]);
+    refuses = () => false;
+    assert.match(await attempt({ env: {} }), /done: restore records of clicks/);
+    assert.deepEqual([ups.length, roles().length], [3, before]);
+  });
+
+  it("leaves a cluster alone that has brokers, or their volumes", async () => {
+    api.objects.set("statefulsets", [{ metadata: { name: "kafka" } }]);
+    await assert.rejects(attempt(), /has brokers already: `npm run backup -- restore`/);
+    api.objects.clear();
+    api.objects.set("persistentvolumeclaims", [{ metadata: { name: "data-kafka-0" } }]);
+    await assert.rejects(attempt(), /has volumes of brokers/);
+    assert.deepEqual(ups, []);
+  });
+
+  it("says what is missing before it changes anything", async () => {
+    await assert.rejects(attempt({ env: {} }), /set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the environment/);
+    await assert.rejects(attempt({ env: { ...KEYS, AWS_SESSION_TOKEN: "t" } }), /AWS_SESSION_TOKEN is set/);
+    await assert.rejects(attempt({}, { backup: { enabled: false } }), /backup\.enabled is false/);
+    await assert.rejects(attempt({}, { backup: { enabled: true } }), /Set backup\.region/);
+    assert.deepEqual([ups, api.configMaps.size], [[], 0]);
+  });
+
+  it("asks which backup it is where an `up` into the empty cluster has made some since the loss", async () => {
+    const empty = "2024-02-02T02-17-04Z-0002";
+    api.log = [
+      `${NEWER}  by schedule: 2 topics`,
+      `${empty}  by schedule: 2 topics${PREVIOUS_CLUSTER_SUFFIX}`,
+      `${OF_BEFORE}  by schedule: 2 topics${PREVIOUS_CLUSTER_SUFFIX}`,
+    ].join("\n");
+    await assert.rejects(attempt(), new RegExp(`--backup ${OF_BEFORE} if an .up. .* else with --backup ${empty}`));
+    assert.deepEqual(roles(), []);
+    await attempt({ backup: OF_BEFORE });
+    assert.equal(roles()[0], `restore ${OF_BEFORE} --yes`);
+    assert.equal(ups.length, 2);
+  });
+
+  it("restores the records of that backup's topics, also after it was cut off between the two", async () => {
+    api.pod = () => ({ phase: api.jobs.length > 1 ? "Failed" : "Succeeded" });
+    await assert.rejects(attempt({ backup: OF_BEFORE }), /continues here/);
+    await assert.rejects(attempt({ backup: NEWER }), new RegExp(`expected ${OF_BEFORE}, whose topics`));
+    api.pod = () => ({ phase: "Succeeded" });
+    api.log = "";
+    await attempt();
+    assert.deepEqual(roles().slice(-2), [recordsOf("orders"), recordsOf("clicks")]);
+  });
+
+  it("continues from the note of an earlier release, whose pods it renews before", async () => {
+    const done =
+      "up without connect\nrestore topics, ACLs, quotas, committed offsets and schemas\nrestore records of orders";
+    api.configMaps.set("kafka-recovery", { data: { begun: "2024-02-01T00:00:00.000Z", done } });
+    await attempt();
+    assert.deepEqual([ups, roles()], [[["connect"], []], [recordsOf("clicks")]]);
+  });
+
+  it("ends with what records were restored without, also after it was cut off in between", async () => {
+    api.log += "\n! without 3 records of another topic";
+    refuses = (call) => call === 2;
+    await assert.rejects(attempt(), /no node has room/);
+    refuses = () => false;
+    const ends = /\n! orders: without 3 records of another topic\n! clicks: without .*\nrecovered in /;
+    assert.match(await attempt(), ends);
+  });
+
+  it("stops where the bucket has no backup of before", async () => {
+    api.log = `${NEWER}  by schedule: 2 topics`;
+    await assert.rejects(attempt(), /no backup of before this recovery: check backup\.bucket and backup\.prefix/);
+  });
+});

@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { formatConnections, parseTcpPeers } from "../../../../deploy/cluster/connections.ts";
+
+/** As a broker's pod has it: two listeners, a connection of its own to a peer, and clients by IPv4, mapped IPv4 and IPv6. */
+const TABLES = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
+   0: 00000000:2384 00000000:0000 0A 00000000:00000000 00:00000000 00000000  1000        0 1 1 0 100 0 0 10 0
+   1: 0500F40A:2384 0700F40A:C350 01 00000000:00000000 00:00000000 00000000  1000        0 2 1 0 20 4 30 10 -1
+   2: 0500F40A:C351 0800F40A:2383 01 00000000:00000000 00:00000000 00000000  1000        0 3 1 0 20 4 30 10 -1
+   3: 0500F40A:2384 0900F40A:C352 06 00000000:00000000 00:00000000 00000000  1000        0 4 1 0 20 4 30 10 -1
+  sl  local_address                         remote_address                        st tx_queue rx_queue tr tm->when retrnsmt
+   0: 00000000000000000000000000000000:23E8 00000000000000000000000000000000:0000 0A 00000000:00000000 00:00000000
+   1: 0000000000000000FFFF00000500F40A:23E8 0000000000000000FFFF00000A00F40A:D431 01 00000000:00000000 00:00000000
+   2: 000000FD000000000000000001000000:23E8 000000FD000000000000000002000000:D431 01 00000000:00000000 00:00000000
+`;
+
+describe("connections to brokers", () => {
+  it("are those that others have opened, with addresses as people write them", () => {
+    assert.deepEqual(parseTcpPeers(TABLES), [
+      { port: 9092, address: "10.244.0.7" },
+      { port: 9192, address: "10.244.0.10" },
+      { port: 9192, address: "fd00::2" },
+    ]);
+  });
+
+  it("say which of them the next up ends", () => {
+    const of = (port: number, closes: boolean) => ({ port, from: "shop/orders-0", count: 2, closes });
+    assert.equal(
+      formatConnections([of(9092, true), of(9192, false)]),
+      "9092  shop/orders-0  2  closes\n9192  shop/orders-0  2",
+    );
+    assert.match(formatConnections([]), /^Nobody/);
+  });
+});

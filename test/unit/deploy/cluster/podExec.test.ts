@@ -1,0 +1,127 @@
+/** Pods that commands run in the cluster, against an API server that is restarted or busy. */
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { text } from "node:stream/consumers";
+import { ApiException, V1PodSpec } from "@kubernetes/client-node";
+import { hasSecretKey, runOneOffJob } from "../../../../deploy/cluster/cluster.ts";
+import { execInContainer } from "../../../../deploy/cluster/podExec.ts";
+import { loadKubeconfig } from "../../../../stacks/apiServer/kubeconfig.ts";
+import { retryApiRequest } from "../../../../stacks/apiServer/retry.ts";
+import { type FakeJobs, startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
+
+const pod = Object.assign(new V1PodSpec(), {
+  containers: [{ name: "restore", command: ["node", "agent.mjs", "restore", "--topics", "t"] }],
+});
+
+describe("a pod that a command runs", () => {
+  let api: FakeJobs;
+  beforeEach(async () => {
+    api = await startFakeJobs();
+  });
+  afterEach(() => {
+    api.close();
+  });
+  const run = () => runOneOffJob(api, { namespace: "kafka", name: "kafka-restore", pod, seconds: 60 });
+
+  for (const fault of [503, 429, "reset"] as const) {
+    it(`is made once and watched to its end, though every other request ends in ${fault}`, async () => {
+      let calls = 0;
+      api.disturb = () => ((calls += 1) % 2 === 1 ? fault : undefined);
+      assert.deepEqual(await run(), { succeeded: true, log: "done", exitCode: undefined, tooLong: false });
+      assert.equal(api.jobs.length, 1);
+    });
+  }
+
+  it("asks again no sooner than a busy API server wants it", async () => {
+    const times: number[] = [];
+    const answer = await retryApiRequest(() => {
+      times.push(Date.now());
+      const busy = new ApiException(429, "busy", {}, { "retry-after": "1" });
+      return times.length === 1 ? Promise.reject(busy) : Promise.resolve("done");
+    });
+    const [first = 0, second = 0] = times;
+    assert.equal(answer, "done");
+    assert.ok(second - first >= 990, String(second - first));
+  });
+
+  it("is named where the API server refuses to tell more of it", async () => {
+    api.disturb = (call) => (call.endsWith("/pods") ? 403 : undefined);
+    await assert.rejects(
+      run(),
+      /the API server answers 403 not for "you"\. Job kafka-restore-\w+ in namespace kafka may go on/,
+    );
+  });
+
+  it("keeps its log where it takes too long, and says so", async () => {
+    api.pod = () => ({ phase: "Failed", reason: "DeadlineExceeded" });
+    const { succeeded, log, tooLong } = await run();
+    assert.deepEqual([succeeded, tooLong], [false, true]);
+    assert.equal(log, "done\nstopped after 1m, the longest that it may take");
+  });
+
+  it("is not needed to see whether a Secret has a key, which an account that may see none takes for granted", async () => {
+    const has = (secret: string, key: string) => hasSecretKey(api, { namespace: "kafka", secret, key });
+    api.secrets.set("hook", { url: "aHR0cDov" });
+    assert.deepEqual(
+      [await has("hook", "url"), await has("hook", "key"), await has("gone", "url")],
+      [true, false, false],
+    );
+    api.disturb = () => 403;
+    assert.equal(await has("gone", "url"), true);
+  });
+
+  it("is asked again for a command in it where the API server is busy", async () => {
+    const calls: string[] = [];
+    api.disturb = (call) => (calls.push(call) > 2 ? 403 : 503);
+    const place = { namespace: "kafka", pod: "kafka-0", container: "kafka" };
+    await assert.rejects(execInContainer(loadKubeconfig(api), place, ["true"], 5), /HTTP-Code: 403/);
+    assert.equal(calls.length, 3);
+  });
+
+  describe("by `npm run backup`", function () {
+    this.timeout(180_000);
+    const backup = async (...args: readonly string[]) => {
+      const command = ["deploy/commands/backup.ts", ...args, "--kubeconfig", api.kubeconfig];
+      const child = spawn(process.execPath, command, { stdio: ["ignore", "pipe", "pipe"] });
+      const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
+      return { code: child.exitCode, stdout, stderr };
+    };
+    const restore = (topic: string) => backup("restore", "--topic", topic, "--to", "copy", "--yes");
+    beforeEach(() => {
+      api.scheduled.push(pod);
+    });
+
+    it("restores records once at a time into a topic: the same command watches it, another is refused", async () => {
+      api.pod = () => ({ phase: "Running" });
+      const first = restore("orders");
+      while (api.jobs.length === 0) await new Promise((resolve) => setTimeout(resolve, 50));
+      const job = api.jobs[0]?.metadata.name ?? "";
+      const other = await restore("payments");
+      assert.equal(other.code, 1);
+      assert.match(other.stderr, new RegExp(`Job ${job} restores other records into copy.*kubectl delete job ${job}`));
+      const second = restore("orders");
+      setTimeout(() => {
+        api.pod = () => ({ phase: "Succeeded" });
+      }, 3_000);
+      const ends = await Promise.all([first, second]);
+      assert.deepEqual(
+        ends.map(({ code, stdout }) => [code, stdout]),
+        [
+          [0, "done\n"],
+          [0, "done\n"],
+        ],
+      );
+      assert.match(ends[1].stderr, new RegExp(`Job ${job} restores these records already`));
+      assert.equal(api.jobs.length, 1);
+    });
+
+    it("says where the beginning of a large backup is missing", async () => {
+      api.scheduled.push({ containers: [{ name: "backup", command: ["node", "agent.mjs", "backup"] }] });
+      api.log = 'topics  {"name":"z"}';
+      assert.match((await backup("show")).stderr, /The beginning is missing.*--only/);
+      api.log = `2027-01-31T02-17-04Z-3f9a  by schedule: 1 topic\n${api.log}`;
+      assert.equal((await backup("show")).stderr, "Context fake, namespace kafka.\n");
+    });
+  });
+});

@@ -1,0 +1,138 @@
+/** What is told of pods while an operation waits for them: which are not ready, and which can't be before something is done. */
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { platformPodSelector } from "../../../../components/shared/labels.ts";
+import {
+  describeDeadNodes,
+  describeUnscheduledPod,
+  type PodDiagnosis,
+  readReconcileProgress,
+} from "../../../../deploy/cluster/podDiagnosis.ts";
+import { watchForStuckPods } from "../../../../deploy/cluster/podWatch.ts";
+import type { Message, Step } from "../../../../deploy/engine/results.ts";
+
+const step: Step = {
+  op: "create",
+  urn: "urn:pulumi:dev::p::kubernetes:batch/v1:Job::settle-run",
+  type: "kubernetes:batch/v1:Job",
+  name: "settle-run",
+  namespace: "kafka",
+  diff: [],
+  replaceKeys: [],
+};
+const PERIOD = 20;
+
+describe("deploy: pods that are waited for", () => {
+  /** @param looks what each look finds */
+  const told = async (looks: readonly PodDiagnosis[], isLong = true) => {
+    const messages: Message[] = [];
+    const asked: (readonly string[])[] = [];
+    const watch = watchForStuckPods(
+      (namespaces) => {
+        asked.push(namespaces);
+        const found = looks[asked.length - 1];
+        return found ? Promise.resolve(found) : Promise.reject(new Error("forbidden"));
+      },
+      (message) => messages.push(message),
+      PERIOD,
+    );
+    watch.onEvent({ kind: "started", step });
+    if (!isLong) watch.onEvent({ kind: "done", step, seconds: 0 });
+    while (isLong && asked.length < looks.length + 1) await sleep(PERIOD);
+    if (!isLong) await sleep(5 * PERIOD);
+    watch.stop();
+    const of = (wanted: Message["severity"]) =>
+      messages.filter(({ severity }) => severity === wanted).map(({ text }) => text);
+    return { messages, warnings: of("warning"), notes: of("info"), asked: asked[0], found: watch.stuckPods() };
+  };
+  const stuck = (...lines: string[]): PodDiagnosis => ({ stuck: lines, unready: [] });
+
+  it("are warned of once where they are stuck, and only those that a second look finds too", async () => {
+    assert.deepEqual((await told([stuck("a", "b"), stuck("a"), stuck("a")])).warnings, ["a"]);
+  });
+
+  it("are warned of at the first look, and only once, if their image is missing or their memory ran out", async () => {
+    const failing = { ...stuck("a", "b"), urgent: ["a"] };
+    assert.deepEqual((await told([failing])).warnings, ["a"]);
+    assert.deepEqual((await told([failing, failing])).warnings, ["a", "b"]);
+  });
+
+  it("are named while they are not ready, each time that these are others", async () => {
+    const looks = [["kafka/kafka-0"], ["kafka/kafka-0"], ["kafka/kafka-2"], []].map((unready) => ({
+      stuck: [],
+      unready,
+    }));
+    const { notes, messages } = await told(looks);
+    assert.deepEqual(notes, ["not ready: kafka/kafka-0", "not ready: kafka/kafka-2", "all pods are ready"]);
+    assert.equal(messages[0]?.urn, step.urn);
+  });
+
+  it("say how far the topics are, by the last line of the Job that runs", async () => {
+    const pod = (name: string, container: string, state: object) => ({
+      metadata: { namespace: "kafka", name, labels: platformPodSelector({}) },
+      status: { containerStatuses: [{ name: container, state }] },
+    });
+    const others = [pod("kafka-0", "kafka", { running: {} }), pod("topics-old", "reconcile", { terminated: {} })];
+    const core = {
+      readNamespacedPodLog: ({ name }: { name: string }) => Promise.resolve(`created 500/900 topics of ${name}\n`),
+    };
+    const running = [...others, pod("topics-new", "reconcile", { running: {} })];
+    assert.equal(await readReconcileProgress(core, running), "created 500/900 topics of topics-new");
+    assert.equal(await readReconcileProgress(core, others), undefined);
+    const { notes } = await told([
+      { stuck: [], unready: ["kafka/ui"], progress: "created 500/900 topics" },
+      { stuck: [], unready: [], progress: "created 900/900 topics" },
+    ]);
+    assert.deepEqual(notes, ["created 500/900 topics; not ready: kafka/ui", "created 900/900 topics"]);
+  });
+
+  it("are looked for where something takes long, in its namespace; a cluster that does not tell is no failure", async () => {
+    const { warnings, asked, found } = await told([stuck("a")]);
+    assert.deepEqual([warnings, asked, found], [[], ["kafka"], []]);
+    assert.equal((await told([stuck("a")], false)).asked, undefined);
+  });
+
+  it("are told of in the scheduler's words, with what to do", () => {
+    const message =
+      "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.";
+    const pod = (status: string, more: object) => ({
+      metadata: { namespace: "kafka", name: "kafka-settle-0" },
+      status: { conditions: [{ type: "PodScheduled", status, ...more }] },
+    });
+    const [line = ""] = describeUnscheduledPod(pod("False", { reason: "Unschedulable", message }));
+    assert.match(
+      line,
+      /^No node for pod kafka\/kafka-settle-0: 0\/1 nodes are available: 1 Insufficient cpu\. No node has room/,
+    );
+    assert.deepEqual(describeUnscheduledPod(pod("True", {})), []);
+  });
+
+  it("are told of with their node where that is dead, and how they get another one", () => {
+    const pod = (name: string, nodeName: string) => ({
+      metadata: { namespace: "kafka", name },
+      spec: { nodeName },
+    });
+    const node = (name: string, status: string) => ({
+      metadata: { name },
+      status: {
+        conditions: [
+          {
+            type: "Ready",
+            status,
+            lastTransitionTime: new Date("2026-12-22T08:12:30Z"),
+            message: "Kubelet stopped posting node status.",
+          },
+        ],
+      },
+    });
+    const lines = describeDeadNodes(
+      [pod("kafka-1", "a"), pod("kafka-0", "b")],
+      [node("a", "True"), node("b", "Unknown")],
+    );
+    assert.equal(lines.length, 1);
+    assert.match(
+      lines[0] ?? "",
+      /^Node b is not Ready since 2026-12-22T08:12:30Z, and with it kafka\/kafka-0: Kubelet stopped posting node status\. .*kubectl taint nodes b node\.kubernetes\.io\/out-of-service=nodeshutdown:NoExecute/,
+    );
+  });
+});

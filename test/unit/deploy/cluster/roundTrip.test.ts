@@ -1,0 +1,21 @@
+import { strict as assert } from "node:assert";
+import type { V1PodSpec } from "@kubernetes/client-node";
+import { addRoundTripToPod } from "../../../../deploy/cluster/roundTrip.ts";
+
+describe("deploy: records written and read back", () => {
+  for (const [what, found, expected] of [
+    ["with the admin's login in place of the verification's", ["kafka-verify"], ["kafka-admin"]],
+    ["without a login where nobody logs in", [], []],
+  ] as const) {
+    it(`go to any topic, ${what}`, () => {
+      const volumes = [{ name: "tmp" }, ...found.map((secretName) => ({ name: "login", secret: { secretName } }))];
+      const written: unknown = { containers: [{ name: "verify", command: ["agent.mjs", "verify"] }], volumes };
+      const pod = written as V1PodSpec;
+      addRoundTripToPod(pod, "kafka", "user.events", 10);
+      const secrets = (pod.volumes ?? []).flatMap(({ secret }) => secret?.secretName ?? []);
+      assert.deepEqual(secrets, expected);
+      const [container] = pod.containers;
+      assert.equal(container?.command?.join(" "), "agent.mjs verify --round-trip user.events --records 10");
+    });
+  }
+});

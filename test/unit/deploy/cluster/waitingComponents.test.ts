@@ -1,0 +1,99 @@
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { V1PodSpec } from "@kubernetes/client-node";
+import { stringify } from "yaml";
+import {
+  type ComponentProbeClient,
+  filterWaitingWarnings,
+  findFailingComponents,
+  formatComponentProblems,
+} from "../../../../deploy/cluster/blockedComponents.ts";
+
+const BACKUP = { enabled: true, endpoint: "http://127.0.0.1:9", bucket: "kafka-backups", secret: "bucket-keys" };
+
+describe("deploy: parts that cannot do their work", () => {
+  let folder: string;
+  before(() => {
+    folder = mkdtempSync(join(tmpdir(), "kafka-platform-waiting-"));
+  });
+  after(() => {
+    rmSync(folder, { recursive: true });
+  });
+
+  const asked: string[][] = [];
+  const cluster = (succeeded: boolean, log: string): ComponentProbeClient => ({
+    findPodSpec: () =>
+      Promise.resolve(
+        Object.assign(new V1PodSpec(), {
+          containers: [{ name: "backup", command: ["node", "agent.js", "backup", "--reason", "schedule"] }],
+        }),
+      ),
+    hasKey: () => Promise.resolve(true),
+    run: (_, { pod }) => {
+      asked.push(pod.containers[0]?.command ?? []);
+      return Promise.resolve({ succeeded, log, exitCode: succeeded ? 0 : 1 });
+    },
+  });
+  const found = (backup: object, of: ComponentProbeClient, monitoring: object = {}) => {
+    const configFile = join(folder, "Pulumi.dev.yaml");
+    const settings: Readonly<Record<string, unknown>> = { preset: "selfmonitor", backup, monitoring };
+    const config = Object.entries(settings).map(([key, value]) => [`kafka-platform:${key}`, value]);
+    writeFileSync(configFile, stringify({ config: Object.fromEntries(config) as object }));
+    return findFailingComponents("dev", { configFile }, of);
+  };
+
+  it("are tried by their own pods, which change nothing", async () => {
+    const reason = "the Secret of backup.secret has no AWS_ACCESS_KEY_ID; expected a key of that name";
+    assert.deepEqual(await found(BACKUP, cluster(false, `waiting\nfailed: ${reason}\n`)), [
+      `Backups cannot be made: ${reason}. Where records of a lost cluster are to come back, their schemas come first: see docs/backup.md before applications write`,
+    ]);
+    assert.deepEqual(asked, [["node", "agent.js", "backup-list", "--timeout", "30s"]]);
+    assert.deepEqual(await found(BACKUP, cluster(true, "no backup in kafka-backups/dev/")), []);
+  });
+
+  it("are receivers of alerts too, of which the operator takes none where a Secret is missing", async () => {
+    const notify = {
+      slack: { channel: "#kafka", secret: "slack-hook" },
+      pagerduty: { secret: "on-call" },
+      email: { to: "a@b.c", from: "d@b.c", smarthost: "mail.b.c:587", login: { username: "d", secret: "mailbox" } },
+    };
+    const looked: string[] = [];
+    const of: ComponentProbeClient = {
+      ...cluster(true, ""),
+      hasKey: (_, { namespace, secret, key }) => {
+        looked.push(`${namespace}/${secret}:${key}`);
+        return Promise.resolve(secret !== "on-call");
+      },
+    };
+    assert.deepEqual(await found({ enabled: false }, of, { enabled: true, operator: true, notify }), [
+      "Nobody hears of alerts: namespace kafka has no Secret on-call with the key key, so Prometheus Operator leaves out all of monitoring.notify",
+    ]);
+    assert.deepEqual(looked, ["kafka/slack-hook:url", "kafka/on-call:key", "kafka/mailbox:password"]);
+    looked.length = 0;
+    assert.deepEqual(await found({ enabled: false }, of, { enabled: true, operator: false, notify }), []);
+    assert.deepEqual(looked, []);
+  });
+
+  it("are not tried where they are off, or wait for a setting, which a rule says", async () => {
+    const never = cluster(false, "tried");
+    assert.deepEqual(await found({ enabled: false }, never), []);
+    assert.deepEqual(await found({ ...BACKUP, secret: null }, never), []);
+    const said = ["[backup-waits] backup.secret: found nothing", "[heap-large] kafka.heap: found 8g", "Retry #1"];
+    assert.deepEqual(filterWaitingWarnings(said), said.slice(0, 1));
+  });
+
+  it("fail no command where the cluster gives no answer, and stand at its end", async () => {
+    const silent: ComponentProbeClient = {
+      ...cluster(true, ""),
+      findPodSpec: () => Promise.reject(new Error("connect ECONNREFUSED")),
+    };
+    const problems = await found(BACKUP, silent);
+    assert.match(
+      formatComponentProblems(problems),
+      /^\nDoes not work yet:\n {2}! Backups cannot be made.*ECONNREFUSED$/,
+    );
+    assert.equal(formatComponentProblems([]), "");
+  });
+});

@@ -1,0 +1,154 @@
+/** `init`, the sums of `config check`, `preview --set`, and which platform `backup` and `dr` act on. */
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { DEPLOY_EXIT_CODE_HELP } from "../../../../deploy/commands/exitCodes.ts";
+import { parseSetOverrides } from "../../../../deploy/commands/settingsFlags.ts";
+import { withOverriddenSettings } from "../../../../deploy/commands/settingsOverrides.ts";
+import { renderStackManifests } from "../../../../deploy/render/objects.ts";
+import { loadStackSettings } from "../../../../deploy/stackSettings.ts";
+import { PROJECT_ROOT } from "../../../../stacks/projectFolder.ts";
+import { SettingsError } from "../../../../stacks/settings/load.ts";
+import { startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
+
+describe("commands", function () {
+  this.timeout(240_000);
+  let folder: string;
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), "commands-"));
+  });
+  afterEach(() => {
+    rmSync(folder, { recursive: true });
+  });
+  const run = async (words: string, cwd = folder) => {
+    const env = { ...process.env, KUBECONFIG: join(folder, "none") };
+    const child = spawn(process.execPath, [join(PROJECT_ROOT, "deploy/command.mjs"), ...words.split(" ")], {
+      cwd,
+      env,
+    });
+    const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
+    return { code: child.exitCode, stdout, stderr };
+  };
+
+  describe("init", () => {
+    it("writes a stack without warnings in each environment, whose user's Secret reaches an application", async () => {
+      for (const stack of ["My_shop", "prod"]) {
+        const { stdout } = await run(`init --stack ${stack}`);
+        assert.match(
+          stdout,
+          new RegExp(`pulumi login.*\n  pulumi stack init ${stack}\n  npx kafka-platform deploy up ${stack}\n`),
+        );
+        assert.equal(stdout.includes(`start --stack ${stack}`), stack !== "prod");
+        assert.deepEqual(loadStackSettings(stack, { dir: folder, isNew: true }).warnings, []);
+      }
+      const { settings } = loadStackSettings("My_shop", { dir: folder });
+      assert.deepEqual([settings.namespace.name, settings.security.mode], ["kafka-my-shop", "scram-tls"]);
+      const files = (await renderStackManifests(settings)).map(({ file }) => file);
+      assert.ok(files.includes("secret-my-shop-apps-kafka-client-app.yaml"), files.join());
+    });
+
+    it("overwrites nothing, and in a checkout writes no project", async () => {
+      const before = readFileSync(join(PROJECT_ROOT, "Pulumi.dev.yaml"), "utf8");
+      const { stdout } = await run("init", PROJECT_ROOT);
+      assert.match(stdout, /^kept {2}Pulumi\.dev\.yaml\n\n.*\n {2}npm start -- --stack dev\n/);
+      assert.equal(readFileSync(join(PROJECT_ROOT, "Pulumi.dev.yaml"), "utf8"), before);
+    });
+
+    it("refuses a name that no stack can have", async () => {
+      const { code, stderr } = await run("init --stack ../shop");
+      assert.deepEqual([code, existsSync(join(folder, "Pulumi.yaml"))], [1, false]);
+      assert.match(stderr, /'\.\.\/shop' is invalid\. Expected letters/);
+    });
+  });
+
+  it("config check ends with what the stack requests", async () => {
+    const sizes = "--set kafka.resources.requests.cpu=1 --set kafka.storage.data=100Gi --set kafka.replicas=3";
+    const { stdout } = await run(`config check --preset none --env dev ${sizes}`, PROJECT_ROOT);
+    const rows =
+      stdout
+        .trimEnd()
+        .split("\n\n")
+        .at(-1)
+        ?.split("\n")
+        .map((line) => line.split(/ {2,}/)) ?? [];
+    assert.deepEqual(rows[0], ["REQUESTS", "PODS", "CORES", "MEMORY", "DISK"]);
+    // With the sidecars' 10m each.
+    assert.match(rows.find(([app]) => app === "kafka")?.join() ?? "", /^kafka,3,3\.03,[\d.]+ GiB,300 GiB$/);
+    const pods = rows.slice(1, -1).reduce((sum, row) => sum + Number(row[1]), 0);
+    assert.deepEqual(rows.at(-1)?.slice(0, 2), ["total", String(pods)]);
+  });
+
+  describe("preview --set", () => {
+    const file = join(PROJECT_ROOT, "Pulumi.prod.yaml");
+
+    it("gives the engine a file that says what `config check --set` checks, and removes it", async () => {
+      const set = parseSetOverrides([
+        "kafka.heap=768m",
+        "kafka.config.log.cleaner.threads=2",
+        "topics.items.user.events.partitions=48",
+        "topics.items.new={}",
+      ]);
+      const copy = await withOverriddenSettings("prod", file, set, (configFile) => {
+        const { settings } = loadStackSettings("prod", { file: configFile });
+        assert.deepEqual(settings, loadStackSettings("prod", { set }).settings);
+        assert.equal(settings.kafka.heap, "768m");
+        return Promise.resolve(configFile);
+      });
+      assert.equal(existsSync(copy), false);
+    });
+
+    it("refuses a key that is no setting", async () => {
+      const never = () => assert.fail("the engine has run");
+      await assert.rejects(
+        withOverriddenSettings("prod", file, parseSetOverrides(["kafak.heap=3g"]), never),
+        SettingsError,
+      );
+    });
+  });
+
+  it("backup and dr act on the cluster and namespace of the stack that they name, and say so", async () => {
+    const api = await startFakeJobs();
+    try {
+      const calls: string[] = [];
+      api.disturb = (call) => void calls.push(call);
+      api.scheduled.push(
+        ...["backup", "dr-status"].map((name) => ({ containers: [{ name, command: ["node", "agent.mjs", name] }] })),
+      );
+      const file = join(folder, "Pulumi.shop.yaml");
+      const kubernetes = { kubeconfig: api.kubeconfig, context: "fake" };
+      writeFileSync(file, JSON.stringify({ config: { preset: "none", namespace: { name: "shop" }, kubernetes } }));
+      for (const command of ["backup list", "dr status"]) {
+        const ended = await run(`${command} --stack ${file}`);
+        assert.deepEqual(ended, { code: 0, stdout: "done\n", stderr: "Context fake, namespace shop.\n" });
+      }
+      assert.deepEqual(
+        calls.filter((call) => !/\/namespaces\/shop\/|\/log$/.test(call)),
+        [],
+      );
+      assert.match(
+        (await run(`backup list --stack ${file} --context other`)).stderr,
+        /^No context other in .*: found fake/,
+      );
+      assert.match(
+        (await run(`backup list --stack ${file} --namespace kafka`)).stderr,
+        /cannot be used with option '--stack/,
+      );
+      api.disturb = () => 403;
+      assert.match(
+        (await run(`dr status --stack ${file}`)).stderr,
+        /cluster failed: the API server answers 403 not for "you"\. Check/,
+      );
+    } finally {
+      api.close();
+    }
+  });
+
+  it("deploy lists each exit code once, in order", () => {
+    const codes = [...DEPLOY_EXIT_CODE_HELP.matchAll(/^ +(\d+) /gm)].map(([, code]) => Number(code));
+    assert.deepEqual(codes, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 130]);
+  });
+});

@@ -1,0 +1,99 @@
+/** The next step of a long change in the stack file: only what is applied stays there. */
+import { strict as assert } from "node:assert";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import {
+  applyProcedureStep,
+  formatProcedureStatuses,
+  readProcedureStatuses,
+  selectNextStep,
+} from "../../../../deploy/commands/next.ts";
+import { loadSettings } from "../../../../stacks/settings/load.ts";
+import { formatAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
+import { projectPath } from "../../../support/paths.ts";
+
+const FILE = "config:\n  kafka-platform:preset: none # ours\n  kafka-platform:topics: { items: { orders: {} } }\n";
+const input = { preset: "none", topics: { items: { orders: {} } } } as const;
+const applied = formatAppliedSettings(loadSettings(input, { today: "2027-01-01" }).settings);
+
+describe("the next step of a long change", () => {
+  let folder: string;
+  let file: string;
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), "next-"));
+    file = join(folder, "Pulumi.test.yaml");
+    writeFileSync(join(folder, "Pulumi.yaml"), readFileSync(projectPath("Pulumi.yaml")));
+    writeFileSync(file, FILE);
+  });
+  afterEach(() => {
+    rmSync(folder, { recursive: true });
+  });
+
+  const step = () => selectNextStep(readProcedureStatuses("test", applied, "scram", file), { name: "security" });
+
+  it("is listed with what it does", () => {
+    const text = formatProcedureStatuses("test", readProcedureStatuses("test", applied, undefined, file));
+    assert.match(text, /^security +plaintext\n +next: adds listeners for scram-tls, for clients on port 9192\n/);
+  });
+
+  it("stays in the file once it is applied, even where the `up` fails half-way", async () => {
+    const failing = applyProcedureStep(
+      "test",
+      step(),
+      (begun) => {
+        begun();
+        return Promise.reject(new Error("a pod is ill"));
+      },
+      file,
+    );
+    await assert.rejects(failing, /a pod is ill/);
+    assert.match(readFileSync(file, "utf8"), /preset: none # ours\n[\s\S]*alongside: \{ mode: scram, /);
+    const all = readProcedureStatuses("test", applied, "scram", file);
+    assert.throws(
+      () => selectNextStep(all, { name: "upgrade" }),
+      /the stack file says .* applied is "plaintext"\. Apply it/,
+    );
+    assert.throws(
+      () => selectNextStep(all, { name: "security", back: true }),
+      /Apply it first: .* next <stack> security$/,
+    );
+    const before = readFileSync(file, "utf8");
+    await applyProcedureStep("test", step(), () => Promise.resolve(), file);
+    assert.equal(readFileSync(file, "utf8"), before, "the same command goes on");
+  });
+
+  it("leads back from an upgrade that was not applied", async () => {
+    const kafka = { version: "4.3.2", metadataVersion: "4.2-IV1" };
+    const { settings } = loadSettings({ ...input, kafka }, { today: "2027-01-01" });
+    writeFileSync(file, `${FILE}  kafka-platform:kafka: { version: 4.3.2, metadataVersion: 4.3-IV0 }\n`);
+    const all = readProcedureStatuses("test", formatAppliedSettings(settings), undefined, file);
+    assert.match(
+      formatProcedureStatuses("test", all),
+      /^upgrade +under way: the stack file says .*4\.3-IV0", applied is .*4\.2-IV1"$/m,
+    );
+    await applyProcedureStep(
+      "test",
+      selectNextStep(all, { name: "upgrade", back: true }),
+      () => Promise.resolve(),
+      file,
+    );
+    assert.match(readFileSync(file, "utf8"), /kafka: \{ version: 4\.3\.2, metadataVersion: 4\.2-IV1 \}\n$/);
+  });
+
+  it("leaves the file as it was where nothing was touched", async () => {
+    const refused = applyProcedureStep("test", step(), () => Promise.reject(new Error("Nothing was done.")), file);
+    await assert.rejects(refused, /Nothing was done/);
+    assert.equal(readFileSync(file, "utf8"), FILE);
+  });
+
+  it("is refused by name where there is none", () => {
+    const all = readProcedureStatuses("test", applied, "plaintext", file);
+    assert.throws(
+      () => selectNextStep(all, { name: "securty" }),
+      /found "securty", expected one of security, quorum, upgrade/,
+    );
+    assert.throws(() => selectNextStep(all, { name: "security" }), /there is no step to take/);
+    assert.throws(() => readProcedureStatuses("test", undefined, undefined, file), /was never brought up/);
+  });
+});

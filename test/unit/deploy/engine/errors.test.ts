@@ -1,0 +1,185 @@
+import { strict as assert } from "node:assert";
+import { exitCodeForError } from "../../../../deploy/commands/exitCodes.ts";
+import {
+  classifyEngineFailure,
+  type EngineFailureContext,
+  parseRefusedProblems,
+  stripStackTrace,
+} from "../../../../deploy/engine/classify.ts";
+import type { EngineEventSummary } from "../../../../deploy/engine/collect.ts";
+import {
+  CancelledError,
+  EngineError,
+  EngineMissingError,
+  RefusedByRuleError,
+  ResourceFailedError,
+  UnexpectedChangesError,
+} from "../../../../deploy/engine/errors.ts";
+import { stripColours } from "../../../../deploy/engine/redact.ts";
+import { findRemediesForError } from "../../../../deploy/engine/remedies.ts";
+import type { Message, Step } from "../../../../deploy/engine/results.ts";
+
+const STEP: Step = {
+  op: "create",
+  urn: "urn:pulumi:dev::kafka-platform::kubernetes:batch/v1:Job::topics-reconcile",
+  type: "kubernetes:batch/v1:Job",
+  name: "topics-reconcile",
+  namespace: "kafka",
+  diff: [],
+  replaceKeys: [],
+};
+
+function context(
+  over: Partial<EngineFailureContext> = {},
+  messages: Message[] = [],
+  failed: Step[] = [],
+): EngineFailureContext {
+  const collected: EngineEventSummary = {
+    changes: {},
+    steps: [STEP],
+    messages,
+    failed,
+    restartPlan: [],
+    topicPlan: [],
+    userPlan: [],
+    volumePlan: [],
+    changesOutputs: true,
+  };
+  return {
+    stack: "dev",
+    collected,
+    expectNoChanges: false,
+    cancelled: false,
+    backend: undefined,
+    target: undefined,
+    clean: stripColours,
+    ...over,
+  };
+}
+
+const error = (text: string, urn?: string): Message => ({ severity: "error", text, ...(urn ? { urn } : {}) });
+const REFUSAL = `2 problems in the settings
+[quorum-odd] controllers.replicas: found 2, expected an odd number — set 3
+  [heap-memory] kafka.heap: found 8g, expected less than 6Gi — lower kafka.heap or raise the limit
+also worth a look
+[disk-too-small] kafka.storage.data: found 10Gi, expected at least 12Gi — raise it`;
+
+describe("deploy: from a failure to a typed error", () => {
+  it("reads every broken rule out of the program's words", () => {
+    const refused = classifyEngineFailure(
+      new Error("code: 255\n stdout: \n stderr: boom\n err?: x"),
+      context({}, [error(REFUSAL)]),
+    );
+    assert.ok(refused instanceof RefusedByRuleError);
+    assert.deepEqual(refused.problems, [
+      {
+        rule: "quorum-odd",
+        path: "controllers.replicas",
+        found: "2",
+        expected: "an odd number",
+        remedy: "set 3",
+      },
+      {
+        rule: "heap-memory",
+        path: "kafka.heap",
+        found: "8g",
+        expected: "less than 6Gi",
+        remedy: "lower kafka.heap or raise the limit",
+      },
+    ]);
+    assert.equal(exitCodeForError(refused), 3);
+  });
+
+  it("takes no other bracket for a rule", () => {
+    assert.deepEqual(
+      parseRefusedProblems("[error] kafka: found nothing to do\n[DEP0180] x: found 1, expected 2 — 3"),
+      [],
+    );
+  });
+
+  it("says a failed resource with its own words, not with the engine's summary", () => {
+    const messages = [error("Job failed: unknown topic config 'retention.mss'", STEP.urn), error("update failed")];
+    const failed = classifyEngineFailure(new Error("code: 255"), context({}, messages, [STEP]));
+    assert.ok(failed instanceof ResourceFailedError);
+    assert.match(failed.message, /Job topics-reconcile:\n {4}Job failed: unknown topic config 'retention\.mss'/);
+    assert.equal(failed.resources[0]?.namespace, "kafka");
+  });
+
+  it("says what to do where the words of a failure are known", () => {
+    const said = "0/1 nodes are available: 1 Insufficient memory.";
+    const failed = classifyEngineFailure(new Error("code: 255"), context({}, [error(said, STEP.urn)], [STEP]));
+    assert.match(failed.message, /No node has room: add nodes/);
+    const waiting = context({ stuckPods: ["No node for pod kafka/kafka-settle-0: no CPU"] }, [], [STEP]);
+    assert.match(
+      classifyEngineFailure(new Error("code: 255"), waiting).message,
+      /^No node for pod kafka\/kafka-settle-0: no CPU$/m,
+    );
+    const preview = classifyEngineFailure(
+      new Error("code: 255"),
+      context({}, [error("Preview failed: resource 'shop' does not exist")]),
+    );
+    assert.match(preview.message, /'shop' does not exist\nThe namespace is not there: make it first/);
+    assert.match(
+      findRemediesForError('no matches for kind "Certificate" in version "cert-manager.io/v1"').join(),
+      /^cert-manager is not installed: .*certificates\.certManager=install\.$/,
+    );
+    assert.match(
+      findRemediesForError("cannot be deleted\nbecause it is protected. To unprotect").join(),
+      /uninstall\.md/,
+    );
+    assert.match(
+      findRemediesForError('creating: cronjobs.batch "kafka-renewals" not found').join(),
+      /^Somebody has deleted it/,
+    );
+    assert.match(
+      findRemediesForError('error: namespaces "kafka" not found').join(),
+      /^The namespace is not there: [^.]+\.$/,
+    );
+    assert.match(findRemediesForError("resource 'kafka' does not exist").join(), /^The namespace is not there/);
+    const login = "pulumi:providers:aws resource 'aws' has a problem: No valid credential sources found.";
+    assert.match(findRemediesForError(login).join(), /^There is no valid login to AWS/);
+    const refusal =
+      "refused: /var/lib/kafka/data/logs/meta.properties has cluster.id 'q-EqHVvndwpJODR2YTw5rQ', expected 'dbMRNU0vRkV2QgolUbVjNQ': the volume belongs to another cluster. Nothing was changed";
+    assert.match(findRemediesForError(refusal).join(), /set coordination\.clusterId=q-EqHVvndwpJODR2YTw5rQ and run/);
+    const conflict =
+      'Apply failed with 1 conflict: conflicts with "pulumi-kubernetes-0a1b2c3d":\n    - .data.cluster-id';
+    assert.match(findRemediesForError(conflict).join(), /the same command again does/);
+    const behind =
+      "x features INVALID_UPDATE_VERSION: Invalid update version 30. Controller 0 only supports versions 7-29";
+    assert.match(findRemediesForError(behind).join(), /If node 0 is a controller, .*upgrade --back`\.$/);
+    const full = "0/1 nodes are available: 1 node(s) didn't satisfy existing pods anti-affinity rules.";
+    assert.match(findRemediesForError(full).join(), /antiAffinity=preferred\. .* delete them/);
+    for (const unissued of [
+      'resource "urn:pulumi:dev::p::Certificate::certificates-outside" was successfully created, but the Kubernetes API server reported that it',
+      'the Kubernetes API server reported that "kafka/kafka-outside-certificate"',
+    ]) {
+      const said = `${unissued} failed to fully initialize or become live: timed out waiting for the condition`;
+      assert.match(findRemediesForError(said).join(), /^The issuer of externalAccess\.certificate .*challenges/);
+    }
+    assert.deepEqual(findRemediesForError("something unheard of"), []);
+  });
+
+  it("knows drift only where no changes were expected", () => {
+    const said = new Error("error: no changes were expected for preview but changes were proposed");
+    assert.ok(classifyEngineFailure(said, context({ expectNoChanges: true })) instanceof UnexpectedChangesError);
+    assert.ok(classifyEngineFailure(said, context()) instanceof EngineError);
+  });
+
+  it("names a missing engine and the remedy", () => {
+    for (const said of ["spawn pulumi ENOENT", "no resource plugin 'pulumi-resource-random' found in the workspace"]) {
+      const missing = classifyEngineFailure(new Error(said), context());
+      assert.ok(missing instanceof EngineMissingError, said);
+      assert.match(missing.message, /npm start/);
+    }
+  });
+
+  it("puts a stop before whatever the engine said when it stopped", () => {
+    assert.ok(
+      classifyEngineFailure(new Error("spawn pulumi ENOENT"), context({ cancelled: true })) instanceof CancelledError,
+    );
+  });
+
+  it("cuts the stack trace off an exception", () => {
+    assert.equal(stripStackTrace("Error: x\n    at f (a.ts:1:1)\n    at g (b.ts:2:2)"), "Error: x");
+  });
+});

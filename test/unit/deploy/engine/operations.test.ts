@@ -1,0 +1,49 @@
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { defaultEngineEnvironment } from "../../../../deploy/engine/engine.ts";
+import { forwardStopOnce } from "../../../../deploy/engine/stopOnce.ts";
+import { preview, SettingsNotFoundError, up } from "../../../../deploy/index.ts";
+
+const event = (message: string) => ({ sequence: 0, timestamp: 0, stdoutEvent: { message, color: "never" } });
+
+describe("deploy: a request to stop", () => {
+  it("reaches the engine once, whoever else has told it", async () => {
+    for (const [message, isPassedOn] of [
+      ["^C received; cancelling. If you would like to terminate immediately, press ^C again.", false],
+      ["updating", true],
+    ] as const) {
+      const caller = new AbortController();
+      const { signal, onEvent: heard } = forwardStopOnce(caller.signal);
+      caller.abort("SIGTERM");
+      heard(event(message));
+      await sleep(1_100);
+      assert.equal(signal?.aborted, isPassedOn, message);
+    }
+    assert.equal(forwardStopOnce(undefined).signal, undefined);
+    const caller = new AbortController();
+    const { signal } = forwardStopOnce(caller.signal);
+    caller.abort();
+    assert.equal(signal?.aborted, true, "at once where nobody else can have told it");
+  });
+});
+
+describe("deploy: a stack without its settings", () => {
+  it("is refused before the engine would take all defaults for them", async () => {
+    for (const operation of [preview, up]) {
+      await assert.rejects(operation("no-such"), (error) => {
+        assert.ok(error instanceof SettingsNotFoundError);
+        assert.match(error.file, /\/Pulumi\.no-such\.yaml$/);
+        return true;
+      });
+      await assert.rejects(operation("dev", { configFile: "no/such.yaml" }), SettingsNotFoundError);
+    }
+  });
+});
+
+describe("deploy: the engine's environment", () => {
+  it("has the program reach its engine without a proxy, beside what goes without one already", () => {
+    const direct = (env: Record<string, string>) => defaultEngineEnvironment(env)["no_grpc_proxy"];
+    assert.equal(direct({}), "127.0.0.1,localhost");
+    assert.equal(direct({ NO_PROXY: ".corp" }), ".corp,127.0.0.1,localhost");
+  });
+});

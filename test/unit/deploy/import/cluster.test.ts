@@ -1,0 +1,233 @@
+/** What becomes of a cluster's sizes, listeners and rights in the stack file. */
+import assert from "node:assert/strict";
+import { parse } from "yaml";
+import { mergeBrokerConfigs } from "../../../../deploy/import/brokerConfig.ts";
+import { describeNonAclAccess, readClusterFromBrokers } from "../../../../deploy/import/brokers.ts";
+import { generateImportedStackFile, type ImportedStackFile } from "../../../../deploy/import/stackFile.ts";
+import { readClusterFromStrimzi } from "../../../../deploy/import/strimzi.ts";
+import { cluster, documents, inFolder, resource, type Specs, specs } from "./strimziFixtures.ts";
+
+const TODAY = "2026-12-01";
+type Config = Record<string, Record<string, unknown>>;
+
+const imported = (text: string): ImportedStackFile & { config: Config } => {
+  const file = inFolder({ "all.yaml": text }, (folder) =>
+    generateImportedStackFile(readClusterFromStrimzi(folder), TODAY),
+  );
+  const { config } = parse(file.text) as { config: Config };
+  return {
+    ...file,
+    config: Object.fromEntries(
+      Object.entries(config).map(([key, value]) => [key.replace("kafka-platform:", ""), value]),
+    ),
+  };
+};
+const withKafka = (kafka: object, others: Partial<Specs> = {}) =>
+  imported(cluster({ ...others, Kafka: { kafka: { ...specs().Kafka.kafka, ...kafka } } }));
+
+describe("import: sizes", () => {
+  it("come over, with threads, heap, StorageClass and zones", () => {
+    const pool = {
+      ...specs().KafkaNodePool,
+      storage: { type: "persistent-claim", size: "2Ti", class: "fast" },
+      resources: { limits: { cpu: "4", memory: "16Gi" } },
+      jvmOptions: { "-Xms": "5g", "-Xmx": "5368709120" },
+    };
+    const config = { "num.network.threads": 12, "num.io.threads": 24, "min.insync.replicas": 2 };
+    const rack = { topologyKey: "topology.kubernetes.io/zone" };
+    const { config: file, errors } = withKafka({ config, rack }, { KafkaNodePool: pool });
+    assert.deepEqual(errors, []);
+    assert.deepEqual(file["kafka"], {
+      replicas: 3,
+      heap: "5120m",
+      resources: { requests: { cpu: "4", memory: "16Gi" }, limits: { cpu: "4", memory: "16Gi" } },
+      storage: { class: "fast", data: "2048Gi" },
+      networkThreads: 12,
+      ioThreads: 24,
+      minInSyncReplicas: 2,
+      autoCreateTopics: true,
+    });
+    assert.deepEqual(file["rackAwareness"], { enabled: true });
+  });
+
+  it("of brokers that differ are the largest, and that is said", () => {
+    const small = { ...specs().KafkaNodePool, resources: { limits: { memory: "2Gi" } } };
+    const { config, changes } = imported(documents(cluster(), resource("KafkaNodePool", small, { name: "small" })));
+    assert.deepEqual(
+      [config["kafka"]?.["replicas"], (config["kafka"]?.["resources"] as Config)["limits"]],
+      [6, { memory: "8Gi" }],
+    );
+    assert.match(changes.join("\n"), /pool main and pool small: the largest size for all/);
+  });
+
+  const controllers: readonly [string, string[], object | undefined, object][] = [
+    ["are dedicated where brokers are no voters", ["broker"], undefined, { mode: "dedicated" }],
+    ["are the brokers where these are voters", ["broker", "controller"], undefined, { mode: "combined" }],
+    [
+      "have their own sizes",
+      ["broker"],
+      {
+        replicas: 5,
+        roles: ["controller"],
+        storage: { type: "persistent-claim", size: "5Gi" },
+        resources: { limits: { memory: "3Gi" } },
+      },
+      {
+        mode: "dedicated",
+        replicas: 5,
+        resources: { requests: { memory: "3Gi" }, limits: { memory: "3Gi" } },
+        storage: { data: "5Gi" },
+      },
+    ],
+  ];
+  for (const [what, roles, pool, expected] of controllers)
+    it(`of controllers ${what}`, () => {
+      const text = cluster({ KafkaNodePool: { ...specs().KafkaNodePool, roles } });
+      const all = pool === undefined ? text : documents(text, resource("KafkaNodePool", pool, { name: "voters" }));
+      const { config, errors } = imported(all);
+      assert.deepEqual([config["controllers"], errors], [expected, []]);
+    });
+
+  for (const replicas of [2, 4])
+    it(`of ${replicas} nodes that are both pass the check: voters are odd in number`, () => {
+      const { config, errors, changes } = imported(
+        cluster({
+          KafkaNodePool: { ...specs().KafkaNodePool, replicas, roles: ["broker", "controller"] },
+          KafkaTopic: { replicas: 2, config: { "min.insync.replicas": 1 } },
+          Kafka: { kafka: { ...specs().Kafka.kafka, config: {} } },
+        }),
+      );
+      assert.deepEqual([config["controllers"], errors], [{ mode: "dedicated" }, []]);
+      assert.match(changes.join("\n"), /controllers have pods of their own/);
+    });
+});
+
+describe("import: listeners", () => {
+  const inside = { name: "inside", port: 9093, type: "internal", tls: true, authentication: { type: "scram-sha-512" } };
+
+  it("for clients outside and for tokens are named, with the setting to use", () => {
+    const outside = { name: "outside", port: 9094, type: "loadbalancer", tls: true, authentication: { type: "tls" } };
+    const tokens = {
+      ...inside,
+      name: "tokens",
+      port: 9095,
+      authentication: { type: "oauth", jwksEndpointUri: "https://id" },
+    };
+    const { config, notes, changes } = withKafka({ listeners: [inside, outside, tokens] });
+    assert.deepEqual(config["security"], { mode: "scram-tls" });
+    assert.match(notes.join("\n"), /listener outside \(loadbalancer, port 9094\): .*externalAccess/);
+    assert.match(notes.join("\n"), /listener tokens .*security\.tokens/);
+    assert.match(changes.join("\n"), /port 9092 .*there to 9093/);
+  });
+
+  it("that encrypt don't become plain ones for want of a login", () => {
+    const { config, changes } = withKafka({ listeners: [{ ...inside, authentication: undefined }] });
+    assert.deepEqual(config["security"], { mode: "scram-tls" });
+    assert.match(changes.join("\n"), /clients log in/);
+  });
+
+  it("of Strimzi 0.22 are a mapping", () => {
+    const listeners = { plain: {}, external: { type: "nodeport", overrides: { bootstrap: { nodePort: 30_000 } } } };
+    const { notes } = withKafka({ listeners });
+    assert.match(notes.join("\n"), /listener external \(nodeport, port 9094\)/);
+    assert.match(notes.join("\n"), /kafka\.listeners\.external\.overrides\.bootstrap\.nodePort: externalAccess/);
+  });
+});
+
+describe("import: rights", () => {
+  it("of super users are named: here they have those of the file", () => {
+    const { notes } = withKafka({ authorization: { type: "simple", superUsers: ["CN=operator", "billing"] } });
+    assert.match(notes.join("\n"), /super users operator, billing: here they may do only/);
+  });
+
+  it("that everybody had are said to end, with the users that have none then", () => {
+    const idle = { KafkaUser: { authentication: { type: "tls" } } };
+    const { notes, changes } = withKafka({ authorization: undefined }, idle);
+    assert.match(notes.join("\n"), /everybody may do everything there; here billing have no rights until/);
+    assert.match(changes.join("\n"), /billing log in by a password, there by a certificate/);
+  });
+
+  it("of brokers that are beyond ACLs are named", () => {
+    const notes = describeNonAclAccess({
+      "super.users": "User:root;User:ops",
+      "allow.everyone.if.no.acl.found": "true",
+    });
+    assert.match(notes.join("\n"), /without an authorizer .*\n.*User:root, User:ops.*\n.*allow\.everyone/);
+    // A broker names the properties of its authorizer without their values.
+    const hidden = describeNonAclAccess({ "authorizer.class.name": "some.Authorizer", "super.users": "" });
+    assert.match(hidden.join("\n"), /super users, whose names brokers don't tell/);
+    assert.deepEqual(describeNonAclAccess({ "authorizer.class.name": "some.Authorizer" }), []);
+  });
+});
+
+describe("import: what else is said", () => {
+  it("one line tells why the profile is development, whatever the number of topics", () => {
+    const topics = ["a", "b", "c"].map((name) => resource("KafkaTopic", { partitions: 1, replicas: 1 }, { name }));
+    const { notes, changes } = imported(documents(cluster(), ...topics));
+    assert.doesNotMatch(notes.join("\n"), /production/);
+    assert.deepEqual(
+      changes
+        .filter((line) => line.includes("production"))
+        .map((line) => /production-single-copy \(.*? more\)/.exec(line)?.[0]),
+      ["production-single-copy (topics.items.a.replicationFactor and 2 more)"],
+    );
+  });
+
+  it("topics of Kafka's own programs are named", () => {
+    const { notes } = imported(documents(cluster(), resource("KafkaTopic", { topicName: "_schemas" }, { name: "s" })));
+    assert.match(notes.join("\n"), /topics _schemas: /);
+  });
+
+  it("topics keep the clean-up that they had of the brokers", () => {
+    const { config } = withKafka({ config: { "log.cleanup.policy": "compact" } });
+    assert.equal((config["topics"]?.["items"] as Config)["orders"]?.["cleanupPolicy"], "compact");
+  });
+
+  it("records of the future stay welcome, as they were up to Kafka 3.9", () => {
+    const limitOf = (version: string) =>
+      (withKafka({ version }).config["kafka"]?.["config"] as Config | undefined)?.[
+        "log.message.timestamp.after.max.ms"
+      ];
+    assert.deepEqual([limitOf("3.9.0"), limitOf("4.0.0")], ["9223372036854775807", undefined]);
+  });
+});
+
+describe("import: properties of brokers", () => {
+  it("that differ or can't be read are named; those of one value count", () => {
+    const { config, notes } = mergeBrokerConfigs([
+      new Map([
+        ["num.io.threads", "8"],
+        ["log.segment.bytes", "5000000"],
+        ["password.encoder.secret", null],
+      ]),
+      new Map([
+        ["num.io.threads", "16"],
+        ["log.segment.bytes", "5000000"],
+        ["password.encoder.secret", null],
+      ]),
+    ]);
+    assert.deepEqual(config, { "log.segment.bytes": "5000000" });
+    assert.match(notes.join("\n"), /num\.io\.threads \(8, 16\)/);
+    assert.match(notes.join("\n"), /password\.encoder\.secret/);
+  });
+});
+
+describe("import: client properties", () => {
+  const forms: readonly [string, string][] = [
+    ["lines that go on", 'sasl.jaas.config=some.Module required \\\n    username="a" \\\r\n  password="b";'],
+    ["a colon, a blank and escapes", 'sasl.jaas.config : some.Module required username\\="a" password="\\u0062";'],
+    [
+      "a comment that ends in a backslash",
+      '# none \\\nsasl.jaas.config some.Module required username="a" password="b";',
+    ],
+  ];
+  for (const [what, login] of forms)
+    it(`may have ${what}, as Java reads them`, async () => {
+      const text = `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n${login}\n`;
+      // Nobody answers there: the file was read.
+      const failed = inFolder({ "client.properties": text }, (folder) =>
+        readClusterFromBrokers(["localhost:1"], `${folder}/client.properties`),
+      );
+      await assert.rejects(failed, /brokers at localhost:1: .*ECONNREFUSED/);
+    });
+});

@@ -1,0 +1,145 @@
+/** Files with Strimzi's resources as people have them, and what is said of those that can't be read. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { readClusterFromStrimzi } from "../../../../deploy/import/strimzi.ts";
+import { cluster, documents, inFolder, resource, specs } from "./strimziFixtures.ts";
+
+const topicsOf = (files: Readonly<Record<string, string | Uint8Array>>, path = ""): string[] =>
+  inFolder(files, (folder) => readClusterFromStrimzi(join(folder, path)).topics.map(({ name }) => name));
+
+describe("import: files", () => {
+  const utf16 = (text: string, mark = "\uFEFF") => Buffer.from(`${mark}${text}`, "utf16le");
+
+  const readable: readonly [string, Readonly<Record<string, string | Uint8Array>>, string?][] = [
+    ["one in place of a folder", { "all.yaml": cluster() }, "all.yaml"],
+    ["without an ending", { events: cluster() }, "events"],
+    ["in UTF-16", { "all.yaml": utf16(cluster()) }],
+    ["with a byte-order mark", { "all.yaml": `\uFEFF${cluster()}` }],
+    ["with the line ends of Windows", { "all.yaml": cluster().replaceAll("\n", "\r\n") }],
+    [
+      "that kubectl writes as JSON",
+      {
+        "all.json": JSON.stringify({
+          kind: "List",
+          items: cluster()
+            .split("\n---\n")
+            .map((one) => JSON.parse(one) as unknown),
+        }),
+      },
+    ],
+    ["beside a template of others", { "all.yaml": cluster(), "chart/deployment.yaml": "name: {{ .Values.name }}\n" }],
+    [
+      "beside an alert with braces in its text",
+      { "all.yaml": documents(cluster(), 'kind: PrometheusRule\nspec: { text: "{{ $value }} is high" }') },
+    ],
+  ];
+  for (const [what, files, path] of readable)
+    it(`are read ${what}`, () => {
+      assert.deepEqual(topicsOf(files, path), ["orders"]);
+    });
+
+  const broken = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: { name: a }\nspec:\n";
+  const refused: readonly [string, string, RegExp][] = [
+    ["a tab", `${broken}\tpartitions: 3\n`, /b\.yaml, line 5: found a tab, expected blanks/],
+    [
+      "no YAML",
+      `${broken}  partitions: 3\n  partitions: 4\n`,
+      /b\.yaml, line 6: found no YAML: Map keys must be unique/,
+    ],
+    ["a template", `${broken}  partitions: {{ .Values.n }}\n`, /line 5: found \{\{ \.Values\.n \}\}, .*helm template/],
+    ["a quoted template", `${broken}  topicName: "{{ .Values.n }}"\n`, /line 5: found \{\{.*helm template/],
+    ["steps of a template", `{{- if .Values.on }}\n${broken}  partitions: 3\n{{- end }}\n`, /line 1: found \{\{- if/],
+    [
+      "a placeholder",
+      `${broken.replace("name: a", "name: a, labels: { strimzi.io/cluster: events }")}  partitions: \${n}\n`,
+      /b\.yaml: KafkaTopic a: spec\.partitions: found "\$\{n\}", expected a whole number: fill it in/,
+    ],
+  ];
+  for (const [what, text, expected] of refused)
+    it(`are refused for ${what}, with the place`, () => {
+      assert.throws(() => topicsOf({ "a.yaml": cluster(), "b.yaml": text }), expected);
+    });
+
+  it("are refused in UTF-16 that doesn't say so", () => {
+    assert.throws(() => topicsOf({ "a.yaml": utf16(cluster(), "") }), /a\.yaml, line 1: .*save the file as UTF-8/);
+  });
+
+  it("that can't be read and have nothing of Strimzi are named", () => {
+    const notes = inFolder(
+      { "a.yaml": cluster(), "b.yaml": "a: [1\n" },
+      (folder) => readClusterFromStrimzi(folder).notes,
+    );
+    assert.match(notes.join("\n"), /b\.yaml, which can't be read/);
+  });
+
+  it("that aren't there are said to be missing", () => {
+    assert.throws(() => readClusterFromStrimzi("/nowhere/at/all"), /found nothing there, expected a file or folder/);
+  });
+
+  it("keep whole numbers that JavaScript hasn't got, and truth values of YAML 1.1", () => {
+    const text = `${resource("Kafka", specs().Kafka)}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata: { name: orders }
+spec: { config: { retention.bytes: 9223372036854775807, preallocate: yes } }`;
+    const config = inFolder({ "all.yaml": text }, (folder) => readClusterFromStrimzi(folder).topics[0]?.config);
+    assert.deepEqual(config, { "retention.bytes": "9223372036854775807", preallocate: "true" });
+  });
+});
+
+describe("import: one cluster of several", () => {
+  const lab = { labels: { "strimzi.io/cluster": "lab" } };
+  const topic = (partitions: number, metadata: object) =>
+    resource("KafkaTopic", { topicName: "orders", partitions }, { ...metadata });
+
+  it("has its own topics alone, and the others are named", () => {
+    const text = documents(cluster(), topic(1, { ...lab, name: "orders-lab" }));
+    const { topics, notes } = inFolder({ "all.yaml": text }, (folder) => readClusterFromStrimzi(folder));
+    assert.deepEqual(
+      topics.map(({ partitions }) => partitions),
+      [6],
+    );
+    assert.match(notes.join("\n"), /resources of other clusters: KafkaTopic orders-lab/);
+  });
+
+  it("is chosen by its name", () => {
+    const text = documents(cluster(), resource("Kafka", specs().Kafka, { name: "lab" }), topic(1, lab));
+    const partitions = (name?: string) =>
+      inFolder({ "all.yaml": text }, (folder) =>
+        readClusterFromStrimzi(folder, name).topics.map((one) => one.partitions),
+      );
+    assert.throws(() => partitions(), /found 2 resources of kind Kafka, .*events .*lab .*--cluster/);
+    assert.throws(() => partitions("live"), /found no Kafka live, expected one of events .*lab/);
+    assert.deepEqual([partitions("events"), partitions("lab")], [[6], [1]]);
+  });
+
+  it("may have another's name in a namespace of its own", () => {
+    const live = { namespace: "live" };
+    const text = documents(cluster(), resource("Kafka", specs().Kafka, live), topic(2, live));
+    const partitions = (name: string) =>
+      inFolder({ "all.yaml": text }, (folder) =>
+        readClusterFromStrimzi(folder, name).topics.map((one) => one.partitions),
+      );
+    assert.deepEqual(partitions("live/events"), [2]);
+  });
+
+  it("isn't there: the message says what to add", () => {
+    assert.throws(
+      () => topicsOf({ "all.yaml": resource("KafkaTopic", {}) }),
+      /found 0 resources of kind Kafka, expected one, only KafkaTopic: .*kubectl get kafka/,
+    );
+  });
+
+  it("has the first of two topics by one name, and the other is named", () => {
+    const text = documents(cluster(), topic(1, { name: "again" }));
+    const files = { "a.yaml": text, "b.yaml": resource("KafkaTopic", { partitions: 9 }) };
+    const { topics, notes } = inFolder(files, (folder) => readClusterFromStrimzi(folder));
+    assert.deepEqual(
+      topics.map(({ partitions }) => partitions),
+      [6],
+    );
+    assert.match(notes.join("\n"), /KafkaTopic orders of b\.yaml: a\.yaml has another/);
+    assert.match(notes.join("\n"), /KafkaTopic again of a\.yaml: KafkaTopic orders has topic orders, too/);
+  });
+});

@@ -1,0 +1,96 @@
+/** Each step that is offered is one that the change rules take, and the steps end where they are to lead. */
+import { strict as assert } from "node:assert";
+import { parse } from "yaml";
+import type { Settings } from "../../../../components/settings.ts";
+import { editStackFile } from "../../../../deploy/next/edit.ts";
+import { listMultiStepProcedures, type MultiStepProcedure } from "../../../../deploy/next/steps.ts";
+import { loadSettings } from "../../../../stacks/settings/load.ts";
+import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { enforceChangeRules } from "../../../../stacks/state/rules/check.ts";
+
+const today = "2027-01-01";
+
+const settingsOf = (text: string): Settings => {
+  const { config } = parse(text) as { config: Record<string, unknown> };
+  const input = Object.fromEntries(
+    Object.entries(config).map(([key, value]) => [key.replace("kafka-platform:", ""), value]),
+  );
+  return loadSettings(input, { today }).settings;
+};
+
+/** Goes on by the steps forward until there are none, or the procedure is back where nothing is under way. */
+function follow(text: string, name: string): { readonly states: string[]; readonly settings: Settings } {
+  const states: string[] = [];
+  let [file, settings] = [text, settingsOf(text)];
+  for (let round = 0; round < 10; round += 1) {
+    const found: MultiStepProcedure | undefined = listMultiStepProcedures(settings).find((one) => one.name === name);
+    states.push(found?.now ?? "over");
+    if (found?.forward === undefined || (round > 0 && !found.isUnderWay)) return { states, settings };
+    file = editStackFile(file, "kafka-platform", found.forward.changes);
+    const next = settingsOf(file);
+    enforceChangeRules(toAppliedValues(settings), next, []);
+    settings = next;
+  }
+  throw new Error(`no end: ${states.join(", ")}`);
+}
+
+const FILE = "config:\n  kafka-platform:preset: none\n  kafka-platform:topics: { items: { orders: {} } }\n";
+const LOGINS = `${FILE}  kafka-platform:security: { mode: scram-tls }\n  kafka-platform:clients: { namespaces: { shop: {} } }\n  kafka-platform:users: { items: { billing: { roles: [{ role: consumer, topics: [orders] }] } } }\n`;
+
+describe("steps of long changes", () => {
+  it("lead from plaintext to scram-tls without a port that somebody has to think of", () => {
+    const { states, settings } = follow(LOGINS.replace("mode: scram-tls", "mode: plaintext"), "security");
+    assert.deepEqual(states, [
+      "plaintext",
+      "plaintext, with additional listeners for scram-tls",
+      "scram-tls, with additional listeners for plaintext",
+      "scram-tls",
+    ]);
+    assert.equal(settings.listeners.client.port, 9192);
+  });
+
+  it("replace a CA, the platform's passwords and a user's", () => {
+    const ended = { ca: "generation 2, done", passwords: "generation 2, done", "user/billing": "password-2" };
+    for (const [name, end] of Object.entries(ended)) assert.equal(follow(LOGINS, name).states.at(-1), end, name);
+  });
+
+  it("make a static quorum a dynamic one, by way of a log that knows its voters", () => {
+    const { states, settings } = follow(FILE, "quorum");
+    assert.deepEqual(states, ["static", "the metadata log knows its voters", "dynamic"]);
+    assert.equal(settings.coordination.quorum, "dynamic");
+  });
+
+  it("have dedicated controllers take over from brokers that vote", () => {
+    const combined = `${FILE}  kafka-platform:coordination: { quorum: dynamic }\n  kafka-platform:controllers: { mode: combined }\n`;
+    const { states, settings } = follow(combined, "controllers");
+    assert.deepEqual(states, ["combined", "dedicated controllers vote; brokers are controllers, too", "over"]);
+    assert.deepEqual([settings.controllers.mode, settings.controllers.joining], ["dedicated", undefined]);
+  });
+
+  it("raise a release first, and its metadata version after that", () => {
+    const { states } = follow(`${FILE}  kafka-platform:kafka: { version: 4.1.2 }\n`, "upgrade");
+    assert.equal(states.length, 3);
+    assert.match(states[1] ?? "", /^Kafka 4\.\d\.\d, metadata version 4\.1-IV1$/);
+  });
+
+  it("lead from ZooKeeper to KRaft", () => {
+    const text = `${FILE}  kafka-platform:coordination: { mode: zookeeper }\n  kafka-platform:kafka: { version: 3.9.2 }\n`;
+    const { states } = follow(text, "kraft");
+    assert.deepEqual(
+      states.map((state) => state.split("=")[1] ?? state),
+      ["zookeeper", "controllers", "dual-write", "brokers-kraft", "kraft", "over"],
+    );
+  });
+
+  it("have a way back from the middle, which the rules take too", () => {
+    const open = editStackFile(
+      LOGINS,
+      "kafka-platform",
+      listMultiStepProcedures(settingsOf(LOGINS)).find(({ name }) => name === "ca")?.forward?.changes ?? [],
+    );
+    const back = listMultiStepProcedures(settingsOf(open)).find(({ name }) => name === "ca")?.back;
+    const settings = settingsOf(editStackFile(open, "kafka-platform", back?.changes ?? []));
+    assert.equal(settings.certificates.authority.generation, 1);
+    enforceChangeRules(toAppliedValues(settingsOf(open)), settings, []);
+  });
+});

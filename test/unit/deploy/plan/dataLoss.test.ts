@@ -1,0 +1,285 @@
+import { strict as assert } from "node:assert";
+import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
+import { createEngineEventCollector } from "../../../../deploy/engine/collect.ts";
+import { redactEngineOutput, stripColours } from "../../../../deploy/engine/redact.ts";
+import type { DeployEvent, Step } from "../../../../deploy/engine/results.ts";
+import { destroyedData, losesData } from "../../../../deploy/plan/dataLoss.ts";
+import { formatChangeCounts, formatDeployPlan, formatStackOutputs } from "../../../../deploy/plan/progress.ts";
+
+const step = (op: Step["op"], type: string, name = "kafka"): Step => ({
+  op,
+  urn: `urn:pulumi:dev::kafka-platform::${type}::${name}`,
+  type,
+  name,
+  diff: [],
+  replaceKeys: [],
+});
+const STATEFUL_SET = "kubernetes:apps/v1:StatefulSet";
+
+describe("deploy: what a plan may lose", () => {
+  it("counts a replaced StatefulSet once and leaves an updated one alone", () => {
+    const replaced = step("replace", STATEFUL_SET);
+    const plan = [step("create-replacement", STATEFUL_SET), replaced, step("delete-replaced", STATEFUL_SET)];
+    assert.deepEqual(losesData([...plan, step("update", STATEFUL_SET, "other")]), [replaced]);
+  });
+
+  for (const type of [
+    STATEFUL_SET,
+    "kubernetes:core/v1:PersistentVolumeClaim",
+    "kubernetes:core/v1:Namespace",
+    "random:index/randomId:RandomId",
+  ]) {
+    it(`asks before a ${type} is deleted`, () => {
+      assert.equal(losesData([step("delete", type)]).length, 1);
+    });
+  }
+
+  it("lets ksqlDB be switched off, which reads its state anew", () => {
+    assert.deepEqual(losesData([step("delete", STATEFUL_SET, "ksqldb-servers")]), []);
+  });
+
+  it("lets Jobs and ConfigMaps be replaced", () => {
+    assert.deepEqual(
+      losesData([step("replace", "kubernetes:batch/v1:Job"), step("delete", "kubernetes:core/v1:ConfigMap")]),
+      [],
+    );
+  });
+});
+
+describe("deploy: what a destroy takes", () => {
+  const NAMESPACE = "kubernetes:core/v1:Namespace";
+  /** What a preview of `destroy` says, as the engine's events have it. */
+  const said = (...resources: readonly { type: string; name: string; state: object; op?: string }[]) => {
+    const { onEvent, collected } = createEngineEventCollector(stripColours);
+    for (const { type, name, state, op = "delete" } of resources) {
+      const metadata: object = { op, urn: `urn:pulumi:dev::p::${type}::${name}`, type, old: state };
+      const body: object = { resourcePreEvent: { metadata } };
+      onEvent({ sequence: 1, timestamp: 0, ...body });
+    }
+    return destroyedData(collected().steps);
+  };
+  const brokers = {
+    type: STATEFUL_SET,
+    name: "brokers-nodes",
+    state: { inputs: { metadata: { namespace: "kafka" } } },
+  };
+  const own = { type: NAMESPACE, name: "namespace-namespace", state: { inputs: { metadata: { name: "kafka" } } } };
+  const shop = { type: NAMESPACE, name: "clients-shop-namespace", state: { inputs: { metadata: { name: "shop" } } } };
+
+  it("is a namespace that the stack has made, with all volumes in it, and with what applications keep there", () => {
+    assert.deepEqual(said(brokers, own, shop), [
+      "Namespace kafka goes with everything in it: all volumes, and so all records of this stack",
+      "Namespace shop goes with everything in it, and so with all that applications keep there",
+      "To keep it, hand it over first, by an up with namespace.create=false and clients.namespaces.shop.create=false",
+    ]);
+  });
+
+  it("is no volume where the namespace stays: adopted, handed over or retained", () => {
+    const stay = [
+      "Volumes stay in namespace kafka, with all records, and what was drawn for them: the next up of this stack uses both again",
+    ];
+    assert.deepEqual(said(brokers), stay);
+    assert.deepEqual(said(brokers, { ...own, op: "discard" }), stay);
+    assert.deepEqual(said(brokers, { ...own, state: { ...own.state, retainOnDelete: true } }), stay);
+  });
+});
+
+describe("deploy: events", () => {
+  const metadata = (op: string, urn: string, more: object = {}): object => ({
+    op,
+    urn,
+    type: STATEFUL_SET,
+    ...more,
+  });
+  const event = (body: object): EngineEvent => ({ sequence: 1, timestamp: 0, ...body });
+
+  it("keeps changed resources with property paths and no values", () => {
+    const seen: DeployEvent[] = [];
+    const { onEvent, collected } = createEngineEventCollector(stripColours, (one) => seen.push(one));
+    const changed = metadata("update", "urn:pulumi:dev::p::t::kafka", {
+      detailedDiff: { "spec.replicas": { diffKind: "update" } },
+      new: { inputs: { metadata: { namespace: "kafka" }, stringData: { password: "hunter2-hunter2" } } },
+    });
+    onEvent(event({ resourcePreEvent: { metadata: metadata("same", "urn:pulumi:dev::p::t::other") } }));
+    onEvent(event({ resourcePreEvent: { metadata: changed } }));
+    onEvent(event({ resOutputsEvent: { metadata: changed } }));
+    onEvent(event({ summaryEvent: { resourceChanges: { update: 1, same: 1 } } }));
+    const { steps, changes } = collected();
+    assert.deepEqual(
+      steps.map(({ name, namespace, diff }) => ({ name, namespace, diff })),
+      [{ name: "kafka", namespace: "kafka", diff: ["spec.replicas"] }],
+    );
+    assert.deepEqual(changes, { update: 1, same: 1 });
+    assert.deepEqual(
+      seen.map(({ kind }) => kind),
+      ["started", "done", "summary"],
+    );
+    assert.doesNotMatch(JSON.stringify([seen, steps]), /hunter2/);
+  });
+
+  it("drops the engine's debug noise", () => {
+    const { onEvent, collected } = createEngineEventCollector(stripColours);
+    onEvent(event({ diagnosticEvent: { severity: "debug", message: "RegisterResource RPC prepared" } }));
+    onEvent(event({ diagnosticEvent: { severity: "warning", message: "<{%fg 3%}>disk is small<{%reset%}>\n" } }));
+    assert.deepEqual(collected().messages, [{ severity: "warning", text: "disk is small" }]);
+  });
+});
+
+describe("deploy: containers that end", () => {
+  const said = (message: string) => {
+    const seen: DeployEvent[] = [];
+    const { onEvent, collected } = createEngineEventCollector(stripColours, (one) => seen.push(one));
+    onEvent({ sequence: 1, timestamp: 0, diagnosticEvent: { severity: "warning", message } } as EngineEvent);
+    return [...seen, ...collected().messages].length > 0;
+  };
+
+  it("are worth a word where they failed", () => {
+    const pod = "[Pod kafka/kafka-preflight-0a1b2c3d-x7k2p]";
+    assert.equal(said(`${pod}: Container "preflight" completed with exit code 0\n`), false);
+    assert.equal(said(`${pod}: Container "preflight" completed with exit code 1\n`), true);
+    assert.equal(said(`${pod}: Container "preflight" completed with exit code 0\ndisk is full`), true);
+    const ended = "[Pod kafka/kafka-1]: [Error] Metrics reporters closed\n";
+    assert.equal(said(`${ended}App info kafka.server for 1 unregistered (AppInfoParser)\n`), false, "told to stop");
+    assert.equal(said(`${ended}java.lang.OutOfMemoryError: Java heap space`), true);
+  });
+
+  it("and pods that start are no reason for a warning while an operation waits for them", () => {
+    const severity = (ephemeral: boolean) => {
+      const { onEvent, collected } = createEngineEventCollector(stripColours, (one) => seen.push(one));
+      const seen: DeployEvent[] = [];
+      const message = "[Pod kafka/kafka-1]: containers with unready status: [kafka]";
+      onEvent({
+        sequence: 1,
+        timestamp: 0,
+        diagnosticEvent: { severity: "warning", message, ephemeral },
+      } as EngineEvent);
+      return [...collected().messages, ...seen.flatMap((one) => (one.kind === "message" ? one.message : []))][0]
+        ?.severity;
+    };
+    assert.deepEqual([true, false].map(severity), ["info", "warning"]);
+  });
+});
+
+describe("deploy: secrets in text", () => {
+  it("blanks the values of secret-looking variables, not the paths of files", () => {
+    const env = {
+      PULUMI_CONFIG_PASSPHRASE: "correct horse",
+      PULUMI_CONFIG_PASSPHRASE_FILE: "/etc/pass",
+      AWS_TOKEN: "x",
+    };
+    assert.equal(redactEngineOutput("incorrect: correct horse in /etc/pass", env), "incorrect: [secret] in /etc/pass");
+  });
+
+  it("blanks what looks like a credential", () => {
+    const text = `sasl.jaas.config=… username="a" password="b c"; Authorization: Bearer abc.def AKIAABCDEFGHIJKLMNOP`;
+    const clean = redactEngineOutput(text, {});
+    assert.doesNotMatch(clean, /b c|abc\.def|AKIA/);
+    assert.match(clean, /username="a"/);
+  });
+
+  it("leaves what an error found in a setting that names a Secret", () => {
+    const line = "[mirror-without-login] mirrorMaker.clusters.dr.secret: found nothing with SASL_SSL, expected a name";
+    assert.equal(redactEngineOutput(line, {}), line);
+  });
+});
+
+describe("deploy: text for people", () => {
+  it("names counts by what is planned or done", () => {
+    assert.equal(formatChangeCounts({ create: 2, same: 40 }, true), "2 to create, 40 unchanged");
+    assert.equal(formatChangeCounts({ create: 2, replace: 1 }, false), "2 created, 1 replaced");
+  });
+
+  it("takes from a preview what becomes of pods and topics, and shows it", () => {
+    const plan = [
+      "brokers: kafka-0 restarts, with no other to serve meanwhile, because of",
+      '  kafka.heap: "1g" → "2g"',
+    ];
+    const { onEvent, collected } = createEngineEventCollector(stripColours);
+    const stack = { op: "same", urn: "urn:pulumi:dev::p::pulumi:pulumi:Stack::p-dev", type: "pulumi:pulumi:Stack" };
+    const topics = ["user.events: 12 → 24 partitions"];
+    const users = ["partner: locked"];
+    const volumes = ["there already: data-kafka-0; used again, with all records"];
+    const shown = { restartPlan: plan, topicPlan: topics, userPlan: users, volumePlan: volumes };
+    for (const outputs of [{}, { ...shown, other: "hunter2" }, {}]) {
+      const body: object = { resOutputsEvent: { metadata: { ...stack, new: { inputs: {}, outputs } } } };
+      onEvent({ sequence: 1, timestamp: 0, ...body });
+    }
+    const { restartPlan, topicPlan, userPlan, volumePlan, changes, steps } = collected();
+    assert.deepEqual(restartPlan, plan);
+    const text = formatDeployPlan({
+      stack: "dev",
+      operation: "preview",
+      changes,
+      steps,
+      warnings: [],
+      restartPlan,
+      topicPlan,
+      userPlan,
+      volumePlan,
+      isUpToDate: false,
+      seconds: 3,
+    });
+    assert.match(text, /^Volumes:\n {2}there already: data-kafka-0; used again/m);
+    assert.match(text, /^Topics:\n {2}user\.events: 12 → 24 partitions$/m);
+    assert.match(text, /^Users:\n {2}partner: locked$/m);
+    assert.match(text, /^Pods:\n {2}brokers: kafka-0 restart.*\n {4}kafka\.heap: "1g" → "2g"$/m);
+    assert.doesNotMatch(text, /hunter2/);
+  });
+
+  it("knows where there is nothing to do: outputs are those of before, and no resource changes", () => {
+    const type = "pulumi:pulumi:Stack";
+    const stack = { op: "same", urn: `urn:pulumi:dev::p::${type}::p-dev`, type };
+    const differs = (...events: readonly (readonly [old: object, next: object])[]) => {
+      const { onEvent, collected } = createEngineEventCollector(stripColours);
+      for (const [old, next] of events) {
+        const metadata = { ...stack, old: { inputs: {}, outputs: old }, new: { inputs: {}, outputs: next } };
+        const body: object = { resOutputsEvent: { metadata } };
+        onEvent({ sequence: 1, timestamp: 0, ...body });
+      }
+      return collected().changesOutputs;
+    };
+    assert.deepEqual(
+      // The first one comes before the program has said its outputs.
+      [differs(), differs([{ a: 1 }, { a: 1 }]), differs([{ a: 1 }, { a: 1 }], [{ a: 1 }, { a: 2 }])],
+      [true, false, true],
+    );
+  });
+
+  it("tells outputs of the stack as the engine's events have them, and no secret", () => {
+    const { onEvent, collected } = createEngineEventCollector(stripColours);
+    const secret = { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", ciphertext: "hunter2" };
+    const outputs = { bootstrap: "kafka:9092", password: secret, users: [{ name: "app", password: secret }] };
+    const stack = { op: "same", urn: "urn:pulumi:dev::p::pulumi:pulumi:Stack::p-dev", type: "pulumi:pulumi:Stack" };
+    const body: object = { resOutputsEvent: { metadata: { ...stack, new: { inputs: {}, outputs } } } };
+    onEvent({ sequence: 1, timestamp: 0, ...body });
+    assert.deepEqual(collected().outputs, {
+      bootstrap: "kafka:9092",
+      password: { secret: true },
+      users: [{ name: "app", password: "[secret]" }],
+    });
+  });
+
+  it("shows why a resource would be replaced", () => {
+    const steps = [{ ...step("replace", STATEFUL_SET), replaceKeys: ["spec.serviceName"] }];
+    const text = formatDeployPlan({
+      stack: "dev",
+      operation: "preview",
+      changes: { replace: 1 },
+      steps,
+      warnings: [],
+      restartPlan: [],
+      topicPlan: [],
+      volumePlan: [],
+      isUpToDate: false,
+      seconds: 3,
+    });
+    assert.match(text, /± StatefulSet kafka \(because of spec\.serviceName\)/);
+  });
+});
+
+describe("deploy: outputs for people", () => {
+  it("begin with addresses, and leave out what only the next up reads", () => {
+    const text = formatStackOutputs({ appliedShape: "kafka.replicas = 3", bootstrap: "kafka:9092", stepsFinished: 2 });
+    assert.deepEqual(JSON.parse(text), { bootstrap: "kafka:9092" });
+  });
+});

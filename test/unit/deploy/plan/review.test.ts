@@ -1,0 +1,200 @@
+/** What an approver reads, what a stack file may say before it is reviewed, and what ESC environments give to a command. */
+import assert from "node:assert/strict";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import * as deploy from "../../../../deploy/index.ts";
+import { formatDeployPlan } from "../../../../deploy/plan/progress.ts";
+import { PROJECT_ROOT } from "../../../../stacks/projectFolder.ts";
+import { formatLossNotices } from "../../../../stacks/state/noticeText.ts";
+
+const PLAN: deploy.OperationResult = {
+  stack: "prod",
+  operation: "preview",
+  changes: {},
+  steps: [{ op: "delete", urn: "u", type: "kubernetes:core/v1:Namespace", name: "shop", diff: [], replaceKeys: [] }],
+  restartPlan: ["kafka-0 restarts", '  kafka.heap: "2g" → "3g"'],
+  settingsPlan: ['kafka.heap: "2g" → "3g"'],
+  topicPlan: [],
+  volumePlan: [],
+  warnings: [],
+  isUpToDate: false,
+  seconds: 1,
+};
+const comment = (parts: readonly deploy.PlanPart[]): string =>
+  deploy.reviewMarkdown({ stack: "prod", outcome: "changes", parts, fingerprint: "1.a", losesData: true, steps: 1 });
+
+describe("deploy: the comment of a pull request", () => {
+  it("has the fingerprint, then who loses what, then restarts with their reasons, each once", () => {
+    const text = comment(deploy.planParts(PLAN, [{ from: "shop/cart-0", port: 9092, count: 1, closes: true }]));
+    assert.match(
+      text,
+      /^### prod: changes, with data loss\n\nFingerprint: `1\.a`.*delete Namespace shop.*shop\/cart-0, port 9092.*kafka-0 restarts.*<details>/s,
+    );
+    assert.equal(text.split("kafka.heap").length, 2);
+    assert.match(comment(deploy.planParts(PLAN, "unknown")), /its clients could not be listed/);
+  });
+
+  it("keeps what settings say inside its code block", () => {
+    const text = comment([{ kind: "change", title: "Topics", lines: ["```", "### prod: no changes"] }]);
+    assert.ok(text.endsWith("````text\n```\n### prod: no changes\n````\n"));
+  });
+
+  it("fits into a comment, and says how much it leaves out", () => {
+    const lines = Array.from({ length: 10_000 }, (_, index) => `topic-${index}: new, 6 partitions`);
+    const text = comment([
+      { kind: "change", title: "Topics", lines },
+      { kind: "change", title: "Users", lines: ["billing: removed"] },
+    ]);
+    assert.ok(text.length < 60_000);
+    assert.match(text, /… and \d+ more lines.*billing: removed/s);
+  });
+});
+
+describe("deploy: a plan that deletes records", () => {
+  const deleted = (count: number): string[] =>
+    Array.from({ length: count }, (_, index) => `payments-${index}: deleted, with all its records`);
+  const REVOKED = "billing: removed, with its password, ACLs and quotas";
+  const planOf = (lostData: readonly string[]): deploy.OperationResult => ({
+    ...PLAN,
+    steps: [],
+    topicPlan: [...lostData, ...Array.from({ length: 5000 }, (_, index) => `topic-${index}: new, 6 partitions`)],
+    userPlan: [REVOKED],
+    warnings: ["[other] a warning", ...formatLossNotices({ lostData, revokedAccess: [REVOKED] })].map((text) => ({
+      severity: "warning",
+      text,
+    })),
+  });
+
+  it("counts as data loss, which a revoked user alone does not", () => {
+    const expected = { losesData: true, lostData: deleted(1), revokedAccess: [REVOKED], disabledSafeguards: [] };
+    assert.deepEqual(deploy.losses(planOf(deleted(1))), expected);
+    assert.equal(deploy.losses(planOf([])).losesData, false);
+    assert.equal(deploy.losses(PLAN).losesData, true);
+  });
+
+  it("begins with the losses in a terminal, and lists each of them once", () => {
+    const text = formatDeployPlan(planOf(deleted(1)));
+    assert.deepEqual(text.split("\n").slice(0, 6), [
+      "Data that is lost:",
+      `  ${deleted(1).join()}`,
+      "Access that is revoked:",
+      `  ${REVOKED}`,
+      "",
+      "  ! [other] a warning",
+    ]);
+    assert.equal(text.match(/payments-0|billing/g)?.length, 2);
+  });
+
+  it("shortens the harmless parts of a comment to make room for the losses, and never the losses", () => {
+    const [fitting, tooLong] = [1000, 3000].map((count) => {
+      const text = comment(deploy.planParts(planOf(deleted(count))));
+      assert.ok(text.includes(["**Data that is lost**", "```text", ...deleted(count), "```"].join("\n")));
+      assert.match(text, /Data that is lost.*Access that is revoked.*billing: removed.*Topics.*more lines/s);
+      return text.length;
+    });
+    assert.ok(Number(fitting) < 60_000 && Number(tooLong) > 65_536);
+  });
+});
+
+describe("deploy: in a project's folder", () => {
+  let dir: string;
+  beforeEach(() => {
+    dir = mkdtempSync(join(tmpdir(), "kafka-platform-review-"));
+    copyFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), join(dir, "Pulumi.yaml"));
+  });
+  afterEach(() => {
+    rmSync(dir, { recursive: true });
+  });
+  const write = (text: string): void => {
+    writeFileSync(join(dir, "Pulumi.prod.yaml"), text);
+  };
+
+  describe("a proposed stack file", () => {
+    const REVIEWED = "config:\n  aws:region: eu-west-1\n  kafka-platform:preset: none\n";
+    function check(more: string): deploy.ProposedFiles {
+      writeFileSync(join(dir, "reviewed.yaml"), REVIEWED);
+      write(REVIEWED + more);
+      return deploy.checkProposed("prod", dir, join(dir, "reviewed.yaml"));
+    }
+
+    it("may change settings, and tells which files they read", () => {
+      const files = check(`  kafka-platform:schemaRegistry: { schemas: { a: schemas/a.avsc, b: '"string"' } }\n`);
+      assert.deepEqual(files, { teamsFolder: "teams", schemas: ["schemas/a.avsc"] });
+    });
+
+    for (const [more, path] of [
+      ["  kafka-platform:kubernetes: { kubeconfig: teams/a.yaml }", "kafka-platform:kubernetes"],
+      ["  kubernetes: { context: other }", "kubernetes"],
+      [`  kafka-platform:config:kubernetes: '{"context":"other"}'`, "kafka-platform:config:kubernetes"],
+      ["  <<: { kubernetes: { context: other } }", "kubernetes"],
+      ["  aws:profile: other", "aws:profile"],
+      ["secretsprovider: passphrase", "secretsprovider"],
+      ["environment: [shop/other]", "environment"],
+      ["  kafka-platform:teams: { folder: .. }", "teams.folder"],
+      [`  kafka-platform:teams: '{"folder":".."}'`, "teams"],
+      ["  kafka-platform:schemaRegistry: { schemas: { a: ../a.avsc } }", "schemaRegistry.schemas.a"],
+      ["  kafka-platform:schemaRegistry: { schemas: { a: /a.avsc } }", "schemaRegistry.schemas.a"],
+      ["  kafka-platform:schemaRegistry: { schemas: { a: index.mjs } }", "schemaRegistry.schemas.a"],
+      ["  kafka-platform:preset: none", "preset"],
+    ] as const) {
+      it(`is refused with ${more.trim()}`, () => {
+        assert.throws(
+          () => check(`${more}\n`),
+          (error) => error instanceof deploy.RefusedByRuleError && error.problems[0]?.path === path,
+        );
+      });
+    }
+  });
+
+  describe("ESC environments", () => {
+    /** A CLI that notes its calls, and answers `env open` as Pulumi's does. */
+    function cli(): deploy.EngineOptions {
+      mkdirSync(join(dir, "bin"));
+      const script = `#!/bin/sh
+echo "$*" >> "${dir}/calls"
+case "$*" in
+  version*) echo v3.230.0 ;;
+  "env open shop/kafka/base "*) echo '{"environmentVariables":{"A":"base","B":2},"files":{"KUBECONFIG":"one"}}' ;;
+  "env open shop/default/prod "*) echo '{"environmentVariables":{"A":"prod"},"files":{"KUBECONFIG":"two"}}' ;;
+  env*) echo "no such environment" >&2; exit 1 ;;
+  preview*) exit 1 ;;
+esac\n`;
+      writeFileSync(join(dir, "bin", "pulumi"), script, { mode: 0o755 });
+      const PATH = [join(dir, "bin"), process.env["PATH"]].join(delimiter);
+      return { workDir: dir, env: { PATH, PULUMI_BACKEND_URL: `file://${dir}`, KUBECONFIG: join(dir, "none") } };
+    }
+
+    it("give their variables and files, the later over the earlier", async () => {
+      write("environment:\n  imports: [kafka/base, prod]\n  values: { environmentVariables: { C: own, D: '${a}' } }\n");
+      const { KUBECONFIG = "", ...others } = await deploy.escVariables("shop/kafka-platform/prod", cli());
+      assert.deepEqual(others, { A: "prod", B: "2", C: "own" });
+      assert.equal(readFileSync(KUBECONFIG, "utf8"), "two");
+      assert.equal(statSync(KUBECONFIG).mode & 0o077, 0);
+    });
+
+    it("are named where one cannot be opened", async () => {
+      write("environment: [kafka/gone]\n");
+      await assert.rejects(deploy.escVariables("prod", cli()), /kafka\/gone could not be opened.*no such environment/s);
+    });
+
+    it("have the engine start the program, which so inherits them", async () => {
+      const options = { ...cli(), program: { address: Promise.resolve("127.0.0.1:1"), stop: () => undefined } };
+      const connects = async (text: string): Promise<boolean | undefined> => {
+        write(text);
+        await assert.rejects(deploy.preview("prod", options), deploy.EngineError);
+        const calls = readFileSync(join(dir, "calls"), "utf8").split("\n");
+        return calls.findLast((call) => call.startsWith("preview"))?.includes("--client=");
+      };
+      assert.equal(await connects("config: {}\n"), true);
+      assert.equal(await connects("environment: [kafka/base]\n"), false);
+    });
+
+    it("an approved up starts a program of its own: a shared one would not compare the up with its preview", async () => {
+      write("config: {}\n");
+      const program = { address: Promise.resolve("127.0.0.1:1"), stop: () => undefined };
+      await assert.rejects(deploy.up("prod", { ...cli(), program, approved: "1.a" }), deploy.EngineError);
+      assert.match(readFileSync(join(dir, "calls"), "utf8"), /^preview (?!.*--client=127\.0\.0\.1:1\b)/m);
+    });
+  });
+});

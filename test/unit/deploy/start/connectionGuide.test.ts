@@ -1,0 +1,73 @@
+import assert from "node:assert/strict";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import { formatConnectionGuide } from "../../../../deploy/start/connectionGuide.ts";
+import { loadTestSettings } from "../../../support/settings/load.ts";
+
+describe("what npm start says at its end", () => {
+  const guide = (ui: boolean, input: SettingsInput = {}, uiPath?: string) =>
+    formatConnectionGuide(
+      {
+        namespace: "events",
+        brokers: "kafka-0:9092",
+        bootstrap: "kafka:9092",
+        settings: loadTestSettings(input).settings,
+        brokerSet: "kafka",
+        verifyJob: "kafka-verify",
+        ui,
+        ...(uiPath === undefined ? {} : { uiPath }),
+      },
+      { kubeconfig: "/home/me/.kube/config", context: "staging" },
+      { stack: "staging" },
+      false,
+    );
+
+  it("R-LOC-03 leads to the web UI where there is one", () => {
+    const command = "kubectl --context staging -n events port-forward service/kafka-ui 8080";
+    assert.ok(guide(true).includes(command));
+    assert.ok(!guide(false).includes("port-forward"));
+    assert.match(guide(true), /http:\/\/localhost:8080:$/m);
+    assert.match(guide(true, {}, "/kafka-ui"), /http:\/\/localhost:8080\/kafka-ui:$/m);
+  });
+
+  it("writes to a topic that the stack has", () => {
+    const said = guide(false, { preset: "none", topics: { items: { orders: {}, payments: {} } } });
+    assert.match(said, /console-producer\.sh --topic orders$/m);
+    assert.match(guide(false, { preset: "selfmonitor" }), /console-producer\.sh --topic user\.events$/m);
+  });
+
+  it("runs Kafka's tools on the same cluster", () => {
+    const target = "--kubeconfig /home/me/.kube/config --context staging";
+    assert.ok(guide(false).includes(`npm run -s deploy -- tool staging ${target} kafka-topics.sh --list`));
+  });
+
+  it("leads programs on this machine to each broker, where these advertise localhost", () => {
+    const access = {
+      enabled: true,
+      type: "nodePort",
+      hostTemplate: "localhost",
+      nodePorts: { first: 30_000 },
+    } as const;
+    const said = guide(false, { kafka: { replicas: 2 }, externalAccess: access });
+    assert.match(said, /^Programs on this machine connect to localhost:30000,localhost:30001, /m);
+    assert.match(said, / port-forward kafka-0 30000:9094 &\n.* port-forward kafka-1 30001:9094$/m);
+  });
+
+  it("gives clients outside their address and settings", () => {
+    const access = { enabled: true, hostTemplate: "b{id}.main.corp.test", sharedHost: "kafka.corp.test" };
+    const said = guide(false, { security: { mode: "scram-tls" }, externalAccess: access });
+    assert.match(
+      said,
+      /^ {2}bootstrap\.servers=kafka\.corp\.test:9094\n {2}connections\.max\.idle\.ms=240000\n {2}metadata\./m,
+    );
+    assert.match(said, /external\.properties of Secret kafka-client-<user> .* and the CA certificate\.$/m);
+    assert.doesNotMatch(guide(false, { externalAccess: { enabled: false } }), /Outside/);
+  });
+
+  it("says of combined nodes that their number stays, unless their quorum is dynamic", () => {
+    const one = (quorum: "static" | "dynamic") =>
+      guide(false, { preset: "selfmonitor", environment: "dev", coordination: { mode: "kraft", quorum } });
+    assert.match(one("static"), /^It has one combined node [^]*controllers: \{ mode: dedicated, replicas: 3 \}$/m);
+    assert.doesNotMatch(one("dynamic"), /combined/);
+    assert.doesNotMatch(guide(false), /combined/);
+  });
+});

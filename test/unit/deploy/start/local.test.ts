@@ -1,0 +1,99 @@
+/** What `--local` and `npm start` make of a stack file, and what they need for it. */
+import { strict as assert } from "node:assert";
+import { parse } from "yaml";
+import {
+  buildStackWorkingCopy,
+  localClusterRequirements,
+  needsCloudAccess,
+  tryLoadLocalSettings,
+} from "../../../../deploy/start/local.ts";
+import { disableComponentsInYaml, selectOmittedComponents } from "../../../../deploy/start/omittedComponents.ts";
+import { defaultKafkaVersion } from "../../../../kafka/versions.ts";
+
+describe("deploy: parts that the cluster of a machine leaves out", () => {
+  const SELFMONITOR = { preset: "selfmonitor", environment: "dev" };
+  const GI = 2 ** 30;
+
+  it("are those whose images it lacks, and on a small one those that take gigabytes, unless the stack file asks for them", () => {
+    assert.deepEqual(selectOmittedComponents(SELFMONITOR, true, 32 * GI), ["ksqldb", "ui"]);
+    assert.deepEqual(selectOmittedComponents(SELFMONITOR, true, 8 * GI), ["ksqldb", "ui", "schemaRegistry", "connect"]);
+    assert.deepEqual(selectOmittedComponents({ ...SELFMONITOR, connect: { enabled: true } }, true, 8 * GI), [
+      "ksqldb",
+      "ui",
+      "schemaRegistry",
+    ]);
+    assert.deepEqual(selectOmittedComponents({ preset: "none" }, true, 8 * GI), []);
+  });
+
+  it("are off in the working copy, whatever else it says of them", () => {
+    const source = "config:\n  kafka-platform:ui:\n    image: akhq\n";
+    const { config } = parse(disableComponentsInYaml(source, ["ui", "ksqldb"])) as { config: unknown };
+    assert.deepEqual(config, {
+      "kafka-platform:ui": { image: "akhq", enabled: false },
+      "kafka-platform:ksqldb": { enabled: false },
+    });
+  });
+});
+
+describe("deploy: what a stack needs of the embedded cluster", () => {
+  const KAFKA = `docker.io/apache/kafka:${defaultKafkaVersion("kraft")}`;
+  const has = (name: string, part: string) => name.includes(part);
+
+  it("is the brokers' image and the agent's before what stands around them", () => {
+    const first = localClusterRequirements(tryLoadLocalSettings("dev", ["schemaRegistry", "connect"]));
+    assert.equal(first?.images.length, 2);
+    assert.ok(first.images.includes(KAFKA) && first.images.some((name) => has(name, "node:")));
+    assert.equal(first.certManager, false);
+    assert.ok(localClusterRequirements(tryLoadLocalSettings("dev"))?.images.some((name) => has(name, "apicurio")));
+  });
+
+  it("is cert-manager too where connections are encrypted", () => {
+    assert.equal(localClusterRequirements(tryLoadLocalSettings("prod"))?.certManager, true);
+  });
+});
+
+describe("deploy: an engine that is built", () => {
+  it("can reach a cloud where a stack has its state or the key of its secrets there", () => {
+    const plain = "config:\n  kafka-platform:preset: selfmonitor\n";
+    assert.equal(needsCloudAccess(plain, false, "s3://states"), true);
+    assert.equal(needsCloudAccess(`secretsprovider: awskms://alias/kafka\n${plain}`, true, ""), true);
+    assert.equal(needsCloudAccess(plain, true, "s3://states"), false, "this machine's own cluster has its own states");
+    for (const backend of ["", "file://~", "https://api.pulumi.com"]) {
+      assert.equal(needsCloudAccess(`secretsprovider: passphrase\n${plain}`, false, backend), false, backend);
+    }
+  });
+});
+
+describe("deploy: the working copy of a stack file", () => {
+  const SOURCE = "# the dev stack\nconfig:\n  kafka-platform:preset: selfmonitor\n";
+
+  it("keeps the salt that the engine wrote, and the comments", () => {
+    const copy = buildStackWorkingCopy(SOURCE, "encryptionsalt: v1:abc=\n");
+    assert.match(copy, /^# the dev stack$/m);
+    assert.match(copy, /^encryptionsalt: v1:abc=$/m);
+  });
+
+  it("leaves a salt of the stack file itself in place", () => {
+    assert.match(
+      buildStackWorkingCopy(`${SOURCE}encryptionsalt: v1:own=\n`, "encryptionsalt: v1:abc=\n"),
+      /salt: v1:own=$/m,
+    );
+  });
+
+  it("leaves that salt out where the passphrase is another one", () => {
+    const source = `${SOURCE}encryptionsalt: v1:own=\n`;
+    assert.match(buildStackWorkingCopy(source, "encryptionsalt: v1:abc=\n", undefined, true), /salt: v1:abc=$/m);
+    assert.doesNotMatch(buildStackWorkingCopy(source, source, undefined, true), /encryptionsalt/);
+  });
+
+  it("goes to the cluster that the command names, whichever the stack file says", () => {
+    for (const key of ["kafka-platform:kubernetes", "kubernetes"]) {
+      const source = `${SOURCE}  ${key}:\n    kubeconfig: /prod\n    context: prod\n`;
+      assert.equal(buildStackWorkingCopy(source, ""), SOURCE);
+      assert.equal(
+        buildStackWorkingCopy(source, "", "lab"),
+        `${SOURCE}  kafka-platform:kubernetes:\n    context: lab\n`,
+      );
+    }
+  });
+});

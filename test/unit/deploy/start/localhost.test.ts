@@ -1,0 +1,53 @@
+import { strict as assert } from "node:assert";
+import { parse } from "yaml";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import { addLocalhostListener } from "../../../../deploy/start/localhost.ts";
+import { violatedRules } from "../../../support/settings/load.ts";
+
+describe("deploy: a way for programs on this machine", () => {
+  const SOURCE = "config:\n  kafka-platform:preset: selfmonitor\n";
+  const read = (text: string) => (parse(text) as { config: Record<string, unknown> }).config;
+  const access = (text: string) => read(text)["kafka-platform:externalAccess"];
+  const first = addLocalhostListener(SOURCE, { preset: "selfmonitor", externalAccess: {} }, "", []);
+
+  it("comes with a new stack, stays, and is another one for each", () => {
+    const added = { enabled: true, type: "nodePort", hostTemplate: "localhost", nodePorts: { first: 30_000 } };
+    assert.deepEqual(access(first), added);
+    assert.equal(addLocalhostListener(SOURCE, { preset: "selfmonitor" }, first, []), first);
+    const second = addLocalhostListener(SOURCE, { preset: "selfmonitor" }, "", [first, SOURCE]);
+    assert.deepEqual(access(second), { ...added, nodePorts: { first: 30_010 } });
+    const settings = Object.entries(read(first)).map(([key, value]) => [key.replace("kafka-platform:", ""), value]);
+    const rules = violatedRules(Object.fromEntries(settings) as SettingsInput);
+    assert.deepEqual(
+      rules.filter((rule) => /external|allow/.test(rule)),
+      [],
+    );
+  });
+
+  it("comes to a stack file that says nothing, or nothing of it", () => {
+    for (const source of ["", "config: {}\n", "config:\n  externalAccess: {}\n"]) {
+      assert.deepEqual(Object.keys(read(addLocalhostListener(source, {}, "", []))).sort(), [
+        "kafka-platform:allowUnsafe",
+        "kafka-platform:externalAccess",
+      ]);
+    }
+  });
+
+  it("does not come to a stack that runs without, nor to one with access of its own", () => {
+    assert.equal(addLocalhostListener(SOURCE, { preset: "selfmonitor" }, SOURCE, []), SOURCE);
+    for (const enabled of [true, false]) {
+      assert.equal(
+        addLocalhostListener(SOURCE, { preset: "selfmonitor", externalAccess: { enabled } }, "", []),
+        SOURCE,
+      );
+    }
+  });
+
+  it("leaves the stack's other overrides as they are", () => {
+    const source = `${SOURCE}  kafka-platform:allowUnsafe:\n    - { rule: even-quorum, reason: a trial, until: \"2027-01-31\" }\n`;
+    const text = addLocalhostListener(source, { preset: "selfmonitor" }, "", []);
+    const [own, added] = read(text)["kafka-platform:allowUnsafe"] as { rule: string }[];
+    assert.deepEqual(own, { rule: "even-quorum", reason: "a trial", until: "2027-01-31" });
+    assert.equal(added?.rule, "external-access-open");
+  });
+});

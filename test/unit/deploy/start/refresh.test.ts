@@ -1,0 +1,37 @@
+/** `npm start` after an `up` that was stopped between the deletion of a Job and its replacement. */
+import assert from "node:assert/strict";
+import { EngineError, ResourceFailedError } from "../../../../deploy/engine/errors.ts";
+import { retryWithRefresh } from "../../../../deploy/start/refresh.ts";
+
+describe("the up of npm start", () => {
+  /** Whether each try refreshed, where all of them fail so. */
+  async function tries(message: string, isPreview = false): Promise<boolean[]> {
+    const refreshed: boolean[] = [];
+    const failure = isPreview
+      ? new EngineError("dev", message)
+      : new ResourceFailedError("dev", [{ urn: "urn", type: "Job", name: "volumes", message }]);
+    const up = (refresh: boolean) => {
+      refreshed.push(refresh);
+      return Promise.reject(failure);
+    };
+    await assert.rejects(
+      retryWithRefresh(up, () => undefined),
+      failure,
+    );
+    return refreshed;
+  }
+
+  it("runs once more with a refresh where an object of the state is gone", async () => {
+    assert.deepEqual(await tries('jobs.batch "kafka-volumes-849757f8" not found'), [false, true]);
+    assert.deepEqual(await tries('Preview failed: configmaps "kafka-config" not found', true), [false, true]);
+  });
+
+  it("runs once where no refresh helps", async () => {
+    for (const message of [
+      'namespaces "shop" not found',
+      'MountVolume.SetUp failed: secret "s3" not found',
+      "OOMKilled",
+    ])
+      assert.deepEqual(await tries(message), [false], message);
+  });
+});

@@ -1,0 +1,292 @@
+/** examples/deploy-service by HTTP. test/endurance/deployService.test.ts has it with an engine, a broker and a browser. */
+import assert from "node:assert/strict";
+import { existsSync, globSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { mock } from "node:test";
+import { PROGRAM_ENTRY_SOURCE } from "../../../deploy/engine/programProcess.ts";
+import * as deploy from "../../../deploy/index.ts";
+import { readServiceConfig } from "../../../examples/deploy-service/config.ts";
+import { pollUntil } from "../../support/cluster/kube.ts";
+import { CI_TOKEN, PROXY_SECRET, proxyHeaders } from "../../support/deployService/fixtures.ts";
+import { ServiceUnderTest, stackFileWithHeap } from "../../support/deployService/serviceUnderTest.ts";
+
+const STEP: deploy.Step = {
+  op: "update",
+  urn: "urn",
+  type: "kubernetes:apps/v1:StatefulSet",
+  name: "kafka",
+  diff: [],
+  replaceKeys: [],
+};
+
+async function refused(answer: Promise<Response>, status: number, why: RegExp): Promise<void> {
+  const response = await answer;
+  assert.match(await response.text(), why);
+  assert.equal(response.status, status);
+}
+
+describe("the deploy service", () => {
+  let service: ServiceUnderTest;
+  const { log } = console;
+  beforeEach(async () => {
+    // Mocha reports by the same function.
+    mock.method(console, "log", (...said: unknown[]) => {
+      if (!String(said[0]).startsWith('{"time"')) log(...said);
+    });
+    service = await new ServiceUnderTest().start();
+  });
+  afterEach(async () => {
+    await service.close();
+    mock.restoreAll();
+  });
+
+  describe("approvals", () => {
+    it("applies the plan that somebody else approved, with the stack's own credentials", async () => {
+      const one = await service.propose("alice", { text: stackFileWithHeap("3g") });
+      await refused(service.post("alice", "/proposals/1/apply"), 409, /is waiting; this needs it to be approved/);
+      const up = await service.apply(one);
+      assert.deepEqual(
+        [up.approved, up.dataLoss, { ...up.env }],
+        [one.review?.fingerprint, "refuse", { KUBECONFIG: "/prod" }],
+      );
+      assert.equal(readFileSync(up.configFile ?? "", "utf8"), stackFileWithHeap("3g"));
+      up.end();
+      assert.equal((await service.settled(1)).state, "applied");
+      assert.equal(existsSync(up.workDir ?? ""), false);
+      assert.match(await (await fetch(`${service.url}/metrics`)).text(), /{stack="prod",state="applied"} 1\n/);
+    });
+
+    it("takes none from who proposed it, wrote any of its commits, or is no approver", async () => {
+      const { repository } = service;
+      repository.git("switch", "--quiet", "--detach");
+      repository.commit({ "teams/shop.yaml": "" }, "Dana");
+      repository.pullRequest(7, { "Pulumi.prod.yaml": stackFileWithHeap("3g") }, "erik");
+      const one = await service.propose("alice", { pullRequest: "7" });
+      for (const name of ["alice", "dana", "erik"]) await refused(service.approve(name, one), 403, /Somebody else/);
+      await refused(service.approve("carol", one), 403, /group kafka-approvers/);
+      assert.doesNotMatch(await service.page("alice", "/proposals/1"), /\/approve/);
+      assert.match(await service.page("bob", "/proposals/1"), /\/approve/);
+    });
+
+    it("takes none from who wrote settings that were merged earlier and are not applied yet", async () => {
+      (await service.apply(await service.propose("alice"))).end();
+      await service.settled(1);
+      service.repository.commit({ "Pulumi.prod.yaml": stackFileWithHeap("3g") }, "dana");
+      service.repository.commit({ "notes.md": "a" }, "bob");
+      service.repository.commit({ "notes.md": "b" }, "erik");
+      const one = await service.propose("alice");
+      await refused(service.approve("dana", one), 403, /Somebody else/);
+      assert.equal((await service.approve("bob", one)).status, 303);
+    });
+
+    it("takes none for a plan that the approver has not seen", async () => {
+      const [first, second] = [
+        await service.propose("alice"),
+        await service.propose("alice", { text: stackFileWithHeap("3g") }),
+      ];
+      (await service.apply(first)).end();
+      await service.settled(first.id);
+      await service.settled(second.id);
+      await refused(service.approve("bob", second), 409, /The plan has changed/);
+    });
+
+    it("asks for the stack's name where data is lost", async () => {
+      service.review = { losesData: true };
+      const one = await service.propose("alice");
+      await refused(service.approve("bob", one, { confirmed: "dev" }), 400, /Type prod/);
+      await service.approve("bob", one, { confirmed: "prod" });
+      assert.equal((await service.apply(one)).dataLoss, "allow");
+    });
+
+    it("end after their hours", async () => {
+      await service.approve("bob", await service.propose("alice"));
+      const later = Date.now() + 8.01 * 3_600_000;
+      mock.method(Date, "now", () => later);
+      await refused(service.post("bob", "/proposals/1/apply"), 409, /is waiting/);
+    });
+
+    it("pass from a pull request to its merged commit where the plan is the same, and to no other", async () => {
+      const commit = service.repository.pullRequest(7, { "Pulumi.prod.yaml": stackFileWithHeap("3g") });
+      await service.approve("bob", await service.propose("alice", { pullRequest: "7" }));
+      assert.equal((await service.propose("alice", { text: stackFileWithHeap("4g") })).state, "waiting");
+      assert.equal((await service.propose("bob", { text: stackFileWithHeap("3g") })).state, "waiting", "bob's own");
+      service.repository.git("merge", "--quiet", commit);
+      await service.api("/proposals", { stack: "prod", title: "Merged", commit, apply: true });
+      await pollUntil("it is applied", 60, () => Promise.resolve(service.ups[0]));
+      assert.deepEqual(
+        [(await service.get(1)).state, (await service.get(4)).approval?.by],
+        ["closed", "bob@example.com"],
+      );
+    });
+  });
+
+  describe("updates", () => {
+    it("run one a stack, and stacks side by side; other plans of the stack lose their approval", async () => {
+      const [first, second] = [
+        await service.propose("alice"),
+        await service.propose("alice", { text: stackFileWithHeap("3g") }),
+      ];
+      await service.approve("bob", second);
+      const up = await service.apply(first);
+      await refused(service.post("bob", "/proposals/2/apply"), 409, /#1 is being applied to prod/);
+      assert.equal((await service.apply(await service.propose("alice", { stack: "dev" }))).stack, "dev");
+      up.end();
+      await service.settled(1);
+      assert.equal((await service.settled(2)).state, "waiting");
+    });
+
+    it("show their progress to who comes late, and can be stopped", async () => {
+      const up = await service.apply(await service.propose("alice"));
+      up.onEvent?.({ kind: "done", step: { ...STEP, name: "first" }, seconds: 1 });
+      up.onEvent?.({ kind: "started", step: STEP });
+      assert.match(
+        await service.page("carol", "/proposals/1"),
+        /value="1" max="2".*StatefulSet kafka.*updated StatefulSet first/s,
+      );
+      await service.post("carol", "/proposals/1/stop");
+      assert.match((await service.settled(1)).error ?? "", /was stopped/);
+    });
+
+    it("are stopped with the service, which waits for that", async () => {
+      const up = await service.apply(await service.propose("alice"));
+      await service.end();
+      assert.deepEqual([up.signal?.reason, (await service.get(1)).state], ["SIGTERM", "failed"]);
+    });
+
+    it("that were interrupted are said to be at the next start, and need a new approval", async () => {
+      (await service.apply(await service.propose("alice", { text: stackFileWithHeap("3g") }))).onEvent?.({
+        kind: "started",
+        step: STEP,
+      });
+      await service.start();
+      assert.match(await service.page("bob", "/proposals/1"), /ended in the middle.*StatefulSet kafka.*was under way/s);
+      await service.post("bob", "/proposals/1/again");
+      assert.equal((await service.settled(1)).state, "waiting");
+      assert.equal(readFileSync(service.previews.at(-1)?.configFile ?? "", "utf8"), stackFileWithHeap("3g"));
+    });
+
+    it("that find the stack locked keep their approval, and an approver releases the lock", async () => {
+      const one = await service.propose("alice");
+      await refused(service.post("bob", "/proposals/1/unlock"), 409, /has not found the stack locked/);
+      (await service.apply(one)).end(new deploy.StackLockedError("prod", ["created by ci (pid 7)"]));
+      assert.equal((await service.settled(1)).state, "approved");
+      assert.match(await service.page("bob", "/proposals/1"), /pid 7.*\/unlock/s);
+      await refused(service.post("carol", "/proposals/1/unlock"), 403, /Only members/);
+      const later = Date.now() + 6 * 60_000;
+      const clock = mock.method(Date, "now", () => later);
+      await refused(service.post("bob", "/proposals/1/unlock"), 409, /in the last 5 minutes/);
+      clock.mock.restore();
+      await service.post("bob", "/proposals/1/unlock");
+      assert.deepEqual(service.cancelled, ["prod"]);
+    });
+  });
+
+  describe("of a commit", () => {
+    it("only settings reach the preview, beside the reviewed program", async () => {
+      const schemas = "  kafka-platform:schemaRegistry: { schemas: { a: schemas/a.avsc } }\n";
+      const others = ["index.mjs", "Pulumi.yaml", "package.json", "node_modules/a/index.js", "teams/a.js", "b.avsc"];
+      service.repository.pullRequest(7, {
+        ...Object.fromEntries([...others, "teams/shop.yaml", "schemas/a.avsc"].map((path) => [path, "proposed"])),
+        "Pulumi.prod.yaml": stackFileWithHeap("3g") + schemas,
+      });
+      await service.propose("alice", { pullRequest: "7" });
+      const cwd = service.previews[0]?.workDir ?? "";
+      const read = (path: string) => readFileSync(join(cwd, path), "utf8");
+      const taken = globSync("**/*.*", { cwd }).filter((path) => read(path) === "proposed");
+      assert.deepEqual(taken.sort(), ["schemas/a.avsc", "teams/shop.yaml"]);
+      assert.equal(read("index.mjs"), PROGRAM_ENTRY_SOURCE);
+    });
+
+    it("a link, or another kubeconfig, is refused before any preview", async () => {
+      mkdirSync(join(service.repository.folder, "teams"));
+      symlinkSync("../Pulumi.yaml", join(service.repository.folder, "teams", "shop.yaml"));
+      const commit = service.repository.pullRequest(7, {});
+      assert.match((await service.propose("alice", { commit })).error ?? "", /teams\/shop\.yaml: found a link/);
+      const text = `${stackFileWithHeap("2g")}  kafka-platform:kubernetes: { kubeconfig: typed-kubeconfig }\n`;
+      const one = await service.propose("alice", { text });
+      assert.deepEqual([one.state, one.review?.parts[0]?.title], ["refused", "Refused by rule unreviewed-access"]);
+      assert.doesNotMatch(JSON.stringify(one), /typed-kubeconfig/);
+      assert.deepEqual(service.previews, []);
+    });
+
+    it("one that can't be fetched is reported without the repository's token", async () => {
+      await service.start({ REPOSITORY: `${service.url.replace("//", "//git:repository-token@")}/project.git` });
+      const { error = "" } = await service.propose("alice");
+      assert.match(error, /^git fetch failed: /);
+      assert.doesNotMatch(error, /repository-token/);
+    });
+  });
+
+  describe("callers", () => {
+    it("are believed only beside the proxy's password", async () => {
+      const { authorization = "", ...claimed } = proxyHeaders("bob");
+      const token = { ...claimed, authorization: `Bearer ${CI_TOKEN}` };
+      for (const headers of [
+        {},
+        claimed,
+        proxyHeaders("bob", "guess"),
+        proxyHeaders("bob", ""),
+        { authorization },
+        token,
+      ])
+        await refused(fetch(service.url, { headers }), 401, /login proxy/);
+      assert.equal((await fetch(`${service.url}/health`)).status, 200);
+    });
+
+    it("send forms only from the service's own pages", async () => {
+      const form = { stack: "prod", title: "A change" };
+      for (const origin of ["http://other.test", "null", "", `${service.url}0`])
+        await refused(service.post("alice", "/proposals", form, { origin }), 403, /only from pages at/);
+    });
+
+    it("with the token propose and read, and never approve", async () => {
+      service.repository.pullRequest(7, { "Pulumi.prod.yaml": stackFileWithHeap("3g") });
+      const change = { stack: "prod", title: "Pull request 7", pullRequest: 7 };
+      for (const authorization of ["", `Bearer ${PROXY_SECRET}`, proxyHeaders("bob")["authorization"]])
+        await refused(service.api("/proposals", change, { authorization }), 401, /CI_TOKEN/);
+      for (const _ of ["a push", "another"]) assert.equal((await service.api("/proposals", change)).status, 201, _);
+      const comment = await service.api("/proposals/2?wait=60", undefined, { accept: "text/markdown" });
+      assert.match(await comment.text(), /^### prod: changes\n\nFingerprint: .*\/proposals\/2\): waiting\n$/s);
+      assert.equal((await service.get(1)).state, "closed");
+      await refused(service.api("/proposals/2/approve", {}), 404, /nothing at this address/);
+      await service.start({ CI_TOKEN: "" });
+      await refused(service.api("/proposals/2", undefined, { authorization: "Bearer " }), 401, /CI_TOKEN/);
+    });
+
+    it("are told what is wrong with their input", async () => {
+      for (const [change, why] of [
+        [{ stack: "../prod" }, /stack: found .*expected one of dev, prod/],
+        [{ title: "a".repeat(201) }, /title: .*at most 200/],
+        [{ commit: "--all" }, /commit: .*full hash/],
+        [{ commit: "main:refs/heads/reviewed" }, /commit: /],
+        [{ pullRequest: "7/head" }, /pullRequest: /],
+        [{ pullRequest: 7, commit: "a".repeat(40) }, /several sources/],
+        [{ text: stackFileWithHeap("3g") }, /a pipeline proposes a commit/],
+        [{ apply: "yes" }, /apply: /],
+        [{ by: "bob" }, /Found the key by/],
+      ] as const)
+        await refused(service.api("/proposals", { stack: "prod", title: "A change", ...change }), 400, why);
+      await refused(service.api("/proposals", null), 400, /stack: found nothing/);
+      await refused(service.post("alice", "/proposals", { text: "a".repeat(2 ** 20) }), 413, /at most 1048576 bytes/);
+      await refused(service.api("/proposals/1"), 404, /no proposal #1/);
+    });
+
+    it("cannot put markup into a page", async () => {
+      const markup = `"'><img src=x>`;
+      service.review = { fingerprint: markup, parts: [{ kind: "danger", title: markup, lines: [markup] }] };
+      await service.propose("alice", { title: markup });
+      const error = await (await service.post("alice", "/proposals", { [markup]: "a" })).text();
+      for (const page of [await service.page("bob", "/"), await service.page("bob", "/proposals/1"), error]) {
+        assert.ok(page.includes("&#34;&#39;&#62;&#60;img src=x&#62;"));
+        assert.doesNotMatch(page, /<img src=x/);
+      }
+    });
+  });
+
+  it("does not start with a weak secret, and does not print it", () => {
+    assert.throws(
+      () => readServiceConfig({ PUBLIC_URL: "https://deploys.example.com", PROXY_SECRET: "short" }),
+      /^Error: PROXY_SECRET: found another value, expected 32 or more/,
+    );
+  });
+});

@@ -1,0 +1,84 @@
+import assert from "node:assert/strict";
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
+import { mock } from "node:test";
+import { setImmediate } from "node:timers/promises";
+import {
+  ADMIN_OPERATION_TIMEOUT_MS,
+  createKafkaClusterClient,
+  fetchApiVersions,
+  type KafkaClusterClient,
+} from "../../../../kafka/client/connection.ts";
+import { isTransientError } from "../../../../kafka/client/retry.ts";
+
+// Error 0, one API: ApiVersions from 0 to 3; no throttle, no tags.
+const VERSIONS = Buffer.from([0, 0, 2, 0, 18, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0]);
+
+/** Tells the versions that it speaks, whatever it is asked. */
+function answer(socket: Socket): void {
+  socket.on("data", (request) => {
+    const size = Buffer.from([0, 0, 0, 4 + VERSIONS.length]);
+    socket.write(Buffer.concat([size, request.subarray(8, 12), VERSIONS]));
+  });
+}
+
+describe("connection", () => {
+  const servers: Server[] = [];
+  let cluster: KafkaClusterClient | undefined;
+  const listen = async (react: (socket: Socket) => void) => {
+    const server = createServer(react).listen(0, "127.0.0.1");
+    servers.push(server);
+    await once(server, "listening");
+    return { server, address: `127.0.0.1:${(server.address() as AddressInfo).port}` };
+  };
+  const open = (...brokers: string[]) =>
+    (cluster = createKafkaClusterClient({ brokers, security: { protocol: "PLAINTEXT" } }));
+
+  afterEach(async () => {
+    mock.timers.reset();
+    await cluster?.close();
+    for (const server of servers.splice(0)) server.close();
+  });
+
+  it("goes on to the next broker after one that takes connections and answers nothing", async () => {
+    const silent = await listen(() => undefined);
+    const healthy = await listen(answer);
+    const client = open(silent.address, healthy.address);
+    mock.timers.enable({ apis: ["setTimeout"] });
+    const first = assert.rejects(fetchApiVersions(client), { message: "Request timed out" });
+    const [socket] = (await once(silent.server, "connection")) as [Socket];
+    await once(socket, "data");
+    mock.timers.tick(2 * ADMIN_OPERATION_TIMEOUT_MS);
+    await first;
+    await once(socket, "close");
+    assert.equal((await fetchApiVersions(client)).errorCode, 0);
+  });
+
+  it("goes on after a broker that ends a login by a reset, as one does that dies", async () => {
+    const dying = await listen((socket) => {
+      socket.on("data", () => socket.resetAndDestroy());
+    });
+    const sasl = { mechanism: "SCRAM-SHA-512", username: "app", password: "secret" } as const;
+    cluster = createKafkaClusterClient({ brokers: [dying.address], security: { protocol: "SASL_PLAINTEXT", sasl } });
+    await assert.rejects(fetchApiVersions(cluster), isTransientError);
+    // What the library tells afterwards would end the process.
+    await setImmediate();
+  });
+
+  it("stays with the broker that answers, and does not dial one that is down again for every request", async () => {
+    const down = await listen(() => undefined);
+    down.server.close();
+    const healthy = await listen(answer);
+    const client = open(down.address, healthy.address);
+    let dialled = 0;
+    const count = () => (dialled += 1);
+    subscribe("net.client.socket", count);
+    try {
+      for (let asked = 0; asked < 3; asked += 1) await fetchApiVersions(client);
+    } finally {
+      unsubscribe("net.client.socket", count);
+    }
+    assert.equal(dialled, 2);
+  });
+});

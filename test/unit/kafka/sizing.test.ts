@@ -1,0 +1,144 @@
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import { kafkaProbes } from "../../../components/brokers/start/probes.ts";
+import {
+  minAvailablePods,
+  nodeSetTimeouts,
+  READY_TIMEOUT_MS,
+  toSecondsRoundedUp,
+  unhealthyPodEvictionPolicy,
+} from "../../../components/shared/availability.ts";
+import { appSelector, platformLabels } from "../../../components/shared/labels.ts";
+import { majoritySize } from "../../../kafka/quorum.ts";
+import {
+  brokerMemoryBudget,
+  brokerWriteBytesPerSecond,
+  defaultHeapSize,
+  effectiveMemoryLimit,
+  requiredDiskBytes,
+} from "../../../kafka/sizing.ts";
+import { parseHeapBytes } from "../../../kafka/values/units.ts";
+
+const GI = 2 ** 30;
+const DAY = 86_400_000;
+const replicas = fc.integer({ min: 1, max: 15 });
+
+describe("memory", () => {
+  it("R-BRK-05 gives the heap half of the memory, 6g at most", () => {
+    const rows: [memory: number, heap: string][] = [
+      [GI / 2, "256m"],
+      [GI, "512m"],
+      [2 * GI, "1g"],
+      [3 * GI, "1536m"],
+      [8 * GI, "4g"],
+      [64 * GI, "6g"],
+    ];
+    for (const [memory, heap] of rows) assert.equal(defaultHeapSize(memory), heap);
+  });
+
+  it("leaves room beside the default heap on every size from 512Mi up", () => {
+    fc.assert(
+      fc.property(fc.integer({ min: GI / 2, max: 256 * GI }), (limit) => {
+        const budget = brokerMemoryBudget(limit, parseHeapBytes(defaultHeapSize(limit)) ?? 0);
+        assert.ok(budget.fits && budget.cache > 0);
+        assert.equal(budget.heap + budget.overhead + budget.cache, limit);
+      }),
+    );
+  });
+
+  it("asks for 30 s of writes in the page cache", () => {
+    const rate = brokerWriteBytesPerSecond({ messagesPerSecond: 100_000, recordBytes: 1000 }, 3, 3);
+    assert.equal(rate, 100e6);
+    assert.equal(brokerMemoryBudget(16 * GI, 8 * GI, rate).cacheNeeded, 3e9);
+    assert.ok(brokerMemoryBudget(16 * GI, 8 * GI, rate).fits);
+    assert.ok(!brokerMemoryBudget(8 * GI, 6 * GI, rate).fits);
+  });
+
+  it("takes what was asked for as the limit where none is stated", () => {
+    assert.equal(effectiveMemoryLimit({ requests: { memory: "2Gi" }, limits: {} }), "2Gi");
+    assert.equal(effectiveMemoryLimit({ requests: { memory: "2Gi" }, limits: { memory: "3Gi" } }), "3Gi");
+  });
+});
+
+describe("disk", () => {
+  const lah = { load: { messagesPerSecond: 100_000, recordBytes: 1000 }, replicationFactor: 3, brokers: 3 };
+
+  it("R-BRK-30 counts rate by retention by replicas, or the size bound where that is reached first", () => {
+    assert.equal(requiredDiskBytes({ ...lah, retention: 7 * DAY }), 60.48e12);
+    assert.equal(requiredDiskBytes({ ...lah, retention: 7 * DAY, sizeBound: 1e12 }), 1e12);
+    assert.equal(requiredDiskBytes({ ...lah, retention: -1 }), Number.POSITIVE_INFINITY);
+    assert.equal(requiredDiskBytes({ ...lah, retention: -1, load: { messagesPerSecond: 0, recordBytes: 1000 } }), 0);
+  });
+});
+
+describe("time to wait for nodes", () => {
+  it("waits at least 180 s for an ensemble and 300 s for brokers", () => {
+    assert.deepEqual(READY_TIMEOUT_MS, { ensemble: 180_000, broker: 300_000 });
+    fc.assert(
+      fc.property(
+        fc.constantFrom("ensemble" as const, "broker" as const),
+        replicas,
+        fc.nat(),
+        fc.nat(),
+        (kind, n, a, b) => {
+          const times = nodeSetTimeouts({ kind, replicas: n, terminationGrace: a, startupBudget: b });
+          const most = Math.max(4, n / 3) * 3_600_000;
+          for (const time of Object.values(times)) assert.ok(time >= READY_TIMEOUT_MS[kind] && time <= most);
+        },
+      ),
+    );
+  });
+
+  it("gives a roll the time of one node after the other", () => {
+    const times = nodeSetTimeouts({ kind: "broker", replicas: 3, terminationGrace: 300_000, startupBudget: 600_000 });
+    assert.deepEqual(times, { create: 600_000, update: 2_700_000, delete: 900_000 });
+    assert.equal(toSecondsRoundedUp(1500), 2);
+  });
+
+  it("gives starting the whole budget before liveness counts", () => {
+    const { startupProbe, livenessProbe } = kafkaProbes("client", 3_600_000);
+    assert.equal(startupProbe.periodSeconds * startupProbe.failureThreshold, 3600);
+    assert.ok(livenessProbe.failureThreshold >= 6);
+    assert.equal(kafkaProbes("client", 1).startupProbe.failureThreshold, 1);
+  });
+});
+
+describe("disruption budget", () => {
+  it("keeps all brokers but one, 2 of 3", () => {
+    assert.deepEqual(
+      [1, 2, 3, 5].map((n) => minAvailablePods("broker", n)),
+      [0, 1, 2, 4],
+    );
+  });
+
+  it("keeps a majority of an ensemble, 2 of 3", () => {
+    assert.deepEqual(
+      [1, 3, 5].map((n) => minAvailablePods("ensemble", n)),
+      [0, 2, 3],
+    );
+  });
+
+  it("lets the only pod go though it is not Ready, and no other", () => {
+    assert.deepEqual([1, 2, 3].map(unhealthyPodEvictionPolicy), ["AlwaysAllow", "IfHealthyBudget", "IfHealthyBudget"]);
+  });
+
+  it("never blocks a drain for ever and never lets a quorum go", () => {
+    fc.assert(
+      fc.property(replicas, (n) => {
+        for (const kind of ["broker", "ensemble"] as const) assert.ok(minAvailablePods(kind, n) < n);
+        if (n % 2 === 1 && n > 1) assert.ok(minAvailablePods("ensemble", n) >= majoritySize(n));
+      }),
+    );
+  });
+});
+
+describe("labels", () => {
+  it("carries app, system and environment, which a stack's own labels never replace", () => {
+    const own = platformLabels("kafka", { system: "selfmonitor", environment: "dev" }, { app: "other", team: "data" });
+    assert.equal(own["app"], "kafka");
+    assert.equal(own["team"], "data");
+    assert.equal(own["kafka-platform/system"], "selfmonitor");
+    assert.equal(own["kafka-platform/environment"], "dev");
+    assert.deepEqual(appSelector("kafka"), { app: "kafka" });
+  });
+});

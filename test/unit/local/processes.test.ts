@@ -1,0 +1,94 @@
+import { strict as assert } from "node:assert";
+import { spawn } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { ControlPlaneProcess } from "../../../local/cluster/controlPlane.ts";
+import {
+  findRunningPid,
+  readProcessStartTime,
+  startClusterProcess,
+  stopClusterProcess,
+  terminateProcess,
+  waitForProcessHealthy,
+} from "../../../local/cluster/processes.ts";
+import { type EmbeddedClusterPaths, embeddedClusterPaths } from "../../../local/layout.ts";
+
+describe("local processes: only what was started is ended", () => {
+  let root: string;
+  let at: EmbeddedClusterPaths;
+  const part = (...args: string[]): ControlPlaneProcess => ({
+    name: "part",
+    command: "/bin/sh",
+    args,
+    files: [join(root, "config")],
+  });
+  const sleeper = (): ControlPlaneProcess => part("-c", "exec sleep 30");
+
+  beforeEach(() => {
+    root = mkdtempSync(join(tmpdir(), "local-processes-"));
+    at = embeddedClusterPaths(root);
+    mkdirSync(at.logs, { recursive: true });
+    writeFileSync(join(root, "config"), "1");
+  });
+  afterEach(async () => {
+    await stopClusterProcess(at, "part");
+    rmSync(root, { recursive: true });
+  });
+
+  it("starts once, and again when it died", async () => {
+    assert.equal(await startClusterProcess(at, sleeper()), true);
+    const pid = findRunningPid(at, "part");
+    assert.ok(pid);
+    assert.equal(await startClusterProcess(at, sleeper()), false);
+    assert.equal(findRunningPid(at, "part"), pid);
+    await terminateProcess(pid, ["SIGKILL"]);
+    assert.equal(findRunningPid(at, "part"), undefined);
+    assert.equal(await startClusterProcess(at, sleeper()), true);
+  });
+
+  it("starts again when its configuration or its command line changed", async () => {
+    await startClusterProcess(at, sleeper());
+    writeFileSync(join(root, "config"), "2");
+    assert.equal(await startClusterProcess(at, sleeper()), true);
+    assert.equal(await startClusterProcess(at, part("-c", "exec sleep 31")), true);
+  });
+
+  it("runs in a session of its own", async () => {
+    await startClusterProcess(at, sleeper());
+    const pid = findRunningPid(at, "part") ?? 0;
+    const session = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]?.split(" ")[3];
+    assert.equal(session, String(pid));
+  });
+
+  it("never takes another process with the same pid for its own", async () => {
+    const other = spawn("sleep", ["30"]);
+    const pid = other.pid ?? 0;
+    mkdirSync(at.pids, { recursive: true });
+    writeFileSync(join(at.pids, "part.json"), JSON.stringify({ pid, since: "another boot 1", recipe: "" }));
+    assert.equal(findRunningPid(at, "part"), undefined);
+    await stopClusterProcess(at, "part");
+    assert.ok(readProcessStartTime(pid), "the other process still runs");
+    await terminateProcess(pid, ["SIGKILL"]);
+  });
+
+  it("explains a part that ends by the end of its log and where it is", async () => {
+    const failing = part("-c", "echo port 6443 is taken; exit 1");
+    await startClusterProcess(at, failing);
+    await assert.rejects(
+      waitForProcessHealthy(at, { ...failing, healthy: () => Promise.resolve(false) }),
+      (error: Error) => {
+        assert.match(error.message, /part ended right after its start/);
+        assert.match(error.message, /port 6443 is taken/);
+        assert.ok(error.message.includes(join(at.logs, "part.log")));
+        return true;
+      },
+    );
+  });
+
+  it("explains a part that does not answer in time", async () => {
+    await startClusterProcess(at, sleeper());
+    const deaf = { ...sleeper(), healthy: () => Promise.resolve(false) };
+    await assert.rejects(waitForProcessHealthy(at, deaf, undefined, 0.3), /part did not become healthy within 0\.3 s/);
+  });
+});

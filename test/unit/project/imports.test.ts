@@ -1,0 +1,104 @@
+/** How the files of the source depend on each other. */
+import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { groupBy } from "../../../kafka/values/lists.ts";
+import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
+import { projectPath } from "../../support/paths.ts";
+
+const SOURCES = ["*.ts", "{agent,bench,components,deploy,kafka,local,provider,stacks,tools}/**/*.ts"];
+const IMPORT = /^(?:import|export)\s(?:[^;]*?from )?"(\.[^"]+)";/gm;
+const FILES = SOURCES.flatMap((pattern) => globSync(pattern, { cwd: PROJECT_ROOT }));
+const textOf = (file: string): string => readFileSync(projectPath(file), "utf8");
+
+const imported = (file: string): string[] =>
+  [...textOf(file).matchAll(IMPORT)].map(([, path = ""]) => join(dirname(file), path));
+
+/** The first way from a file back to itself. */
+function circleIn(imports: ReadonlyMap<string, readonly string[]>): string[] | undefined {
+  const clear = new Set<string>();
+  const walk = (file: string, way: readonly string[]): string[] | undefined => {
+    if (way.includes(file)) return [...way.slice(way.indexOf(file)), file];
+    if (clear.has(file)) return undefined;
+    for (const next of imports.get(file) ?? []) {
+      const circle = walk(next, [...way, file]);
+      if (circle) return circle;
+    }
+    clear.add(file);
+    return undefined;
+  };
+  for (const file of imports.keys()) {
+    const circle = walk(file, []);
+    if (circle) return circle;
+  }
+  return undefined;
+}
+
+const EDGES = FILES.flatMap((file) => imported(file).map((next) => [file, next] as const));
+
+/** Lowest first; the folders of one row don't import each other. */
+const LAYERS = [["kafka/"], ["components/shared/"], ["components/"], ["agent/", "stacks/"], ["deploy/"]];
+const folderOf = (file: string) => LAYERS.flat().find((folder) => file.startsWith(folder));
+const layerOf = (file: string) => LAYERS.findIndex((row) => row.includes(folderOf(file) ?? ""));
+const mayImport = (from: string, to: string): boolean =>
+  layerOf(from) === -1 || layerOf(to) === -1 || folderOf(from) === folderOf(to) || layerOf(to) < layerOf(from);
+
+const componentOf = (file: string): string => /^components\/(\w+)\//.exec(file)?.[1] ?? "";
+
+describe("imports", () => {
+  it("lead from no file back to itself, types included", () => {
+    const imports = new Map(FILES.map((file) => [file, imported(file)]));
+    assert.ok(imports.get("index.ts")?.includes("stacks/platform.ts"));
+    assert.equal(circleIn(imports)?.join(" → "), undefined);
+  });
+
+  it("run one way: kafka ← components/shared ← components ← agent, stacks ← deploy", () => {
+    const upwards = EDGES.filter(([from, to]) => !mayImport(from, to));
+    assert.deepEqual(
+      upwards.map((edge) => edge.join(" → ")),
+      [],
+    );
+  });
+
+  it("lead from no component back to itself", () => {
+    const between = EDGES.map((edge) => edge.map(componentOf)).filter(([from, to]) => from && to && from !== to);
+    const imports = new Map(
+      [...groupBy(between, ([from = ""]) => from)].map(([from, edges]) => [from, edges.map(([, to = ""]) => to)]),
+    );
+    assert.ok(imports.get("schemaRegistry")?.includes("backup"));
+    assert.equal(circleIn(imports)?.join(" → "), undefined);
+  });
+
+  it("lead from what checks and describes a stack to no class of a component, which needs an engine", () => {
+    const found = new Set(["stacks/settings/load.ts", "stacks/contents.ts"]);
+    for (const file of found) for (const next of imported(file)) found.add(next);
+    assert.ok(found.has("components/ui/objects.ts"));
+    assert.equal(found.has("compat/classes/base.ts"), false);
+  });
+});
+
+describe("a folder of source", () => {
+  it("has at most 25 files at its top", () => {
+    const counts = groupBy(FILES, dirname);
+    const full = [...counts]
+      .filter(([, files]) => files.length > 25)
+      .map(([folder, files]) => `${folder}: ${files.length}`);
+    assert.deepEqual(full, []);
+  });
+});
+
+describe("one place alone", () => {
+  // The benchmark compares with a program without any of this.
+  const having = (text: RegExp) => FILES.filter((file) => !file.startsWith("bench/") && text.test(textOf(file))).sort();
+
+  it("hands objects of Kubernetes to Pulumi, but for the provider", () => {
+    assert.deepEqual(having(/\bnew (?:k8s|kubernetes)\.(?!Provider\b)/), ["components/shared/register.ts"]);
+    assert.deepEqual(having(/\bnew (?:k8s|kubernetes)\.Provider\b/), ["stacks/provider.ts"]);
+  });
+
+  it("writes what the next `up` reads, and one reads it", () => {
+    assert.deepEqual(having(/\bnew pulumi\.Stash\b/), ["stacks/state/write.ts"]);
+    assert.deepEqual(having(/\bawait (?:fetchStackOutputs|fetchStateResources)\(/), ["stacks/state/read.ts"]);
+    assert.deepEqual(having(/\bawait readPreviousUpdate\(/), ["index.ts"]);
+  });
+});

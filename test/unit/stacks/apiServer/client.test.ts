@@ -1,0 +1,39 @@
+/** The client of the API server that commands and the Pulumi program share. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { createKubernetesClient } from "../../../../stacks/apiServer/client.ts";
+
+describe("the client of the API server", () => {
+  const kubeconfigOf = (port: number) =>
+    JSON.stringify({
+      clusters: [{ name: "c", cluster: { server: `http://127.0.0.1:${port}`, "insecure-skip-tls-verify": true } }],
+      users: [{ name: "u", user: { token: "not-for-messages" } }],
+      contexts: [{ name: "x", context: { cluster: "c", user: "u" } }],
+      "current-context": "x",
+    });
+
+  it("ends a request that gets no answer, and repeats it for as long as it may", async () => {
+    let isSilent = true;
+    const server = createServer((_, response) => {
+      if (!isSilent) response.writeHead(200, { "content-type": "application/json" }).end('{"metadata":{"name":"a"}}');
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const access = { kubeconfig: kubeconfigOf((server.address() as AddressInfo).port) };
+    try {
+      const read = (retryMs: number, say?: () => void) =>
+        createKubernetesClient(access, { timeoutMs: 300, retryMs, say }).core.readNamespace({ name: "a" });
+      await assert.rejects(read(0), /no answer within 0\.3 s/);
+      assert.equal((await read(50_000, () => (isSilent = false))).metadata?.name, "a");
+    } finally {
+      server.closeAllConnections();
+      server.close();
+    }
+  });
+
+  it("doesn't quote a kubeconfig that was given as text", () => {
+    const message = "No context y in the kubeconfig: found x.";
+    assert.throws(() => createKubernetesClient({ kubeconfig: kubeconfigOf(1), context: "y" }), { message });
+  });
+});

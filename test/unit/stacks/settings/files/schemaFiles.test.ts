@@ -1,0 +1,26 @@
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, relative } from "node:path";
+import { PROJECT_ROOT } from "../../../../../stacks/projectFolder.ts";
+import { loadSchemaText } from "../../../../../stacks/settings/files/schemaFiles.ts";
+
+describe("schemas of a stack file", () => {
+  it("R-SR-09 are read from their files, by paths from the folder of Pulumi.yaml", () => {
+    const folder = mkdtempSync(join(tmpdir(), "schemas-"));
+    try {
+      const file = join(folder, "order.avsc");
+      writeFileSync(file, '{\n  "type": "record",\n  "name": "Order",\n  "fields": []\n}\n');
+      const text = '{"type":"record","name":"Order","fields":[]}';
+      assert.equal(loadSchemaText(relative(PROJECT_ROOT, file)), text);
+      assert.equal(loadSchemaText(file), text);
+      assert.equal(loadSchemaText(' { "type": "record", "name": "Order", "fields": [] }'), text);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+
+  it("stay what they are where there is no such file", () => {
+    assert.equal(loadSchemaText("schemas/gone.avsc"), "schemas/gone.avsc");
+  });
+});

@@ -1,0 +1,326 @@
+/** Stack files as people write and save them: each is taken as the engine takes it, or refused with its cause. */
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import * as pulumi from "@pulumi/pulumi";
+import { readPulumiConfig } from "../../../../../stacks/settings/files/source.ts";
+import { readStackFileSettings } from "../../../../../stacks/settings/files/stackFile.ts";
+import { SettingsError, type SettingsProblem } from "../../../../../stacks/settings/load.ts";
+
+describe("stack files", () => {
+  let dir: string;
+  before(() => {
+    dir = mkdtempSync(join(tmpdir(), "stack-files-"));
+    writeFileSync(join(dir, "Pulumi.yaml"), readFileSync("Pulumi.yaml"));
+  });
+  after(() => {
+    rmSync(dir, { recursive: true });
+  });
+
+  const read = (content: string | Uint8Array) => {
+    writeFileSync(join(dir, "Pulumi.x.yaml"), content);
+    return readStackFileSettings(dir, "x", undefined, true);
+  };
+  const refusal = (content: string | Uint8Array): readonly SettingsProblem[] => {
+    try {
+      read(content);
+    } catch (error) {
+      if (error instanceof SettingsError) return error.problems;
+      throw error;
+    }
+    assert.fail(`taken: ${String(content)}`);
+  };
+  const GOOD = "config:\n  kafka-platform:preset: voicecore\n  kafka-platform:environment: staging\n";
+  const SHARED = "environment:\n  - shared/dev\n";
+  const isGood = (content: string | Uint8Array) => {
+    const { preset, environment } = read(content);
+    assert.deepEqual([preset, environment], ["voicecore", "staging"]);
+  };
+
+  describe("from which nothing would be taken", () => {
+    const cases: Readonly<Record<string, readonly [text: string, found: RegExp, remedy: RegExp]>> = {
+      "no config: line": [
+        "kafka-platform:preset: voicecore\n",
+        /^kafka-platform:preset outside/,
+        /put config: on a line above/,
+      ],
+      "no config: line, and no prefixes": [
+        "preset: none\nenvironment: prod\n",
+        /^preset, environment outside/,
+        /put config:/,
+      ],
+      "keys that are not indented": [GOOD.replaceAll("  ", ""), /^kafka-platform:preset, .* outside/, /indent them/],
+      "Config:": [GOOD.replace("config", "Config"), /^Config: /, /did you mean config\?/],
+      "a list below config:": ["config:\n  - kafka-platform:preset: voicecore\n", /^config: \[/, /without a dash/],
+      "text below config:": ["config: voicecore\n", /^config: "voicecore"/, /kafka-platform:<key>/],
+      "settings below the project's name": [
+        "config:\n  kafka-platform:\n    kafka: { replicas: 5 }\n",
+        /^kafka-platform: \{"kafka"/,
+        /as in kafka-platform:kafka:/,
+      ],
+      "a page that says what went wrong": ["<html><body>Not found</body></html>\n", /^"<html>/, /begins with config:/],
+      "a file of something else": ["apiVersion: v1\nkind: ConfigMap\n", /^only apiVersion, kind$/, /below config:/],
+      "another project's keys": ["config:\n  webshop:preset: large\n", /^only webshop:preset$/, /kafka-platform:<key>/],
+    };
+    for (const [name, [text, found, remedy]] of Object.entries(cases)) {
+      it(`are refused: ${name}`, () => {
+        const [problem, ...others] = refusal(text);
+        assert.deepEqual(others, []);
+        assert.match(problem?.found ?? "", found);
+        assert.match(problem?.remedy ?? "", remedy);
+      });
+    }
+
+    it("are refused where nothing says what is to run: an up would make a platform of defaults", () => {
+      for (const text of [
+        "",
+        "# nothing yet\n",
+        "config:\n",
+        "config: {}\n",
+        "encryptionsalt: v1:abc=:v1:def\n",
+        "secretsprovider: awskms://alias/x\nencryptedkey: abc\n",
+        "config:\n  pulumi:disable-default-providers: [kubernetes]\n  aws:region: eu-central-1\n",
+      ]) {
+        const [problem, ...others] = refusal(text);
+        assert.deepEqual([problem?.path, problem?.found, others], ["Pulumi.x.yaml", "no settings", []], text);
+        assert.match(problem?.remedy ?? "", /kafka-platform:preset: none/);
+      }
+      assert.equal(read("config:\n  kafka-platform:preset: none\n")["preset"], "none");
+    });
+
+    it("go on where a platform runs by them already", () => {
+      const [empty, template] = ["# nothing yet\n", `${GOOD}  kafka-platform:profile: ""\n`.replace("staging", '""')];
+      for (const text of [empty, template, `${GOOD}  my-kafka:kafka: { replicas: 5 }\n`]) {
+        assert.ok(refusal(text).length > 0);
+        assert.doesNotThrow(() => readStackFileSettings(dir, "x"));
+      }
+    });
+
+    it("are taken where the engine adds settings that several stacks share", () => {
+      const { preset, kafka } = read(SHARED);
+      assert.deepEqual([preset, kafka], ["none", {}]);
+      assert.deepEqual(read(`${SHARED}config:\n  aws:region: eu-central-1\n  webshop:size: large\n`)["preset"], "none");
+    });
+  });
+
+  describe("with one key that would not be taken", () => {
+    for (const [wrong, right] of [
+      ["kafka_platform:kafka", "kafka-platform:kafka"],
+      ["Kafka-Platform:kafka", "kafka-platform:kafka"],
+      ["kafka-plattform:kafka", "kafka-platform:kafka"],
+    ] as const) {
+      it(`are refused: ${wrong}`, () => {
+        const problems = refusal(`${GOOD}  ${wrong}: { replicas: 5 }\n`);
+        assert.deepEqual(
+          problems.map(({ rule, path, remedy }) => [rule, path, remedy]),
+          [["unknown-key", wrong, `did you mean ${right}?`]],
+        );
+      });
+    }
+
+    it("are refused: a mapping of settings under another project's name, unless the own name has it too", () => {
+      const foreign = "  my-kafka:kafka: { replicas: 5 }\n";
+      const [problem, ...others] = refusal(GOOD + foreign);
+      assert.deepEqual([problem?.path, others], ["my-kafka:kafka", []]);
+      assert.match(problem?.remedy ?? "", /kafka-platform:kafka/);
+      isGood(`${GOOD}${foreign}  kafka: { replicas: 3 }\n`);
+      isGood(`${GOOD}  webshop:kafka: { brokers: a }\n  vault:namespace: b\n  aws:profile: c\n`);
+    });
+
+    it("are refused: one that is not indented", () => {
+      const [problem] = refusal(`${GOOD}kafka: { replicas: 5 }\n`);
+      assert.equal(problem?.found, "kafka outside of config:");
+    });
+
+    it("are taken where others take it over, or it is a provider's", () => {
+      isGood(`topics: &shared { items: { a: {} } }\n${GOOD}  kubernetes:context: lab\n  topics: *shared\n`);
+    });
+  });
+
+  it("duplicate-key refuses a key with and without the project's name, of which the engine takes one at random", () => {
+    for (const second of ["environment", "kafka-platform:config:environment"]) {
+      const problems = refusal(`${GOOD}  ${second}: prod\n`);
+      assert.deepEqual(
+        problems.map(({ rule, path }) => [rule, path]),
+        [["duplicate-key", "environment"]],
+      );
+    }
+  });
+
+  it("duplicate-key names config: where it stands twice", () => {
+    assert.deepEqual(
+      refusal(`${GOOD}config: {}\n`).map(({ rule, path }) => [rule, path]),
+      [["duplicate-key", "config"]],
+    );
+  });
+
+  describe("with anchors", () => {
+    const topics = (lines: string) => `config:\n  topics:\n    items:\n      a: &a { partitions: 6 }\n${lines}`;
+    it("are taken, however many topics share one", () => {
+      const names = Array.from({ length: 300 }, (_, i) => `t${i}`);
+      const found = read(topics(names.map((name) => `      ${name}: { <<: *a, retention: 1d }\n`).join("")));
+      const { items } = found["topics"] as { items: Record<string, unknown> };
+      assert.deepEqual([Object.keys(items).length, items["t299"]], [301, { partitions: 6, retention: "1d" }]);
+    });
+
+    const cases: Readonly<Record<string, readonly [text: string, path: string, found: RegExp]>> = {
+      "one that is not there": [topics("      b: *c\n"), "Pulumi.x.yaml:5", /^\*c, and no &c above/],
+      "one within itself": ["config: &a\n  topics: *a\n", "Pulumi.x.yaml:2", /^\*a within &a/],
+      "one of no mapping, merged": [topics("      b: &b 3\n      c: { <<: *b }\n"), "Pulumi.x.yaml:6", /^<< without/],
+      "no anchor, merged": [topics("      b: { <<: 3 }\n"), "Pulumi.x.yaml:5", /^<< without/],
+      "many within each other": [
+        `config:\n  labels:\n    l0: &l0 [a, a]\n${Array.from({ length: 30 }, (_, i) => `    l${i + 1}: &l${i + 1} [*l${i}, *l${i}]\n`).join("")}`,
+        "Pulumi.x.yaml",
+        /^anchors that refer/,
+      ],
+    };
+    for (const [name, [text, path, found]] of Object.entries(cases)) {
+      it(`are refused: ${name}`, () => {
+        const [problem, ...others] = refusal(text);
+        assert.deepEqual([problem?.rule, problem?.path, others], ["stack-file-unreadable", path, []]);
+        assert.match(problem?.found ?? "", found);
+      });
+    }
+  });
+
+  describe("that are no YAML, or not of one document", () => {
+    const cases: Readonly<Record<string, readonly [text: string, line: number, remedy: RegExp]>> = {
+      "a key without a blank after its colon": [
+        "config:\n  preset:none\n  environment: dev\n",
+        2,
+        /blank after the colon/,
+      ],
+      "a second document": [`${GOOD}---\n${GOOD}`, 4, /take the line --- out/],
+      "a template": ["config:\n  kafka: { heap: {{ .Values.heap }}, replicas: 3 }\n", 2, /fill (?:the|a) template in/],
+      "a tag that nothing replaces": ["config:\n  kafka: !include kafka.yaml\n", 2, /write the value itself/],
+    };
+    for (const [name, [text, line, remedy]] of Object.entries(cases)) {
+      it(`are refused by one problem: ${name}`, () => {
+        const [problem, ...others] = refusal(text);
+        assert.deepEqual([problem?.path, others], [`Pulumi.x.yaml:${line}`, []]);
+        assert.match(problem?.remedy ?? "", remedy);
+      });
+    }
+  });
+
+  describe("in other encodings", () => {
+    const text = `# Größe\r\n${GOOD}`;
+    const utf16 = Buffer.from(`\uFEFF${text}`, "utf16le");
+    it("are taken with a byte-order mark: UTF-8, and UTF-16 in either order", () => {
+      isGood(Buffer.from(`\uFEFF${text}`));
+      isGood(utf16);
+      isGood(Buffer.from(utf16).swap16());
+    });
+
+    it("are taken with any line ends", () => {
+      for (const end of ["\r\n", "\r"]) isGood(`# Größe\n${GOOD}`.replaceAll("\n", end));
+    });
+
+    it("are refused where the engine cannot read them: Windows-1252, UTF-16 without a mark", () => {
+      const [ansi] = refusal(Buffer.from(`${GOOD}# Größe\n`, "latin1"));
+      assert.equal(ansi?.path, "Pulumi.x.yaml:4");
+      assert.equal(ansi.found, "bytes that are not UTF-8");
+      assert.match(ansi.remedy, /save the file as UTF-8/);
+      assert.equal(refusal(utf16.subarray(2))[0]?.rule, "stack-file-unreadable");
+    });
+  });
+
+  describe("with numbers and dates", () => {
+    const VALUES: readonly (readonly [written: string, value: unknown])[] = [
+      ["012", 10],
+      ["-012", -10],
+      ["08", 8],
+      ["1_000", 1000],
+      ["0x1F", 31],
+      ["0b11", 3],
+      ["0o17", 15],
+      ["1_0.5", 10.5],
+      ["1e3", 1000],
+      [".5", 0.5],
+      ["4.3.1", "4.3.1"],
+      ["1:30", "1:30"],
+      ["10Gi", "10Gi"],
+      ["'012'", "012"],
+      ["yes", "yes"],
+      ["2027-3-31", "2027-03-31"],
+      ["2027-02-30", "2027-02-30"],
+      ["2027-03-31T10:00:00.50Z", "2027-03-31 10:00:00.5 +0000 UTC"],
+      ["2027-03-31T10:00:00+02:00", "2027-03-31 10:00:00 +0200 +0200"],
+    ];
+    it("have the values that the engine gives them", () => {
+      const found = read(`config:\n  labels:\n${VALUES.map(([text], i) => `    l${i}: ${text}\n`).join("")}`);
+      assert.deepEqual(
+        Object.values(found["labels"] as object),
+        VALUES.map(([, value]) => value),
+      );
+    });
+
+    it("are refused as keys, and where there is no such number", () => {
+      const problems = refusal("config:\n  labels: { 1: a, true: b, 2027-03-31: c, 'x': d, y: .inf }\n");
+      assert.deepEqual(
+        problems.map(({ path, found }) => [path, found]),
+        [
+          ["Pulumi.x.yaml:2", ".inf is no number that a setting can have"],
+          ["Pulumi.x.yaml:2", "the key 1"],
+          ["Pulumi.x.yaml:2", "the key true"],
+          ["Pulumi.x.yaml:2", "the key 2027-03-31"],
+        ],
+      );
+    });
+  });
+
+  it("have an empty value for nothing said where text belongs, and no mapping in text", () => {
+    const found = read('config:\n  profile:\n  kafka:\n  labels: \'{ "a": "b" }\'\n');
+    assert.deepEqual([found["profile"], found["kafka"], found["labels"]], ["", null, '{ "a": "b" }']);
+  });
+
+  it("hide a key with an encrypted value anywhere in it", () => {
+    assert.equal(read("config:\n  kafka: { config: { a: { secure: v1:abc } } }\n")["kafka"], "[secret]");
+  });
+
+  describe("under the running program", () => {
+    after(() => {
+      pulumi.runtime.setAllConfig({});
+    });
+    /** What the engine makes of a file: defaults of the project, and what it took from the file. */
+    const config = (taken: Readonly<Record<string, string>>) => {
+      const defaults = Object.entries(read(SHARED)).map(([key, value]) => [
+        key,
+        typeof value === "string" ? value : JSON.stringify(value),
+      ]);
+      const all = { ...Object.fromEntries(defaults), ...taken } as Record<string, string>;
+      const project = pulumi.getProject();
+      return Object.fromEntries(Object.entries(all).map(([key, value]) => [`${project}:${key}`, value]));
+    };
+    const run = (text: string, taken: Readonly<Record<string, string>>) => {
+      pulumi.runtime.setAllConfig(config(taken));
+      writeFileSync(join(dir, `Pulumi.${pulumi.getStack()}.yaml`), text);
+      return readPulumiConfig(true, dir);
+    };
+
+    it("are refused where the engine passed over a key, or took one of two", () => {
+      assert.throws(() => run("kafka-platform:preset: voicecore\n", {}), /outside of config:/);
+      const twice = "config:\n  preset: voicecore\n  kafka-platform:environment: staging\n  environment: prod\n";
+      for (const environment of ["staging", "prod"]) {
+        assert.throws(() => run(twice, { preset: "voicecore", environment }), /\[duplicate-key\] environment/);
+      }
+    });
+
+    it("are refused where neither they nor anything else says what is to run, and where there is none", () => {
+      assert.throws(() => run("encryptionsalt: v1:abc=:v1:def\n", {}), /found no settings/);
+      assert.throws(() => {
+        run(GOOD, { preset: "voicecore", environment: "staging" });
+        rmSync(join(dir, `Pulumi.${pulumi.getStack()}.yaml`));
+        pulumi.runtime.setAllConfig(config({}));
+        readPulumiConfig(true, dir);
+      }, /found no settings/);
+      assert.equal(run("", { preset: "voicecore" })["preset"], "voicecore");
+    });
+
+    it("are left alone where they are fine, or the engine was given another file", () => {
+      assert.equal(run(GOOD, { preset: "voicecore", environment: "staging" })["preset"], "voicecore");
+      assert.equal(run("kafka-platform:preset: voicecore\n", { preset: "amazon-api" })["preset"], "amazon-api");
+    });
+  });
+});

@@ -1,0 +1,86 @@
+/** What a remedy says to set can be typed in, and leads on: in stack files of which each value could have been meant. */
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import type { SettingsProblem } from "../../../../components/shared/settings/problem.ts";
+import { parseSetOverrides } from "../../../../deploy/commands/settingsFlags.ts";
+import { propertyRunCount } from "../../../support/generators/runCount.ts";
+import { plausibleSettings } from "../../../support/settings/arbitrarySettings.ts";
+import { settingsProblems } from "../../../support/settings/load.ts";
+
+const SEED = 20_261_220;
+const SAYS_SO = /[a-zA-Z][\w.-]*(?:\["[^"]+"\][\w.]*)*(?:\[\d+\]\.\w+)?=[^\s,;:]+/g;
+
+const same = (one: SettingsProblem, other: SettingsProblem): boolean =>
+  one.rule === other.rule && one.path === other.path;
+
+/** What is told to be set, but for values that only the reader knows, such as `<host:port>`. */
+const told = ({ remedy }: SettingsProblem): string[] =>
+  [...(remedy.match(SAYS_SO) ?? [])].filter((pair) => !pair.includes("<"));
+
+describe("remedies, taken at their word", () => {
+  const follow = (stack: SettingsInput, ...pairs: string[]) =>
+    settingsProblems(stack, parseSetOverrides(pairs) as never).filter(({ severity }) => severity === "error");
+
+  it("can be typed where a size is a bare number, or the setting is part of a list", () => {
+    const limits = { default: { memory: "3Gi" }, max: { memory: "2147483648" } };
+    const [size] = follow({ namespace: { limitRange: limits } });
+    assert.match(size?.remedy ?? "", /=2147483648$/);
+    assert.deepEqual(follow({ namespace: { limitRange: limits } }, ...(size ? told(size) : [])), []);
+    const allowUnsafe = [
+      { rule: "unbounded-topic", reason: "few records" },
+      { rule: "volume-shrunk", reason: "moved" },
+    ];
+    const [open] = follow({ allowUnsafe });
+    assert.equal(open?.path, "allowUnsafe[1].until");
+    assert.deepEqual(follow({ allowUnsafe }, ...told(open)), []);
+  });
+
+  it("name the heap that the preset had, not less", () => {
+    const [problem] = follow({ preset: "selfmonitor", coordination: { mode: "kraft" }, kafka: { heap: "8g" } });
+    assert.match(problem?.remedy ?? "", /kafka\.heap=320m,/);
+  });
+
+  it("end what they are about", () => {
+    let tried = 0;
+    fc.assert(
+      fc.property(plausibleSettings, (input) => {
+        const stack = input;
+        for (const problem of settingsProblems(stack)) {
+          for (const pair of told(problem)) {
+            tried += 1;
+            const after = settingsProblems(stack, Object.fromEntries(parseSetOverrides([pair])));
+            const isRefused = ({ path }: SettingsProblem) => pair.startsWith(`${path}=`);
+            const still = after.find((one) => same(one, problem) || (one.rule === "invalid-value" && isRefused(one)));
+            assert.equal(still, undefined, `${problem.rule}: ${problem.found}; after ${pair} it is still there`);
+          }
+        }
+      }),
+      { seed: SEED, numRuns: propertyRunCount(400) },
+    );
+    assert.ok(tried > 40, `${tried} remedies say what to set`);
+  }).timeout(240_000);
+
+  it("go in no circle: followed one after the other, none leads back to where another began", () => {
+    fc.assert(
+      // Of several remedies the first, or the last.
+      fc.property(plausibleSettings, fc.constantFrom(0, -1), (stack, which) => {
+        const set = new Map<string, string>();
+        const before = new Set<string>();
+        for (;;) {
+          const errors = settingsProblems(stack, Object.fromEntries(parseSetOverrides([...set.values()])));
+          const next = errors
+            .filter(({ severity }) => severity === "error")
+            .flatMap(told)
+            .at(which);
+          if (next === undefined) return;
+          set.set(next.slice(0, next.indexOf("=")), next);
+          const now = [...set.values()].sort().join(" ");
+          assert.ok(!before.has(now), `${[...before].join(" | ")} | ${now}`);
+          before.add(now);
+        }
+      }),
+      { seed: SEED, numRuns: propertyRunCount(2_000) },
+    );
+  }).timeout(600_000);
+});

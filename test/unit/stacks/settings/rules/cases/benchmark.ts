@@ -1,0 +1,17 @@
+/** What brokers are to keep up with. */
+import type { CasesByRule } from "./case.ts";
+
+const target = (messagesPerSecond: number) => ({ benchmark: { target: { messagesPerSecond, p99: null } } });
+
+export const BENCHMARK: CasesByRule = {
+  "target-over-volumes": [
+    {
+      what: "a target that the volumes cannot take",
+      rows: "R-PRF-02",
+      bad: target(1_000_000),
+      good: target(100_000),
+      at: "benchmark.target.messagesPerSecond",
+      says: "benchmark.volumeThroughput",
+    },
+  ],
+};

@@ -1,0 +1,94 @@
+/** Certificates and who issues them. */
+import type { SettingsInput } from "../../../../../../components/schema.ts";
+import type { CasesByRule } from "./case.ts";
+
+const certificates = (input: NonNullable<SettingsInput["certificates"]>): SettingsInput => ({ certificates: input });
+const company = { name: "company", kind: "ClusterIssuer" } as const;
+const outside = (input: NonNullable<SettingsInput["externalAccess"]>): SettingsInput => ({
+  security: { mode: "scram-tls" },
+  externalAccess: { enabled: true, hostTemplate: "b{id}.corp.test", certificate: { issuer: company }, ...input },
+});
+
+export const CERTIFICATES: CasesByRule = {
+  "certificate-times": [
+    {
+      what: "a certificate for minutes",
+      bad: certificates({ duration: "30m", renewBefore: "10m" }),
+      good: certificates({ duration: "1h", renewBefore: "10m" }),
+      at: "certificates.duration",
+      says: "1h or more",
+    },
+    {
+      what: "a renewal that is due as soon as the certificate is there",
+      bad: certificates({ duration: "30d", renewBefore: "30d" }),
+      good: certificates({ duration: "30d", renewBefore: "29d" }),
+      at: "certificates.renewBefore",
+      says: "less than certificates.duration",
+    },
+    {
+      what: "a renewal at the last moment",
+      bad: certificates({ renewBefore: "1m" }),
+      good: certificates({ renewBefore: "5m" }),
+      at: "certificates.renewBefore",
+      says: "5m",
+    },
+  ],
+  "issuer-kind-unknown": [
+    {
+      what: "an issuer of a kind that cert-manager does not have",
+      bad: certificates({ issuer: { ...company, kind: "AWSPCAClusterIssuer" } }),
+      good: certificates({ issuer: { ...company, kind: "AWSPCAClusterIssuer", group: "awspca.cert-manager.io" } }),
+      at: "certificates.issuer.kind",
+      says: "certificates.issuer.group",
+      rows: "R-TLS-04",
+    },
+    {
+      what: "such an issuer for clients outside",
+      bad: outside({ certificate: { issuer: { ...company, kind: "Clusterissuer" } } }),
+      good: outside({}),
+      at: "externalAccess.certificate.issuer.kind",
+      says: "externalAccess.certificate.issuer.group",
+    },
+  ],
+  "outside-certificate-without-tls": [
+    {
+      what: "a certificate that no listener would serve",
+      bad: { ...outside({}), security: { mode: "scram" } },
+      good: outside({}),
+      at: "externalAccess.certificate",
+      says: "security.mode=scram-tls",
+    },
+  ],
+  "outside-certificate-hosts": [
+    {
+      what: "an address among its hosts",
+      bad: outside({ bootstrapHost: "203.0.113.7" }),
+      good: outside({ bootstrapHost: "kafka.corp.test" }),
+      at: "externalAccess.certificate",
+      says: "203.0.113.7",
+    },
+    ...["kafka.b{id}.corp.test", "b{id}.test"].map((hostTemplate) => ({
+      what: `a wildcard for ${hostTemplate}`,
+      bad: outside({ hostTemplate, certificate: { issuer: company, wildcard: true } }),
+      good: outside({ certificate: { issuer: company, wildcard: true } }),
+      at: "externalAccess.certificate.wildcard",
+      says: "wildcard=false",
+    })),
+  ],
+  "authority-needless": [
+    {
+      what: "another authority of the stack's own where an issuer is named",
+      bad: certificates({ issuer: company, authority: { generation: 2 } }),
+      good: certificates({ issuer: company }),
+      at: "certificates.authority",
+      says: "leave certificates.authority out",
+    },
+    {
+      what: "a first authority that takes over from none",
+      bad: certificates({ authority: { rotation: "trust" } }),
+      good: certificates({ authority: { generation: 2, rotation: "trust" } }),
+      at: "certificates.authority",
+      says: "generation=2",
+    },
+  ],
+};

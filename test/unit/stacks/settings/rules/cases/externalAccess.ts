@@ -1,0 +1,242 @@
+/** Access from outside the cluster. */
+import type { SettingsInput } from "../../../../../../components/schema.ts";
+import { allowUntilTomorrow } from "../../../../../support/settings/overrides.ts";
+import type { CasesByRule } from "./case.ts";
+
+const external = (part: SettingsInput["externalAccess"]): SettingsInput => ({
+  externalAccess: { enabled: true, hostTemplate: "kafka-{id}.corp.test", sourceRanges: ["203.0.113.0/24"], ...part },
+});
+const nodePort = (part: SettingsInput["externalAccess"]): SettingsInput =>
+  external({ type: "nodePort", sourceRanges: [], ...part });
+const ranged = (part: SettingsInput["externalAccess"]): SettingsInput =>
+  external({ type: "nodePort", nodePorts: { first: 30_092 }, ...part });
+const routed = (part: SettingsInput["externalAccess"], security: SettingsInput["security"] = {}): SettingsInput => ({
+  ...external({
+    type: "gateway",
+    gateway: { name: "edge" },
+    bootstrapHost: "kafka.corp.test",
+    sourceRanges: [],
+    ...part,
+  }),
+  security: { mode: "scram-tls", ...security },
+});
+const besideRanges = (gateway: { name: string; podNamespace?: string }): SettingsInput => ({
+  ...routed(
+    { type: "loadBalancer", gateway, sourceRanges: ["203.0.113.0/24"], trafficPolicy: "Local" },
+    { networkPolicies: true },
+  ),
+  ...allowUntilTomorrow("the gateway limits clients itself", "gateway-hides-clients"),
+});
+const HOSTNAME = { old: "external-dns.alpha.kubernetes.io/hostname", current: "external-dns.kubernetes.io/hostname" };
+
+export const EXTERNAL_ACCESS: CasesByRule = {
+  "gateway-missing": [
+    {
+      what: "type gateway alone",
+      bad: routed({ gateway: null }),
+      good: routed({}),
+      at: "externalAccess.gateway",
+      says: "externalAccess.gateway.name=",
+    },
+  ],
+  "gateway-without-tls": [
+    {
+      what: "logins without encryption",
+      bad: routed({}, { mode: "scram" }),
+      good: routed({}),
+      at: "security.mode",
+      says: "TLS handshake",
+    },
+  ],
+  "gateway-host-invalid": [
+    ...[null, "kafka", "203.0.113.4"].map((bootstrapHost) => ({
+      what: `the bootstrap host ${bootstrapHost}`,
+      bad: routed({ bootstrapHost }),
+      good: routed({}),
+      at: "externalAccess.bootstrapHost",
+      says: "a DNS name with a dot",
+    })),
+    {
+      what: "brokers at addresses",
+      bad: routed({ hostTemplate: "10.0.0.{id}" }),
+      good: routed({}),
+      at: "externalAccess.hostTemplate",
+      says: "a DNS name with a dot",
+    },
+    {
+      what: "a broker's host to bootstrap from",
+      bad: routed({ bootstrapHost: "Kafka-0.corp.test" }),
+      good: routed({}),
+      at: "externalAccess.bootstrapHost",
+      says: "a name of its own",
+    },
+  ],
+  "gateway-with-node-ports": [
+    {
+      what: "routes beside node ports",
+      bad: routed({ type: "nodePort", nodePorts: { first: 30_092 } }),
+      good: routed({ type: "loadBalancer" }),
+      at: "externalAccess.type",
+      says: "the same port",
+    },
+  ],
+  "gateway-hides-clients": (["gateway", "loadBalancer"] as const).map((type) => ({
+    what: `source ranges and routes, with type ${type}`,
+    bad: routed({ type, sourceRanges: ["203.0.113.0/24"] }),
+    good: routed({ type }),
+    at: "externalAccess.sourceRanges",
+    says: "limit clients at the Gateway",
+  })),
+  "gateway-kept-out": [
+    {
+      what: "policies that admit the ranges alone",
+      bad: besideRanges({ name: "edge" }),
+      good: besideRanges({ name: "edge", podNamespace: "gateways" }),
+      at: "externalAccess.gateway.podNamespace",
+      says: "the gateway's pods",
+    },
+  ],
+  "external-dns-annotation-old": [
+    {
+      what: "the old key alone",
+      bad: external({ annotations: { [HOSTNAME.old]: "{host}" } }),
+      good: external({ annotations: { [HOSTNAME.old]: "{host}", [HOSTNAME.current]: "{host}" } }),
+      at: `externalAccess.annotations["${HOSTNAME.old}"]`,
+      says: HOSTNAME.current,
+    },
+  ],
+  "external-host-missing": [
+    {
+      what: "access without hosts",
+      rows: "R-LSN-08",
+      bad: external({ hostTemplate: null }),
+      good: external({ hostTemplate: null, addresses: { brokers: ["198.51.100.17", "203.0.113.4", "192.0.2.99"] } }),
+      at: "externalAccess.hostTemplate",
+      says: "kafka-{id}.<domain>",
+    },
+  ],
+  "external-host-shared": [
+    {
+      what: "one host for every load balancer",
+      rows: "R-LSN-08",
+      bad: external({ hostTemplate: "kafka.corp.test" }),
+      good: external({ hostTemplate: "b{id}.kafka.corp.test" }),
+      at: "externalAccess.hostTemplate",
+      says: "kafka-{id}.kafka.corp.test",
+    },
+  ],
+  "external-host-invalid": [
+    {
+      what: "a host with a port",
+      bad: external({ hostTemplate: "kafka-{id}.corp.test:9094" }),
+      good: external({}),
+      at: "externalAccess.hostTemplate",
+      says: "a DNS name or an IPv4 address",
+    },
+    {
+      what: "a bootstrap host with a scheme",
+      bad: external({ bootstrapHost: "tcp://kafka.corp.test" }),
+      good: external({ bootstrapHost: "kafka.corp.test" }),
+      at: "externalAccess.bootstrapHost",
+      says: "leave out the scheme",
+    },
+  ],
+  "external-host-example": [
+    {
+      what: "a host that is kept for examples",
+      bad: external({ hostTemplate: "kafka-{id}.example.com" }),
+      good: external({}),
+      at: "externalAccess.hostTemplate",
+      says: "a host in a domain of yours",
+    },
+  ],
+  "external-node-port": [
+    {
+      what: "ports of the nodes that nobody knows",
+      bad: nodePort({}),
+      good: nodePort({ nodePorts: { first: 30_092 } }),
+      at: "externalAccess.nodePorts.first",
+      says: "one a broker",
+    },
+    {
+      what: "ports that end beyond the range",
+      bad: nodePort({ nodePorts: { first: 32_766 } }),
+      good: nodePort({ nodePorts: { first: 32_765 } }),
+      at: "externalAccess.nodePorts.first",
+      says: "32766 to 32768",
+    },
+    {
+      what: "a bootstrap port that a broker has",
+      bad: nodePort({ nodePorts: { first: 30_092, bootstrap: 30_094 } }),
+      good: nodePort({ nodePorts: { first: 30_092, bootstrap: 30_095 } }),
+      at: "externalAccess.nodePorts.bootstrap",
+      says: "that no broker has",
+    },
+  ],
+  "external-addresses": [
+    {
+      what: "two addresses for three brokers",
+      rows: "R-LSN-09",
+      bad: external({ addresses: { brokers: ["203.0.113.1", "203.0.113.2"] } }),
+      good: external({ addresses: { brokers: ["203.0.113.1", "203.0.113.2", "203.0.113.3"] } }),
+      at: "externalAccess.addresses.brokers",
+      says: "2 for 3 brokers",
+    },
+    {
+      what: "one address for two brokers",
+      bad: external({ addresses: { brokers: ["203.0.113.1", "203.0.113.2", "203.0.113.2"] } }),
+      good: external({}),
+      at: "externalAccess.addresses.brokers",
+      says: "no two alike",
+    },
+  ],
+  "external-source-range": [
+    {
+      what: "an address without its bits",
+      rows: "R-LSN-09",
+      bad: external({ sourceRanges: ["203.0.113.7"] }),
+      good: external({ sourceRanges: ["203.0.113.7/32", "2001:db8::/32"] }),
+      at: "externalAccess.sourceRanges",
+      says: "203.0.113.0/24",
+    },
+    {
+      what: "a network that no address can be in",
+      bad: external({ sourceRanges: ["999.1.1.1/24"] }),
+      good: external({ sourceRanges: ["99.1.1.1/24"] }),
+      at: "externalAccess.sourceRanges",
+      says: "203.0.113.0/24",
+    },
+    {
+      what: "networks that node ports cannot keep out",
+      bad: ranged({}),
+      good: external({}),
+      at: "externalAccess.sourceRanges",
+      says: "security.networkPolicies=true and externalAccess.trafficPolicy=Local",
+    },
+    {
+      what: "networks that policies do not see, as clients come by the addresses of nodes",
+      bad: { ...ranged({}), security: { networkPolicies: true } },
+      good: { ...external({ trafficPolicy: "Local" }), security: { networkPolicies: true } },
+      at: "externalAccess.sourceRanges",
+      says: "keeps nobody out",
+    },
+  ],
+  "external-node-port-local": [
+    {
+      what: "node ports of which each answers on one node alone",
+      bad: external({ type: "nodePort", nodePorts: { first: 30_092 }, trafficPolicy: "Local", sourceRanges: [] }),
+      good: external({ type: "nodePort", nodePorts: { first: 30_092 }, sourceRanges: [] }),
+      at: "externalAccess.trafficPolicy",
+      says: "asks each port",
+    },
+  ],
+  "external-access-open": [
+    {
+      what: "access without authentication for everybody",
+      bad: external({ sourceRanges: [] }),
+      good: external({}),
+      at: "externalAccess.sourceRanges",
+      says: "the networks of the clients",
+    },
+  ],
+};

@@ -1,0 +1,107 @@
+/** What the brokers' image holds: classes, and the Java that takes JVM flags. */
+
+import type { SettingsInput } from "../../../../../../components/schema.ts";
+import type { JsonObject } from "../../../../../../components/shared/settings/path.ts";
+import { deepMergeSettings } from "../../../../../../stacks/settings/merge.ts";
+import { type CasesByRule, kafka } from "./case.ts";
+import { KAFKA_KEYS } from "./kafkaKeys.ts";
+import { TIERED_STORAGE } from "./tieredStorage.ts";
+
+const CRUISE_CONTROL = "com.linkedin.kafka.cruisecontrol.metricsreporter.CruiseControlMetricsReporter";
+const JMX = "org.apache.kafka.common.metrics.JmxReporter";
+const OWN = "registry.example/kafka-with-plugins:4.3.2";
+
+/** A key, a class that Kafka's image lacks, and what the image has in its place. */
+const CLASSES = [
+  ["metric.reporters", `${JMX}, ${CRUISE_CONTROL}`, JMX],
+  [
+    "principal.builder.class",
+    "org.example.Names",
+    "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder",
+  ],
+  ["group.consumer.assignors", "range,org.example.Assignor", "range"],
+  ["create.topic.policy.class.name", "org.example.Policy", ""],
+  ["client.quota.callback.class", "org.example.Quotas", ""],
+  // In the jar of Kafka's tests alone.
+  ["remote.log.storage.manager.class.name", "org.apache.kafka.server.log.remote.storage.LocalTieredStorage", ""],
+  ["rlmm.config.remote.log.metadata.producer.interceptor.classes", "org.example.Interceptor", ""],
+  // No row of its own: every key that ends so takes a class.
+  [
+    "rlmm.config.remote.log.metadata.producer.partitioner.class",
+    "org.example.Partitioner",
+    "org.apache.kafka.clients.producer.RoundRobinPartitioner",
+  ],
+] as const;
+
+const DR = { brokers: "kafka.dr.example.com:9092", protocol: "PLAINTEXT" } as const;
+const COPIES = { enabled: true, clusters: { dr: DR } };
+const AVRO = "io.confluent.connect.avro.AvroConverter";
+
+const classes = (key: string, value: string, image?: string): SettingsInput =>
+  kafka({ ...(image === undefined ? {} : { image }), config: value === "" ? {} : { [key]: value } });
+
+/** The same in an image that has the plugins of its good neighbours. */
+const withPlugins = (cases: CasesByRule[string] = []): CasesByRule[string] => {
+  const inOwnImage = (input: SettingsInput | JsonObject) => deepMergeSettings(input, kafka({ image: OWN }));
+  return cases.map((one) => ({ ...one, bad: inOwnImage(one.bad), good: inOwnImage(one.good) }));
+};
+
+export const IMAGE_CONTENT: CasesByRule = {
+  "tiered-storage-missing": withPlugins(TIERED_STORAGE["tiered-storage-missing"]),
+  "class-not-in-image": [
+    ...CLASSES.map(([key, bad, good]) => ({
+      what: `a class of somebody else's as ${key}`,
+      bad: classes(key, bad),
+      good: classes(key, good),
+      at: `kafka.config["${key}"]`,
+      says: "set kafka.image to an image of your own",
+    })),
+    ...(["producer.interceptor.classes", "producer.partitioner.class"] as const).map((key) => ({
+      what: `it as ${key} of copies to another cluster`,
+      bad: { mirrorMaker: { ...COPIES, config: { [key]: "org.example.Own" } } },
+      good: { ...kafka({ image: OWN }), mirrorMaker: { ...COPIES, config: { [key]: "org.example.Own" } } },
+      at: `mirrorMaker.config["${key}"]`,
+      says: "org.example.Own",
+    })),
+    {
+      what: "it for the copies to one cluster",
+      bad: {
+        mirrorMaker: { ...COPIES, clusters: { dr: { ...DR, config: { "consumer.interceptor.classes": "a.B" } } } },
+      },
+      good: { mirrorMaker: { ...COPIES, clusters: { dr: { ...DR, config: { "consumer.max.poll.records": 5 } } } } },
+      at: 'mirrorMaker.clusters.dr.config["consumer.interceptor.classes"]',
+      says: "a.B",
+    },
+    {
+      what: "a converter of all connectors that no plugin brings",
+      bad: { connect: { enabled: true, config: { "value.converter": AVRO } } },
+      good: { connect: { enabled: true, config: { "value.converter": AVRO }, plugins: { avro: { image: "avro:8" } } } },
+      at: 'connect.config["value.converter"]',
+      says: "connect.plugins",
+    },
+    {
+      what: "it with the official image by another name, but not with an image of one's own",
+      bad: classes("metric.reporters", CRUISE_CONTROL, "apache/kafka:4.3.2"),
+      good: classes("metric.reporters", CRUISE_CONTROL, OWN),
+      at: 'kafka.config["metric.reporters"]',
+      says: "in apache/kafka:4.3.2",
+    },
+  ],
+  "jvm-flag-removed": [
+    ...(KAFKA_KEYS["jvm-flag-removed"] ?? []),
+    {
+      what: "a flag that went between Java 17 and the 21 of the official image",
+      bad: kafka({ jvmOptions: ["-XX:-UseBiasedLocking"] }),
+      good: kafka({ jvmOptions: ["-XX:-UseBiasedLocking"], image: OWN }),
+      at: "kafka.jvmOptions",
+      says: "Java 21",
+    },
+    {
+      what: "it for controllers, on the last line with ZooKeeper too",
+      bad: { ...kafka({ version: "3.9.2" }), controllers: { jvmOptions: ["-XX:+UseContainerCpuShares"] } },
+      good: { ...kafka({ version: "3.9.2" }), controllers: { jvmOptions: ["-XX:+UseContainerSupport"] } },
+      at: "controllers.jvmOptions",
+      says: "-XX:ActiveProcessorCount",
+    },
+  ],
+};

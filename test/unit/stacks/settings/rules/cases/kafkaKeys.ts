@@ -1,0 +1,402 @@
+/** Kafka's own keys, JVM flags and ports. */
+import type { SettingsInput } from "../../../../../../components/schema.ts";
+import { type CasesByRule, kafka, topics } from "./case.ts";
+import { LOCAL_RETENTION } from "./tieredStorage.ts";
+
+const OTHER_PORTS = { client: { port: 9192 }, replication: { port: 9191 }, controller: { port: 9193 } };
+const PORTS_OVERLAP = { ...OTHER_PORTS, client: { port: 9092 } };
+const READER: SettingsInput = {
+  clients: { namespaces: { shop: {} } },
+  users: { items: { reader: { acls: [{ operations: ["Read"], resource: "topic", name: "orders" }] } } },
+};
+type Values = Readonly<Record<string, number | string>>;
+const OUTSIDE: SettingsInput = {
+  externalAccess: { enabled: true, hostTemplate: "kafka-{id}.corp.test", sourceRanges: ["203.0.113.0/24"] },
+};
+
+/** What Java 17 does not start with, the nearest that it takes, and a word of the remedy. */
+const REMOVED_FLAGS = [
+  ["-XX:+UseConcMarkSweepGC", "-XX:+UseParallelGC", "-XX:+UseZGC"],
+  ["-XX:-CMSClassUnloadingEnabled", "-XX:-ClassUnloading", "-XX:+UseZGC"],
+  ["-XX:GCLogFileSize=10M", "-XX:GCTimeRatio=12", "gc.log"],
+  ["-XX:+PrintGCDateStamps", "-XX:+PrintGCDetails", "-Xlog:gc*"],
+  ["-XX:MaxPermSize=256m", "-XX:MaxMetaspaceSize=256m", "-XX:MaxMetaspaceSize"],
+  ["-XX:+AggressiveOpts", "-XX:+AlwaysPreTouch", "by itself"],
+] as const;
+
+/** Values that brokers refuse, and the nearest that they take; a word of what is expected. */
+const CONFLICTS: readonly (readonly [bad: Values, good: Values, says: string])[] = [
+  [
+    { "group.streams.session.timeout.ms": 30_000 },
+    { "group.streams.session.timeout.ms": 45_000 },
+    "group.streams.min.session.timeout.ms (45000)",
+  ],
+  [
+    { "group.share.assignment.interval.ms": 15_001 },
+    { "group.share.assignment.interval.ms": 15_000 },
+    "group.share.max.assignment.interval.ms (15000)",
+  ],
+  [
+    { "group.streams.num.standby.replicas": 3 },
+    { "group.streams.num.standby.replicas": 3, "group.streams.max.standby.replicas": 3 },
+    "group.streams.max.standby.replicas (2)",
+  ],
+  [
+    { "log.cleaner.min.compaction.lag.ms": 2000, "log.cleaner.max.compaction.lag.ms": 1000 },
+    { "log.cleaner.min.compaction.lag.ms": 2000 },
+    "log.cleaner.max.compaction.lag.ms (1000)",
+  ],
+  ...["consumer", "share", "streams"].map((group): readonly [Values, Values, string] => [
+    { [`group.${group}.session.timeout.ms`]: 5000, [`group.${group}.min.session.timeout.ms`]: 5000 },
+    { [`group.${group}.session.timeout.ms`]: 5001, [`group.${group}.min.session.timeout.ms`]: 5000 },
+    `group.${group}.heartbeat.interval.ms (5000) below`,
+  ]),
+  [{ "cordoned.log.dirs": "/data" }, { "cordoned.log.dirs": "*" }, "/var/lib/kafka/data/kafka-log0"],
+  [{ "connections.max.idle.ms": 100 }, { "connections.max.idle.ms": -1 }, "delay.ms (100)"],
+  [
+    { "log.cleaner.dedupe.buffer.size": 2_097_152, "log.cleaner.threads": 2 },
+    { "log.cleaner.dedupe.buffer.size": 2_097_152 },
+    "log.cleaner.threads (2)",
+  ],
+  [
+    { "max.connections.per.ip": 0 },
+    { "max.connections.per.ip": 0, "max.connections.per.ip.overrides": "10.0.0.1:5" },
+    "overrides beside it",
+  ],
+];
+
+const AS_FAR_APART = {
+  "group.consumer.heartbeat.interval.ms": 15_000,
+  "group.consumer.session.timeout.ms": 15_000,
+  "group.consumer.min.session.timeout.ms": 15_000,
+};
+
+const DR = { brokers: "dr:9093", secret: "dr-login" };
+const copies = (change: SettingsInput["mirrorMaker"]): SettingsInput => ({
+  mirrorMaker: { enabled: true, clusters: { dr: DR }, ...change },
+});
+
+export const KAFKA_KEYS: CasesByRule = {
+  "record-over-request": [
+    {
+      what: "records that are larger than any request",
+      bad: kafka({ config: { "message.max.bytes": 52_428_800, "socket.request.max.bytes": 10_485_760 } }),
+      good: kafka({ config: { "message.max.bytes": 52_428_800, "socket.request.max.bytes": 53_477_376 } }),
+      at: 'kafka.config["message.max.bytes"]',
+      says: 'kafka.config["socket.request.max.bytes"]=53477376',
+    },
+    {
+      what: "a topic's records that would take requests too large to be safe",
+      bad: topics({ films: { config: { "max.message.bytes": 536_870_912 } } }),
+      good: topics({ films: { config: { "max.message.bytes": 209_715_200 } } }),
+      at: 'topics.items.films.config["max.message.bytes"]',
+      says: "at most 369295359",
+    },
+  ],
+  "owned-broker-key": [
+    {
+      what: "a broker key that the program makes itself",
+      bad: kafka({ config: { "log.dirs": "/mnt" } }),
+      good: kafka({ config: { "log.cleaner.threads": 2 } }),
+      at: 'kafka.config["log.dirs"]',
+      says: "use kafka.storage",
+    },
+  ],
+  "property-over-another": [
+    {
+      what: "a default that is over the highest value",
+      bad: kafka({ config: { "group.consumer.session.timeout.ms": 90_000 } }),
+      good: kafka({
+        config: { "group.consumer.session.timeout.ms": 90_000, "group.consumer.max.session.timeout.ms": 90_000 },
+      }),
+      at: 'kafka.config["group.consumer.session.timeout.ms"]',
+      says: "group.consumer.max.session.timeout.ms (60000)",
+    },
+    {
+      what: "a queue that holds no whole request",
+      bad: kafka({ config: { "queued.max.request.bytes": 52_428_800 } }),
+      good: kafka({ config: { "queued.max.request.bytes": 209_715_200 } }),
+      at: 'kafka.config["queued.max.request.bytes"]',
+      says: "socket.request.max.bytes",
+    },
+    ...CONFLICTS.map(([bad, good, says]) => ({
+      what: JSON.stringify(bad),
+      bad: kafka({ config: bad }),
+      good: kafka({ config: good }),
+      at: `kafka.config["${Object.keys(bad)[0] ?? ""}"]`,
+      says,
+    })),
+    {
+      what: "a limit that came with a later version",
+      bad: kafka({ config: { "group.share.partition.max.record.locks": 5000 } }),
+      good: kafka({ version: "4.2.0", config: { "group.share.partition.max.record.locks": 5000 } }),
+      at: 'kafka.config["group.share.partition.max.record.locks"]',
+      says: "(4000)",
+    },
+    {
+      what: "heartbeats as far apart as sessions last, from the version on that asks",
+      bad: kafka({ version: "4.0.0", config: AS_FAR_APART }),
+      good: kafka({ version: "3.9.2", config: AS_FAR_APART }),
+      at: 'kafka.config["group.consumer.heartbeat.interval.ms"]',
+      says: "below group.consumer.session.timeout.ms (15000)",
+    },
+    ...LOCAL_RETENTION,
+    {
+      what: "a topic compacted later than it has to be",
+      bad: topics({ a: { config: { "min.compaction.lag.ms": 2000, "max.compaction.lag.ms": 1000 } } }),
+      good: topics({ a: { config: { "min.compaction.lag.ms": 2000, "max.compaction.lag.ms": 2000 } } }),
+      at: 'topics.items.a.config["min.compaction.lag.ms"]',
+      says: "max.compaction.lag.ms (1000)",
+    },
+    {
+      what: "a topic compacted later than the brokers allow",
+      bad: {
+        ...topics({ a: { config: { "min.compaction.lag.ms": 2000 } } }),
+        ...kafka({ config: { "log.cleaner.max.compaction.lag.ms": 1000 } }),
+      },
+      good: topics({ a: { config: { "min.compaction.lag.ms": 2000 } } }),
+      at: 'topics.items.a.config["min.compaction.lag.ms"]',
+      says: "max.compaction.lag.ms (1000)",
+    },
+  ],
+  "unknown-broker-key": [
+    {
+      what: "a property of producers",
+      bad: kafka({ config: { "max.request.size": 67_108_864 } }),
+      good: { clients: { producer: { "max.request.size": 67_108_864 } } },
+      at: 'kafka.config["max.request.size"]',
+      says: "it is a producer's: move it to clients.producer",
+    },
+    {
+      what: "a property of all clients",
+      bad: kafka({ config: { "client.id": "orders" } }),
+      good: kafka({}),
+      at: 'kafka.config["client.id"]',
+      says: "move it to clients.producer or clients.consumer",
+    },
+    {
+      what: "a misspelt broker key",
+      bad: kafka({ config: { "log.cleaner.treads": 2 } }),
+      good: kafka({ config: { "log.cleaner.threads": 2 } }),
+      at: 'kafka.config["log.cleaner.treads"]',
+      says: "did you mean log.cleaner.threads?",
+    },
+    {
+      what: "a broker key of another version",
+      bad: kafka({ version: "4.0.0", config: { "message.max.bytes": 1, "controller.quorum.auto.x": 1 } }),
+      good: kafka({ version: "4.0.0", config: { "message.max.bytes": 1 } }),
+      at: 'kafka.config["controller.quorum.auto.x"]',
+      says: "Kafka 4.0.0",
+    },
+    {
+      what: "what a topic calls it",
+      bad: kafka({ config: { "delete.retention.ms": 86_400_000 } }),
+      good: kafka({ config: { "log.cleaner.delete.retention.ms": 86_400_000 } }),
+      at: 'kafka.config["delete.retention.ms"]',
+      says: "did you mean log.cleaner.delete.retention.ms?",
+    },
+    {
+      what: "words of another key, and none that is spelled alike",
+      bad: kafka({ config: { "connections.idle.timeouts.ms": 600_000 } }),
+      good: kafka({ config: { "connections.max.idle.ms": 600_000 } }),
+      at: 'kafka.config["connections.idle.timeouts.ms"]',
+      says: "did you mean connections.max.idle.ms?",
+    },
+  ],
+  "owned-topic-key": [
+    {
+      what: "a topic config that has a setting of its own",
+      bad: topics({ a: { config: { "retention.ms": 1000 } } }),
+      good: topics({ a: { config: { "segment.ms": 1000 } } }),
+      at: 'topics.items.a.config["retention.ms"]',
+      says: "use retention",
+    },
+  ],
+  "unknown-topic-key": [
+    {
+      what: "a property of producers",
+      bad: topics({ a: { config: { "linger.ms": 5 } } }),
+      good: { clients: { producer: { "linger.ms": 5 } }, ...topics({ a: {} }) },
+      at: 'topics.items.a.config["linger.ms"]',
+      says: "move it to clients.producer",
+    },
+    {
+      what: "a topic config that left with Kafka 4",
+      bad: topics({ a: { config: { "message.format.version": "3.0" } } }),
+      good: { kafka: { version: "3.9.2" }, ...topics({ a: { config: { "message.format.version": "3.0" } } }) },
+      at: 'topics.items.a.config["message.format.version"]',
+      says: "though 3.9 does",
+    },
+    {
+      what: "what brokers call it, which is a setting of the topic",
+      bad: topics({ orders: { config: { "log.retention.ms": 86_400_000 } } }),
+      good: topics({ orders: { retention: "1d" } }),
+      at: 'topics.items.orders.config["log.retention.ms"]',
+      says: "use retention instead",
+    },
+    {
+      what: "what brokers count in hours",
+      bad: topics({ orders: { config: { "log.roll.hours": 1 } } }),
+      good: topics({ orders: { config: { "segment.ms": 3_600_000 } } }),
+      at: 'topics.items.orders.config["log.roll.hours"]',
+      says: "segment.ms, which is in milliseconds",
+    },
+  ],
+  "property-value-invalid": [
+    {
+      what: "a broker property with a unit",
+      bad: kafka({ config: { "replica.lag.time.max.ms": "30s" } }),
+      good: kafka({ config: { "replica.lag.time.max.ms": 30_000 } }),
+      at: 'kafka.config["replica.lag.time.max.ms"]',
+      says: "a whole number write 30000",
+    },
+    {
+      what: "a time with a unit for Connect's workers",
+      bad: { connect: { enabled: true, config: { "offset.flush.interval.ms": "10s" } } },
+      good: { connect: { enabled: true, config: { "offset.flush.interval.ms": 10_000 } } },
+      at: 'connect.config["offset.flush.interval.ms"]',
+      says: "write 10000",
+    },
+    {
+      what: "a time with a unit for all copies",
+      bad: copies({ config: { "sync.group.offsets.interval.seconds": "1m" } }),
+      good: copies({ config: { "sync.group.offsets.interval.seconds": 60 } }),
+      at: 'mirrorMaker.config["sync.group.offsets.interval.seconds"]',
+      says: "write 60",
+    },
+    {
+      what: "a size with a unit for the producer of one copy",
+      bad: copies({ clusters: { dr: { ...DR, config: { "producer.max.request.size": "10MB" } } } }),
+      good: copies({ clusters: { dr: { ...DR, config: { "producer.max.request.size": 10_000_000 } } } }),
+      at: 'mirrorMaker.clusters.dr.config["producer.max.request.size"]',
+      says: "write 10000000",
+    },
+    {
+      what: "a topic's config that is neither true nor false",
+      bad: topics({ orders: { config: { preallocate: "yes" } } }),
+      good: topics({ orders: { config: { preallocate: true } } }),
+      at: "topics.items.orders.config.preallocate",
+      says: "true or false",
+    },
+    {
+      what: "a number that Kafka's type does not hold",
+      bad: kafka({ config: { "log.segment.bytes": 2_147_483_648 } }),
+      good: kafka({ config: { "log.segment.bytes": 2_147_483_647 } }),
+      at: 'kafka.config["log.segment.bytes"]',
+      says: "at most 2147483647",
+    },
+    {
+      what: "a number below what the broker's version takes",
+      bad: topics({ orders: { config: { "segment.bytes": 1000 } } }),
+      good: { kafka: { version: "4.0.0" }, ...topics({ orders: { config: { "segment.bytes": 1000 } } }) },
+      at: 'topics.items.orders.config["segment.bytes"]',
+      says: "at least 1048576",
+    },
+    {
+      what: "a word that is none of the key's",
+      bad: kafka({ config: { "log.cleanup.policy": "Compact" } }),
+      good: kafka({ config: { "log.cleanup.policy": "compact, delete" } }),
+      at: 'kafka.config["log.cleanup.policy"]',
+      says: "any of compact, delete",
+    },
+    {
+      what: "a topic's config of two lines, which the topic's file cannot hold",
+      bad: topics({ orders: { config: { "message.timestamp.type": "Create\nTime" } } }),
+      good: topics({ orders: { config: { "message.timestamp.type": "CreateTime\n" } } }),
+      at: 'topics.items.orders.config["message.timestamp.type"]',
+      says: "one line",
+    },
+  ],
+  "secret-in-plain-text": [
+    {
+      what: "a key by which anybody could make tokens",
+      bad: kafka({ config: { "delegation.token.secret.key": "s3cret" } }),
+      good: kafka({ config: { "delegation.token.max.lifetime.ms": 4096 } }),
+      at: 'kafka.config["delegation.token.secret.key"]',
+      says: "not shown",
+    },
+    {
+      what: "a plugin's credentials",
+      bad: kafka({ config: { "rsm.config.storage.aws.secret.access.key": "s3cret" } }),
+      good: kafka({ config: { "rsm.config.storage.aws.access.key.id": "AKIA" } }),
+      at: 'kafka.config["rsm.config.storage.aws.secret.access.key"]',
+      says: "identity of its pod",
+    },
+  ],
+  "jvm-flag-unparsable": [
+    {
+      what: "two JVM flags in one",
+      bad: kafka({ jvmOptions: ["-server -XX:+UseNUMA"] }),
+      good: kafka({ jvmOptions: ["-server", "-XX:+UseNUMA"] }),
+      at: "kafka.jvmOptions",
+      says: "each flag by itself",
+    },
+  ],
+  "jvm-flag-removed": REMOVED_FLAGS.map(([flag, stays, says]) => ({
+    what: `${flag}, but not ${stays}`,
+    bad: kafka({ jvmOptions: [flag] }),
+    good: kafka({ jvmOptions: [stays] }),
+    at: "kafka.jvmOptions",
+    says,
+  })),
+  "owned-jvm-flag": [
+    {
+      what: "a second heap among the JVM flags",
+      bad: kafka({ jvmOptions: ["-XX:+UseNUMA", "-Xmx3g"] }),
+      good: kafka({ jvmOptions: ["-XX:+UseNUMA"] }),
+      at: "kafka.jvmOptions",
+      says: "set kafka.heap instead",
+    },
+  ],
+  "listener-port-clash": [
+    {
+      what: "two listeners on a port",
+      rows: "R-LSN-13",
+      bad: { listeners: { replication: { port: 9092 } } },
+      good: { listeners: { replication: { port: 9094 } } },
+      at: "listeners.replication.port",
+      says: "also of listeners.client.port",
+    },
+    {
+      what: "a listener on the port of the sidecar's gate",
+      rows: "R-LSN-13",
+      bad: { listeners: { client: { port: 9081 } } },
+      good: { listeners: { client: { port: 9082 } } },
+      at: "listeners.client.port",
+      says: "also of the sidecar's gate",
+    },
+    {
+      what: "a listener on the port of the metrics",
+      rows: "R-LSN-13",
+      bad: { listeners: { client: { port: 7071 } } },
+      good: { listeners: { client: { port: 7072 } } },
+      at: "listeners.client.port",
+      says: "broker metrics",
+    },
+    {
+      what: "a listener alongside on the port of one in use",
+      bad: { security: { alongside: { mode: "scram", listeners: PORTS_OVERLAP } } },
+      good: { security: { alongside: { mode: "scram", listeners: OTHER_PORTS } } },
+      at: "security.alongside.listeners.client.port",
+      says: "also of listeners.client.port",
+    },
+  ],
+  "alongside-same-mode": [
+    {
+      what: "a second set of listeners in the same mode",
+      bad: { security: { mode: "scram", alongside: { mode: "scram", listeners: OTHER_PORTS } } },
+      good: { security: { mode: "scram", alongside: { mode: "plaintext", listeners: OTHER_PORTS } } },
+      at: "security.alongside.mode",
+      says: "another mode",
+    },
+  ],
+  "alongside-external-access": [
+    {
+      what: "another mode while clients outside have one listener",
+      bad: { ...OUTSIDE, ...READER, security: { alongside: { mode: "scram", listeners: OTHER_PORTS } } },
+      good: OUTSIDE,
+      at: "security.alongside",
+      says: "those who run these clients",
+    },
+  ],
+};

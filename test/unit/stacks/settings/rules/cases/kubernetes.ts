@@ -1,0 +1,343 @@
+/** Names, labels and other texts that Kubernetes reads. */
+import type { SettingsInput } from "../../../../../../components/schema.ts";
+import { type CasesByRule, LONG, names, topics } from "./case.ts";
+
+/** What Kubernetes refuses, and the nearest that it takes. */
+const SCHEDULES = [
+  ["0 0 * * 7", "0 0 * * 0"],
+  ["*/0 * * * *", "*/1 * * * *"],
+  ["0 22-6 * * *", "0 22-23,0-6 * * *"],
+  ["0 0 1 MON *", "0 0 1 JAN-mar MON-FRI"],
+  ["@reboot", "@hourly"],
+  ["@every hour", "@every 1h30m"],
+] as const;
+
+type Toleration = NonNullable<NonNullable<SettingsInput["scheduling"]>["tolerations"]>[number];
+const tolerating = (toleration: Toleration): SettingsInput => ({ scheduling: { tolerations: [toleration] } });
+
+/** A user `admin` whose application lives in the platform's namespace. */
+const loginBesideThePlatform = (client: string): SettingsInput => ({
+  ...names({ client }),
+  ...topics({ orders: {} }),
+  security: { mode: "scram" },
+  clients: { namespaces: { kafka: {} } },
+  users: { items: { admin: { roles: [{ role: "producer", topics: ["orders"] }] } } },
+});
+
+const BACKUPS: SettingsInput = {
+  backup: { enabled: true, endpoint: "http://s3.storage:7070", bucket: "ours", secret: "backup-keys" },
+};
+
+const TLS: SettingsInput = { security: { mode: "scram-tls" } };
+
+export const KUBERNETES: CasesByRule = {
+  "not-a-dns-label": [
+    {
+      what: "a client account with capitals",
+      bad: { clients: { namespaces: { shop: { serviceAccount: "Shop" } } } },
+      good: { clients: { namespaces: { shop: { serviceAccount: "shop" } } } },
+      at: "clients.namespaces.shop.serviceAccount",
+      says: "a DNS label of at most 63",
+    },
+    {
+      what: "a namespace of Prometheus that cannot be",
+      bad: { monitoring: { prometheus: { namespace: "*" } } },
+      good: { monitoring: { prometheus: { namespace: null } } },
+      at: "monitoring.prometheus.namespace",
+      says: "a DNS label of at most 63",
+    },
+    {
+      what: "a namespace with capitals",
+      bad: { namespace: { name: "Kafka" } },
+      good: { namespace: { name: "kafka-2" } },
+      at: "namespace.name",
+      says: "a DNS label of at most 63",
+    },
+    {
+      what: "a broker name that leaves no room for the revision of its pods",
+      bad: names({ brokers: LONG }),
+      good: names({ brokers: LONG.slice(1) }),
+      at: "names.brokers",
+      says: "at most 52",
+    },
+    {
+      what: "a broker name that leaves no room for the CronJobs of backups",
+      bad: { ...names({ brokers: LONG.slice(-45) }), ...BACKUPS },
+      good: { ...names({ brokers: LONG.slice(-44) }), ...BACKUPS },
+      at: "names.brokers",
+      says: "at most 44",
+    },
+    {
+      what: "a Service that begins with a digit",
+      bad: names({ bootstrap: "1kafka" }),
+      good: names({ bootstrap: "kafka1" }),
+      at: "names.bootstrap",
+      says: "a letter first",
+    },
+    {
+      what: "a client Service whose name leaves no room for that of the outside",
+      bad: {
+        ...names({ bootstrap: "a".repeat(55) }),
+        externalAccess: { enabled: true, hostTemplate: "k{id}.corp.test", sourceRanges: ["10.0.0.0/8"] },
+      },
+      good: names({ bootstrap: "a".repeat(55) }),
+      at: "names.bootstrap",
+      says: "-external",
+    },
+    {
+      what: "brokers whose name leaves no room for that of their CronJob",
+      bad: { ...names({ brokers: "a".repeat(44) }), security: { mode: "scram-tls" } },
+      good: { ...names({ brokers: "a".repeat(44) }), security: { mode: "scram-tls", betweenNodes: "scram" } },
+      at: "names.brokers",
+      says: "at most 43",
+    },
+    {
+      what: "an alias with a dot",
+      bad: names({ aliases: ["kafka.internal"] }),
+      good: names({ aliases: ["kafka-internal"] }),
+      at: "names.aliases",
+      says: "a DNS label",
+    },
+    {
+      what: "a Job whose pods would not fit",
+      bad: names({ verifyJob: "a".repeat(49) }),
+      good: names({ verifyJob: "a".repeat(48) }),
+      at: "names.verifyJob",
+      says: "at most 48",
+    },
+    {
+      what: "a Job that has a CronJob of a longer name beside it",
+      bad: names({ topicsJob: "a".repeat(47) }),
+      good: names({ topicsJob: "a".repeat(46) }),
+      at: "names.topicsJob",
+      says: "at most 46",
+    },
+    {
+      what: "a client namespace that is none",
+      bad: { clients: { namespaces: { web_apps: {} } } },
+      good: { clients: { namespaces: { "web-apps": {} } } },
+      at: "clients.namespaces.web_apps",
+      says: "a DNS label",
+    },
+  ],
+  "name-clash": [
+    {
+      what: "rights of clients and of the Job for volumes under one name",
+      bad: { ...names({ client: "kafka-volumes" }), clients: { namespaces: { shop: { serviceAccount: "shop" } } } },
+      good: { ...names({ client: "kafka-volumes" }), clients: { namespaces: { shop: {} } } },
+      at: "names.client",
+      says: "names.volumesJob",
+    },
+    {
+      what: "rights of clients in place of those of the restarts over certificates",
+      bad: {
+        ...names({ client: "kafka-renewals" }),
+        ...TLS,
+        clients: { namespaces: { shop: { serviceAccount: "shop" } } },
+      },
+      good: { ...names({ client: "kafka-renewals" }), ...TLS, clients: { namespaces: { shop: {} } } },
+      at: "names.client",
+      says: "names.brokers",
+    },
+    {
+      what: "an application's account in place of the brokers' own",
+      bad: { clients: { namespaces: { kafka: { serviceAccount: "kafka" } } } },
+      good: { clients: { namespaces: { shop: { serviceAccount: "kafka" } } } },
+      at: "clients.namespaces.kafka.serviceAccount",
+      says: "names.brokers",
+    },
+    {
+      what: "an application's account in place of that of the platform's Jobs",
+      bad: { clients: { namespaces: { kafka: { serviceAccount: "kafka-agent" } } } },
+      good: { clients: { namespaces: { kafka: { serviceAccount: "apps" } } } },
+      at: "clients.namespaces.kafka.serviceAccount",
+      says: "the program's own",
+    },
+    {
+      what: "two Services of one name",
+      bad: names({ headless: "kafka" }),
+      good: names({ headless: "brokers" }),
+      at: "names.bootstrap",
+      says: "names.headless",
+    },
+    {
+      what: "a Service named as a broker's",
+      bad: names({ aliases: ["kafka-2"] }),
+      good: names({ aliases: ["kafka-3"] }),
+      at: "names.brokers",
+      says: "names.aliases",
+    },
+    {
+      what: "controllers named as the brokers",
+      bad: names({ controllers: "kafka" }),
+      good: { ...names({ controllers: "kafka" }), controllers: { mode: "combined" } },
+      at: "names.brokers",
+      says: "names.controllers",
+    },
+    {
+      what: "settings of applications in place of the brokers' own",
+      bad: { ...names({ client: "kafka-config" }), clients: { namespaces: { kafka: {} } } },
+      good: { ...names({ client: "kafka-config" }), clients: { namespaces: { shop: {} } } },
+      at: "names.client",
+      says: "names.brokers",
+    },
+    {
+      what: "a user's login in place of the platform's",
+      bad: loginBesideThePlatform("kafka"),
+      good: loginBesideThePlatform("apps"),
+      at: "names.client",
+      says: '"kafka-admin"',
+    },
+    {
+      what: "a Job whose ConfigMap is that of the brokers",
+      bad: names({ topicsJob: "kafka-sidecar" }),
+      good: names({ topicsJob: "kafka-topics" }),
+      at: "names.topicsJob",
+      says: "names.brokers",
+    },
+  ],
+  "cluster-namespace-made": [
+    {
+      what: "the cluster's default namespace as one of the stack's own",
+      bad: { namespace: { name: "default" } },
+      good: { namespace: { name: "default", create: false } },
+      at: "namespace.create",
+      says: "set namespace.create=false",
+    },
+    {
+      what: "a namespace of Kubernetes made for clients",
+      bad: { clients: { namespaces: { "kube-system": { create: true } } } },
+      good: { clients: { namespaces: { "kube-system": {}, kubeflow: { create: true } } } },
+      at: "clients.namespaces.kube-system.create",
+      says: "belongs to the cluster",
+    },
+  ],
+  "client-namespace-made-twice": [
+    {
+      what: "the platform's namespace made again for clients",
+      bad: { clients: { namespaces: { kafka: { create: true } } } },
+      good: { clients: { namespaces: { kafka: { create: false } } } },
+      at: "clients.namespaces.kafka.create",
+      says: "namespace.name is the same",
+    },
+  ],
+  "no-client-gets-in": [
+    {
+      what: "network policies that let no client in",
+      bad: { security: { networkPolicies: true } },
+      good: { security: { networkPolicies: true }, clients: { namespaces: { shop: {} } } },
+      at: "clients.namespaces",
+      says: "whose applications connect",
+    },
+    {
+      what: "network policies in a namespace of its own without clients, where a shared one has them",
+      bad: { security: { networkPolicies: true } },
+      good: { security: { networkPolicies: true }, namespace: { create: false } },
+      at: "clients.namespaces",
+      says: "whose applications connect",
+    },
+  ],
+  "injection-needs-privileges": [
+    {
+      what: "mesh injection under the restricted standard",
+      bad: { namespace: { istioInjection: true } },
+      good: { namespace: { istioInjection: true, podSecurity: "privileged" } },
+      at: "namespace.podSecurity",
+      says: "CNI plugin",
+    },
+  ],
+  "label-invalid": [
+    {
+      what: "a label of Prometheus that Kubernetes refuses",
+      bad: { monitoring: { prometheus: { labels: { app: "prometheus server" } } } },
+      good: { monitoring: { prometheus: { labels: { app: "prometheus-server" } } } },
+      at: "monitoring.prometheus.labels.app",
+      says: "63 letters",
+    },
+    {
+      what: "a label that Kubernetes refuses",
+      bad: { labels: { team: "data platform" } },
+      good: { labels: { team: "data-platform", "example.com/cost-centre": "42" } },
+      at: "labels.team",
+      says: "63 letters",
+    },
+  ],
+  "annotation-invalid": [
+    {
+      what: "an annotation whose key has a blank",
+      bad: { externalAccess: { annotations: { "external dns/host": "{host}" } } },
+      good: { externalAccess: { annotations: { "External-DNS.alpha.kubernetes.io/hostname": "{host}" } } },
+      at: 'externalAccess.annotations["external dns/host"]',
+      says: "respell the key",
+    },
+  ],
+  "toleration-invalid": [
+    {
+      what: "a value that any would do for",
+      bad: tolerating({ key: "dedicated", operator: "Exists", value: "kafka" }),
+      good: tolerating({ key: "dedicated", operator: "Equal", value: "kafka" }),
+      at: "scheduling.tolerations[0]",
+      says: "no value with operator Exists",
+    },
+    {
+      what: "a toleration of no taint",
+      bad: tolerating({ effect: "NoSchedule" }),
+      good: tolerating({ operator: "Exists", effect: "NoSchedule" }),
+      at: "scheduling.tolerations[0]",
+      says: "a key, or operator Exists",
+    },
+    {
+      what: "a taint that no node can have",
+      bad: tolerating({ key: "dedicated to", value: "kafka" }),
+      good: tolerating({ key: "example.com/dedicated-to", value: "kafka" }),
+      at: "scheduling.tolerations[0]",
+      says: "those of a label",
+    },
+  ],
+  "schedule-invalid": [
+    {
+      what: "a schedule of four fields",
+      bad: { topics: { drift: { schedule: "0 * * *" } } },
+      good: { topics: { drift: { schedule: "*/5 0-6,22 * * 1" } } },
+      at: "topics.drift.schedule",
+      says: "five fields",
+    },
+    {
+      what: "a time that no day has",
+      bad: { topics: { drift: { schedule: "99 25 * * *" } } },
+      good: { topics: { drift: { schedule: "59 23 * * *" } } },
+      at: "topics.drift.schedule",
+      says: "five fields",
+    },
+    {
+      what: "backups on a day that no week has",
+      bad: { backup: { schedule: "17 2 * * 8" } },
+      good: { backup: { schedule: "17 2 * * 0" } },
+      at: "backup.schedule",
+      says: "five fields",
+    },
+    {
+      what: "restore drills at an hour that no day has",
+      bad: { backup: { drill: { schedule: "47 24 * * *" } } },
+      good: { backup: { drill: { schedule: "47 23 * * *" } } },
+      at: "backup.drill.schedule",
+      says: "five fields",
+    },
+    ...SCHEDULES.map(([bad, good]) => ({
+      what: `the schedule ${bad}, but not ${good}`,
+      bad: { topics: { drift: { schedule: bad } } },
+      good: { topics: { drift: { schedule: good } } },
+      at: "topics.drift.schedule",
+      says: "five fields",
+    })),
+  ],
+  "client-env-invalid": [
+    {
+      what: "a key that a ConfigMap cannot have",
+      bad: { clients: { namespaces: { apps: { env: { "A B": "1" } } } } },
+      good: { clients: { namespaces: { apps: { env: { A_B: "1" } } } } },
+      at: 'clients.namespaces.apps.env["A B"]',
+      says: "letters, digits",
+    },
+  ],
+};

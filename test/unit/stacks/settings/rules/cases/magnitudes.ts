@@ -1,0 +1,83 @@
+/** Numbers without their unit, or with another one than was meant. */
+import type { CasesByRule } from "./case.ts";
+
+const shop = (quotas: object) => ({
+  security: { mode: "scram" as const },
+  topics: { items: { orders: {} } },
+  clients: { namespaces: { shop: {} } },
+  users: { items: { shop: { roles: [{ role: "producer" as const, topics: ["orders"] }], quotas } } },
+});
+
+export const MAGNITUDES: CasesByRule = {
+  "cores-over-node": [
+    {
+      what: "500 cores, where 500m is meant",
+      bad: { kafka: { resources: { requests: { cpu: 500 } } } },
+      good: { kafka: { resources: { requests: { cpu: "500m" } } } },
+      at: "kafka.resources.requests.cpu",
+      says: "set kafka.resources.requests.cpu=500m",
+    },
+  ],
+  "percent-as-ratio": [
+    {
+      what: "a balance threshold that is written as a ratio",
+      bad: { kafka: { rebalance: { within: 1.1, schedule: "0 2 * * *" } } },
+      good: { kafka: { rebalance: { within: 10, schedule: "0 2 * * *" } } },
+      at: "kafka.rebalance.within",
+      says: "set kafka.rebalance.within=10",
+    },
+  ],
+  "bytes-without-unit": [
+    {
+      what: "a topic that keeps 10 bytes",
+      bad: { topics: { items: { orders: { retentionBytes: 10 } } } },
+      good: { topics: { items: { orders: { retentionBytes: "1Gi" } } } },
+      at: "topics.items.orders.retentionBytes",
+      says: "10, which is of bytes",
+    },
+    {
+      what: "a reassignment of 50 bytes a second",
+      bad: { kafka: { rebalance: { throttle: 50 } } },
+      good: { kafka: { rebalance: { throttle: 52_428_800 } } },
+      at: "kafka.rebalance.throttle",
+      says: "with its unit",
+    },
+    {
+      what: "a producer that may send 10 bytes a second",
+      bad: shop({ producerRate: "10" }),
+      good: shop({ producerRate: "10Mi" }),
+      at: "users.items.shop.quotas.producerRate",
+      says: "10Mi",
+    },
+    {
+      what: "records of 20 bytes, where 20 MiB are meant",
+      bad: { kafka: { config: { "message.max.bytes": 20 } } },
+      good: { kafka: { config: { "message.max.bytes": 20_971_520 } } },
+      at: 'kafka.config["message.max.bytes"]',
+      says: "write 20971520 for 20 MiB",
+    },
+    {
+      what: "the same of a topic",
+      bad: { topics: { items: { orders: { config: { "max.message.bytes": 10 } } } } },
+      good: { topics: { items: { orders: { config: { "max.message.bytes": 10_000 } } } } },
+      at: 'topics.items.orders.config["max.message.bytes"]',
+      says: "no record fits",
+    },
+  ],
+  "retention-under-check": [
+    {
+      what: "a minute, where a month is meant",
+      bad: { topics: { items: { orders: { retention: "1m" } } } },
+      good: { topics: { items: { orders: { retention: "5m" } } } },
+      at: "topics.items.orders.retention",
+      says: "a month is 30d",
+    },
+    {
+      what: "the same for all topics",
+      bad: { kafka: { retention: "3m" } },
+      good: { kafka: { retention: "3m", config: { "log.retention.check.interval.ms": 60_000 } } },
+      at: "kafka.retention",
+      says: "5m at least",
+    },
+  ],
+};

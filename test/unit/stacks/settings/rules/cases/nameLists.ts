@@ -1,0 +1,90 @@
+/** Stars and blanks in lists of names, as people write them. */
+import type { SettingsInput } from "../../../../../../components/schema.ts";
+import type { CasesByRule } from "./case.ts";
+
+type User = NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string];
+
+const worker = (user: User): SettingsInput => ({
+  security: { mode: "scram" },
+  topics: { items: { jobs: {} } },
+  clients: { namespaces: { workers: {} } },
+  users: { items: { worker: user } },
+});
+const reader = (groups: string[], groupPrefixes?: string[]) =>
+  worker({ roles: [{ role: "consumer", topics: ["jobs"], groups, ...(groupPrefixes ? { groupPrefixes } : {}) }] });
+const right = (name: string, pattern: "literal" | "prefixed") =>
+  worker({ acls: [{ operations: ["Read"], resource: "topic", name, pattern }] });
+const copy = (change: object): SettingsInput => ({
+  mirrorMaker: { enabled: true, clusters: { dr: { brokers: "dr:9093", secret: "dr-login" } }, ...change },
+});
+const leavingOut = (pattern: string): SettingsInput => ({
+  monitoring: { enabled: true, exporter: { groupExclude: [pattern] } },
+});
+
+export const NAME_LISTS: CasesByRule = {
+  "name-with-star": [
+    {
+      what: "a star among names of groups",
+      bad: reader(["jobs-*"]),
+      good: reader([], ["jobs-"]),
+      at: "users.items.worker.roles[0].groups",
+      says: "groupPrefixes: [jobs-]",
+    },
+    {
+      what: "a star within the name of a group",
+      bad: reader(["jobs-*-eu"]),
+      good: reader(["jobs-1-eu"]),
+      at: "users.items.worker.roles[0].groups",
+      says: "an entry for each name",
+    },
+    {
+      what: "a blank behind the name of a group",
+      bad: reader(["jobs "]),
+      good: reader(["jobs"]),
+      at: "users.items.worker.roles[0].groups",
+      says: "write jobs",
+    },
+    {
+      what: "a star among transactional ids",
+      bad: worker({ roles: [{ role: "producer", topics: ["jobs"], transactionalIds: ["tx-*"] }] }),
+      good: worker({ roles: [{ role: "producer", topics: ["jobs"], transactionalIdPrefixes: ["tx-"] }] }),
+      at: "users.items.worker.roles[0].transactionalIds",
+      says: "transactionalIdPrefixes: [tx-]",
+    },
+    {
+      what: "a star in the name of an ACL",
+      bad: right("audit.*", "literal"),
+      good: right("audit.", "prefixed"),
+      at: "users.items.worker.acls[0].name",
+      says: "name: audit., and pattern: prefixed",
+    },
+    {
+      what: "a pattern of topics to copy as a shell has it",
+      bad: copy({ topics: ["payments-*"] }),
+      good: copy({ topics: ["payments-.*"] }),
+      at: "mirrorMaker.topics[0]",
+      says: 'write "payments-.*"',
+    },
+    {
+      what: "the same of groups, for one cluster",
+      bad: copy({ clusters: { dr: { brokers: "dr:9093", secret: "dr-login", groups: ["billing*"] } } }),
+      good: copy({ clusters: { dr: { brokers: "dr:9093", secret: "dr-login", groups: ["billing[0-9]*"] } } }),
+      at: "mirrorMaker.clusters.dr.groups[0]",
+      says: 'write "billing.*"',
+    },
+    {
+      what: "the same of groups that monitoring leaves out",
+      bad: leavingOut("console-consumer-*"),
+      good: leavingOut("console-consumer-.*"),
+      at: "monitoring.exporter.groupExclude[0]",
+      says: 'write "console-consumer-.*"',
+    },
+    {
+      what: "a blank that no group's name has",
+      bad: leavingOut("console-consumer-.* "),
+      good: leavingOut("console-consumer-.*"),
+      at: "monitoring.exporter.groupExclude[0]",
+      says: "without outer blanks",
+    },
+  ],
+};

@@ -1,0 +1,171 @@
+/** Topics. */
+import { type CasesByRule, kafka, topics } from "./case.ts";
+
+export const TOPICS: CasesByRule = {
+  "partitions-not-positive": [
+    {
+      what: "a topic without partitions",
+      bad: topics({ a: { partitions: 0 } }),
+      good: topics({ a: { partitions: 1 } }),
+      at: "topics.items.a.partitions",
+      says: "at least 1",
+    },
+  ],
+  "topic-name-invalid": [
+    {
+      what: "a topic name that Kafka refuses",
+      bad: topics({ "user events": {} }),
+      good: topics({ "user.events": {} }),
+      at: 'topics.items["user events"]',
+      says: "1 to 249",
+    },
+    {
+      what: "a topic name of 250 characters",
+      bad: topics({ ["a".repeat(250)]: {} }),
+      good: topics({ ["a".repeat(249)]: {} }),
+      at: `topics.items.${"a".repeat(250)}`,
+      says: "1 to 249",
+    },
+    {
+      what: "a topic that no ConfigMap can have",
+      bad: topics({ "..orders": {} }),
+      good: topics({ ".orders": {} }),
+      at: 'topics.items["..orders"]',
+      says: "two dots",
+    },
+    {
+      what: "a topic of Kafka's own",
+      bad: topics({ __consumer_offsets: {} }),
+      good: topics({ _schemas: {}, "__debezium-heartbeat.shop": {}, __CruiseControlMetrics: {} }),
+      at: "topics.items.__consumer_offsets",
+      says: "Kafka makes this topic by itself",
+    },
+    {
+      what: "a dead-letter topic that Kafka refuses",
+      bad: { topics: { deadLetter: "dead letter" } },
+      good: { topics: { deadLetter: "dead-letter" } },
+      at: "topics.deadLetter",
+      says: "1 to 249",
+    },
+  ],
+  "topic-name-collision": [
+    {
+      what: "two topics that differ by . and _",
+      bad: topics({ "user.events": {}, user_events: {} }),
+      good: topics({ "user.events": {}, "user-events": {} }),
+      at: "topics.items.user_events",
+      says: "user.events and user_events",
+    },
+  ],
+  "compaction-off": [
+    {
+      what: "a switched off cleaner under compacted topics",
+      bad: {
+        ...kafka({ config: { "log.cleaner.enable": false } }),
+        ...topics({ state: { cleanupPolicy: "compact" } }),
+      },
+      good: {
+        ...kafka({ config: { "log.cleaner.enable": true } }),
+        ...topics({ state: { cleanupPolicy: "compact" } }),
+      },
+      at: 'kafka.config["log.cleaner.enable"]',
+      says: "compacts __consumer_offsets, state",
+    },
+    {
+      what: "a switched off cleaner where no topic is compacted but Kafka's own",
+      bad: kafka({ config: { "log.cleaner.enable": "False" } }),
+      good: kafka({}),
+      at: 'kafka.config["log.cleaner.enable"]',
+      says: "__consumer_offsets",
+    },
+    {
+      what: "a switched off cleaner in a heap that does not hold its buffer, and not the heap",
+      bad: kafka({ heap: "128m", config: { "log.cleaner.enable": false } }),
+      good: kafka({ heap: "128m", config: { "log.cleaner.dedupe.buffer.size": 16_777_216 } }),
+      at: 'kafka.config["log.cleaner.enable"]',
+      says: "take it out",
+    },
+  ],
+  "compact-with-retention": [
+    {
+      what: "a time limit on a topic that is only compacted",
+      bad: topics({ a: { cleanupPolicy: "compact", retention: "7d" } }),
+      good: topics({ a: { cleanupPolicy: "compact,delete", retention: "7d" } }),
+      at: "topics.items.a.retention",
+      says: "compact,delete",
+    },
+  ],
+  "retention-under-size-limit": [
+    {
+      what: "a topic that is to keep everything, under the brokers' size limit",
+      bad: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "unlimited" } }) },
+      good: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "unlimited", retentionBytes: "1Gi" } }) },
+      at: "topics.items.a.retention",
+      says: "or unlimited where",
+    },
+    {
+      what: "a long time under the brokers' size limit",
+      bad: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "365d" } }) },
+      good: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "365d", retentionBytes: "9Gi" }, b: {} }) },
+      at: "topics.items.a.retention",
+      says: "with 1Gi a partition",
+    },
+  ],
+  "unbounded-topic": [
+    {
+      what: "a topic that never deletes what it should",
+      bad: topics({ a: { retention: "unlimited" } }),
+      good: topics({ a: { retention: "unlimited", retentionBytes: "1Gi" } }),
+      at: "topics.items.a.retention",
+      says: "a limit by time or size",
+    },
+  ],
+  "segment-over-retention": [
+    {
+      what: "a topic whose segments outlive its retention",
+      bad: topics({ a: { retention: "1h", config: { "segment.ms": 86_400_000 } } }),
+      good: topics({ a: { retention: "1d", config: { "segment.ms": 86_400_000 } } }),
+      at: 'topics.items.a.config["segment.ms"]',
+      says: "for 1d, with a retention of 1h",
+    },
+    {
+      what: "brokers whose segments outlive the retention of a topic",
+      bad: { kafka: { config: { "log.roll.hours": 24 } }, ...topics({ a: { retention: "1h" } }) },
+      good: { kafka: { config: { "log.roll.hours": 24 } }, ...topics({ a: { cleanupPolicy: "compact" } }) },
+      at: 'kafka.config["log.roll.hours"]',
+      says: "a retention of 1h of a",
+    },
+  ],
+  "client-property-misspelt": [
+    {
+      what: "a consumer's property among those of producers",
+      bad: { clients: { producer: { "max.poll.records": 100 } } },
+      good: { clients: { consumer: { "max.poll.records": 100 } } },
+      at: 'clients.producer["max.poll.records"]',
+      says: "move it to clients.consumer",
+    },
+    {
+      what: "a broker's property among those of clients",
+      bad: { clients: { consumer: { "message.max.bytes": 1_000_000 } } },
+      good: { kafka: { config: { "message.max.bytes": 1_000_000 } } },
+      at: 'clients.consumer["message.max.bytes"]',
+      says: "it is a broker's",
+    },
+    {
+      what: "a slip in a producer's property, not one of another client",
+      bad: { clients: { producer: { "linger.mss": 5 } } },
+      good: { clients: { producer: { "queue.buffering.max.ms": 5, "sasl.mechanisms": "PLAIN" } } },
+      at: 'clients.producer["linger.mss"]',
+      says: "did you mean linger.ms?",
+    },
+  ],
+  "producer-not-idempotent": [
+    {
+      what: "a producer that is idempotent and waits for the leader alone",
+      bad: { clients: { producer: { acks: "1" } } },
+      good: { clients: { producer: { acks: "1", "enable.idempotence": "false" } } },
+      at: "clients.producer.acks",
+      says: "records may come twice",
+    },
+  ],
+};

@@ -1,0 +1,98 @@
+/** Each rule: a bad input is refused by exactly that rule, and the nearest good one passes. */
+
+import assert from "node:assert/strict";
+import type { SettingsInput } from "../../../../../components/schema.ts";
+import { TEAM_LIMIT_RULES } from "../../../../../components/teams/request/limits.ts";
+import { TEAM_REQUEST_RULES } from "../../../../../components/teams/request/rules.ts";
+import { PARSE_PROBLEM_SUMMARIES, SETTINGS_RULES } from "../../../../../stacks/settings/rules/index.ts";
+import { COMPONENT_CASES } from "../../../../support/settings/componentCases.ts";
+import { problemRuleNames, settingsProblems, violatedRules } from "../../../../support/settings/load.ts";
+import { BENCHMARK } from "./cases/benchmark.ts";
+import { CAPACITY } from "./cases/capacity.ts";
+import { type CasesByRule, production } from "./cases/case.ts";
+import { CERTIFICATES } from "./cases/certificates.ts";
+import { CLUSTER } from "./cases/cluster.ts";
+import { EXTERNAL_ACCESS } from "./cases/externalAccess.ts";
+import { IMAGE_CONTENT } from "./cases/imageContent.ts";
+import { KAFKA_KEYS } from "./cases/kafkaKeys.ts";
+import { KUBERNETES } from "./cases/kubernetes.ts";
+import { MAGNITUDES } from "./cases/magnitudes.ts";
+import { NAME_LISTS } from "./cases/nameLists.ts";
+import { PRODUCTION } from "./cases/production.ts";
+import { READING } from "./cases/reading.ts";
+import { REPLICATION } from "./cases/replication.ts";
+import { TEAMS } from "./cases/teams.ts";
+import { TIERED_STORAGE } from "./cases/tieredStorage.ts";
+import { TOKENS } from "./cases/tokens.ts";
+import { TOPICS } from "./cases/topics.ts";
+import { UNUSED } from "./cases/unused.ts";
+import { USERS } from "./cases/users.ts";
+
+const CASES: CasesByRule = {
+  ...CLUSTER,
+  ...REPLICATION,
+  ...CAPACITY,
+  ...MAGNITUDES,
+  ...KAFKA_KEYS,
+  ...TOPICS,
+  ...TIERED_STORAGE,
+  ...USERS,
+  ...NAME_LISTS,
+  ...UNUSED,
+  ...TOKENS,
+  ...TEAMS,
+  ...KUBERNETES,
+  ...PRODUCTION,
+  ...EXTERNAL_ACCESS,
+  ...CERTIFICATES,
+  ...BENCHMARK,
+  ...READING,
+  ...IMAGE_CONTENT,
+  ...Object.fromEntries(COMPONENT_CASES.flatMap(({ rules = {} }) => Object.entries(rules))),
+};
+
+/** Found before there are settings; test/unit/stacks/settings/files/source.test.ts and test/unit/components/teams/ have them. */
+const ELSEWHERE = [
+  ...["team-file-unused", "team-in-two-places"],
+  ...["topic-duplicate", "duplicate-key", "stack-file-unreadable", "set-malformed"],
+  ...Object.keys(TEAM_LIMIT_RULES),
+  ...Object.keys(TEAM_REQUEST_RULES).filter((id) => !Object.hasOwn(CASES, id)),
+];
+
+describe("settings rules", () => {
+  for (const [rule, cases] of Object.entries(CASES)) {
+    for (const { what, bad, good, at, says, rows } of cases) {
+      it(`${rows ? `${rows} ` : ""}${rule} refuses ${what}`, () => {
+        const others = violatedRules(good);
+        assert.ok(!others.includes(rule), `the good neighbour breaks ${rule} too`);
+        const problems = settingsProblems(bad);
+        assert.deepEqual(problemRuleNames(problems), [...others, rule].sort());
+        const problem = problems.find((found) => found.rule === rule && found.path === at);
+        assert.ok(problem, `no problem at ${at} among ${problems.map(({ path }) => path).join(", ")}`);
+        assert.match(`${problem.found} ${problem.expected} ${problem.remedy}`, literally(says));
+      });
+    }
+  }
+
+  it("has a case for every rule, and every rule a summary of its own", () => {
+    const ids = [...SETTINGS_RULES.map(({ id }) => id), ...Object.keys(PARSE_PROBLEM_SUMMARIES)];
+    assert.deepEqual([...Object.keys(CASES), ...ELSEWHERE].sort(), ids.sort());
+    assert.equal(new Set(SETTINGS_RULES.map(({ summary }) => summary)).size, SETTINGS_RULES.length);
+    for (const { id, summary } of SETTINGS_RULES) {
+      assert.match(id, /^[a-z]+(?:-[a-z0-9]+)*$/);
+      assert.match(summary, /^\S.+\.$/);
+    }
+  });
+
+  it("stops a stack for an error and lets it pass with a warning", () => {
+    const unpinned = { agent: { image: "node" } };
+    const severity = (input: SettingsInput) =>
+      settingsProblems(input).find(({ rule }) => rule === "prod-latest-tag")?.severity;
+    assert.equal(severity(unpinned), "warning");
+    assert.equal(severity(production(unpinned)), "error");
+  });
+});
+
+function literally(text: string): RegExp {
+  return new RegExp(text.replaceAll(/[.*+?^${}()|[\]\\]/g, "\\$&"));
+}

@@ -1,0 +1,213 @@
+/** What is there already, and somebody else's: the stack is refused before it touches any of it. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import zlib from "node:zlib";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import { platformPodSelector } from "../../../../components/shared/labels.ts";
+import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import {
+  assertNoForeignObjects,
+  findOwnersInCluster,
+  type KubernetesObjectRef,
+  type ObjectOwnership,
+  type OwnerLookup,
+} from "../../../../stacks/state/foreignObjects.ts";
+import { loadTestSettings } from "../../../support/settings/load.ts";
+
+const settings = (input: SettingsInput) => loadTestSettings({ security: { mode: "scram" }, ...input }).settings;
+const shop = (create?: boolean, more: SettingsInput = {}): SettingsInput => ({
+  clients: { namespaces: { shop: create === undefined ? {} : { create } } },
+  users: { items: { orders: { namespaces: ["shop"] } } },
+  ...more,
+});
+const OURS: ObjectOwnership = { labels: platformPodSelector({}), platforms: [] };
+const of = (...platforms: string[]): ObjectOwnership => ({ ...OURS, platforms });
+
+/** What the stack is told of a cluster with these objects, `Kind namespace/name`. */
+async function problems(there: Readonly<Record<string, ObjectOwnership>>, next: SettingsInput, before?: SettingsInput) {
+  const asked: string[] = [];
+  const find: OwnerLookup = (_, objects) => {
+    const names = objects.map(
+      ({ kind, namespace, name }) => `${kind} ${namespace === "" ? "" : `${namespace}/`}${name}`,
+    );
+    asked.push(...names);
+    return Promise.resolve(names.map((name) => there[name]));
+  };
+  const last = before ? { applied: toAppliedValues(settings(before)) } : {};
+  const text = await assertNoForeignObjects(last, settings(next), find).then(
+    () => "",
+    (error: unknown) => String(error),
+  );
+  return { text, asked };
+}
+
+describe("what is there before a stack makes it", () => {
+  it("is refused if another Kafka in an existing namespace uses the same name", async () => {
+    const stack: SettingsInput = { namespace: { name: "shared", create: false }, security: { mode: "scram-tls" } };
+    const foreign: ObjectOwnership = { labels: { app: "kafka" }, platforms: [] };
+    const { text, asked } = await problems({ "Service shared/kafka": foreign }, stack);
+    assert.match(text, /names\.bootstrap: found a Service kafka in shared that somebody else has made/);
+    assert.deepEqual(
+      asked.filter((name) => /^Secret shared\/.*-(ca|tls)$/.test(name)),
+      [],
+    );
+    assert.equal((await problems({ "Service shared/kafka": OURS }, stack)).text, "");
+  });
+
+  it("is refused by name where another platform has it, whatever it is", async () => {
+    const zones = { rackAwareness: { enabled: true } } satisfies SettingsInput;
+    for (const [name, says] of [
+      [
+        "Namespace shop",
+        /clients\.namespaces\.shop\.create: found a Namespace shop of the platform in namespace other.*create=false/,
+      ],
+      [
+        "ConfigMap shop/kafka-client",
+        /names\.client: found a ConfigMap kafka-client in shop of the platform in namespace other/,
+      ],
+      [
+        "ClusterRoleBinding kafka-kafka-zone",
+        /names\.brokers: found a ClusterRoleBinding kafka-kafka-zone of the platform in/,
+      ],
+    ] as const) {
+      const { text, asked } = await problems({ [name]: of("other") }, shop(true, zones));
+      assert.match(text, says, asked.join("\n"));
+    }
+  });
+
+  it("is taken over with a warning where it is the stack's own namespace and empty, as a recovery leaves it", async () => {
+    const find: OwnerLookup = (_, objects) =>
+      Promise.resolve(
+        objects.map(({ name }) => (name === "kafka" ? { labels: {}, platforms: [], isEmpty: true } : undefined)),
+      );
+    const [warning, ...more] = await assertNoForeignObjects({}, settings(shop(true)), find);
+    assert.deepEqual([warning?.severity, warning?.remedy, more], ["warning", "set namespace.create=false", []]);
+    assert.match(warning?.found ?? "", /^an empty Namespace kafka, which the stack takes over and deletes with itself/);
+  });
+
+  it("is refused where somebody made it by hand", async () => {
+    const byHand: ObjectOwnership = { labels: { team: "shop" }, platforms: [] };
+    for (const name of ["Namespace shop", "Namespace kafka", "Secret shop/kafka-client-orders"])
+      assert.match(
+        (await problems({ [name]: byHand }, shop(true))).text,
+        /made-by-others.*somebody else has made/,
+        name,
+      );
+  });
+
+  it("is the stack's own after an `up` that was cut short, and used as it is where the stack says so", async () => {
+    const own = {
+      "Namespace shop": of("kafka"),
+      "Namespace kafka": of("kafka"),
+      "ConfigMap shop/kafka-client": of("kafka"),
+    };
+    assert.equal((await problems(own, shop(true))).text, "");
+    const { text, asked } = await problems({ "Namespace shop": of("other") }, shop(false));
+    assert.equal(text, "");
+    assert.ok(!asked.includes("Namespace shop"));
+  });
+
+  it("is asked for only where the stack makes something new", async () => {
+    assert.deepEqual((await problems({}, shop(true), shop(true))).asked, []);
+    assert.deepEqual((await problems({}, { ...shop(true), kafka: { heap: "1g" } }, shop(true))).asked, []);
+    const more = {
+      ...shop(true),
+      users: { items: { orders: { namespaces: ["shop"] }, bills: { namespaces: ["shop"] } } },
+    };
+    assert.deepEqual((await problems({}, more, shop(true))).asked, ["Secret shop/kafka-client-bills"]);
+  });
+
+  it("stays where another platform has clients in a namespace that the stack would delete", async () => {
+    const without = { clients: { namespaces: { bills: {} } } };
+    const there = (found: ObjectOwnership) => problems({ "Namespace shop": found }, without, shop(true));
+    assert.match(
+      (await there(of("kafka", "other"))).text,
+      /clients\.namespaces\.shop: found nothing, which deletes.*in namespace other/,
+    );
+    assert.equal((await there(of("kafka"))).text, "");
+    // One that was there before the stack is let go of.
+    assert.equal((await problems({ "Namespace shop": of("other") }, without, shop())).text, "");
+  });
+
+  it("is nobody's business where the provider is told to take it over, or nobody can look", async () => {
+    process.env["PULUMI_K8S_UPSERT_EXISTING_OBJECTS"] = "true";
+    try {
+      assert.equal((await problems({ "Namespace shop": of("other") }, shop(true))).text, "");
+    } finally {
+      delete process.env["PULUMI_K8S_UPSERT_EXISTING_OBJECTS"];
+    }
+    const deaf: OwnerLookup = () => Promise.reject(new Error("connect ECONNREFUSED"));
+    const last = { applied: toAppliedValues(settings(shop())) };
+    const [warning] = await assertNoForeignObjects(last, settings(shop(true)), deaf);
+    assert.match(warning?.found ?? "", /ECONNREFUSED/);
+  });
+
+  it("is reported as unchecked before a first deployment, unless the look for volumes has already warned", async () => {
+    const failing: OwnerLookup = () => Promise.reject(new Error("the API server answers 500"));
+    const [warning] = await assertNoForeignObjects({}, settings(shop(true)), failing, true);
+    assert.match(warning?.found ?? "", /answers 500/);
+    assert.deepEqual(await assertNoForeignObjects({}, settings(shop(true)), failing, false), []);
+  });
+
+  it("is left to the provider in a Node that Kubernetes' client can't load in, which would end the program", async () => {
+    const own = Object.getOwnPropertyDescriptor(zlib, "createZstdDecompress") ?? {};
+    Reflect.deleteProperty(zlib, "createZstdDecompress");
+    try {
+      await assert.rejects(findOwnersInCluster(settings(shop()), []), /Node\.js [\d.]+ can't ask it/);
+    } finally {
+      Object.defineProperty(zlib, "createZstdDecompress", own);
+    }
+  });
+});
+
+describe("the look at what is there", () => {
+  const secrets = Array.from({ length: 30 }, (_, index) => ({ kind: "Secret", namespace: "shop", name: `s-${index}` }));
+  let folder: string;
+  let server: Server;
+  let asked: string[];
+  let find: (objects: readonly KubernetesObjectRef[]) => ReturnType<OwnerLookup>;
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), "kafka-owners-"));
+    asked = [];
+    server = createServer(({ url = "" }, response) => {
+      asked.push(url);
+      response.writeHead(404, { "content-type": "application/json" }).end(JSON.stringify({ kind: "Status" }));
+    }).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const credential = {
+      apiVersion: "client.authentication.k8s.io/v1",
+      kind: "ExecCredential",
+      status: { token: "t" },
+    };
+    const exec = { command: "sh", args: ["-c", `echo run >> '${folder}/runs'; echo '${JSON.stringify(credential)}'`] };
+    const kubeconfig = JSON.stringify({
+      clusters: [{ name: "c", cluster: { server: address, "insecure-skip-tls-verify": true } }],
+      users: [{ name: "u", user: { exec } }],
+      contexts: [{ name: "x", context: { cluster: "c", user: "u" } }],
+      "current-context": "x",
+    });
+    find = (objects) =>
+      findOwnersInCluster({ ...settings(shop()), kubernetes: { kubeconfig, context: null } }, objects);
+  });
+  afterEach(() => {
+    server.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  it("takes one token, however many objects there are: the program that gives it can take a second", async () => {
+    assert.equal((await find(secrets)).length, 30);
+    assert.equal(asked.length, 30);
+    assert.equal(readFileSync(join(folder, "runs"), "utf8"), "run\n");
+  });
+
+  it("asks for nothing in a namespace that is not there", async () => {
+    assert.equal((await find([{ kind: "Namespace", namespace: "", name: "shop" }, ...secrets])).length, 31);
+    assert.deepEqual(asked, ["/api/v1/namespaces/shop"]);
+  });
+});

@@ -1,0 +1,305 @@
+/** What a plan lists first: lost records, revoked access and safeguards that are switched off. Also after interrupted deployments. */
+import assert from "node:assert/strict";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import type { Settings } from "../../../../components/settings.ts";
+import { describePodSets } from "../../../../stacks/podSets.ts";
+import { loadSettings } from "../../../../stacks/settings/load.ts";
+import { settingsDigest, toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
+import {
+  planPodChangesWithHistory,
+  type RolledOutTemplates,
+  readRolledOutTemplates,
+} from "../../../../stacks/state/interruptedPods.ts";
+import { findLossNotices } from "../../../../stacks/state/notices.ts";
+import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
+import { formatRestartPlan, podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
+import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
+
+type Topic = NonNullable<NonNullable<SettingsInput["topics"]>["items"]>[string];
+type User = NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string];
+
+const settings = (input: SettingsInput): Settings => loadTestSettings(input).settings;
+const orders = (topic: Topic, more: SettingsInput = {}): SettingsInput => ({
+  topics: { items: { orders: topic } },
+  ...more,
+});
+
+/** The state after a deployment that was interrupted. */
+function begun(last: PreviousUpdate, input: SettingsInput): PreviousUpdate {
+  const next = settings(input);
+  return { ...last, record: { ...createRolloutRecord(next, last), settings: settingsDigest(next) } };
+}
+
+function finished(last: PreviousUpdate, input: SettingsInput): PreviousUpdate {
+  const [{ record }, next] = [begun(last, input), settings(input)];
+  return {
+    record,
+    stepsFinished: record?.number,
+    applied: toAppliedValues(next),
+    podTemplates: podTemplateDigests(next),
+  };
+}
+
+const deployed = (...inputs: readonly SettingsInput[]): PreviousUpdate => inputs.reduce(finished, {});
+const lost = (last: PreviousUpdate, next: SettingsInput): readonly string[] =>
+  findLossNotices(last, settings(next)).lostData;
+
+describe("the records that a plan reports as lost", () => {
+  const COMPACTED = { cleanupPolicy: "compact" } as const;
+  const PLUGIN = { image: "example.com/tiered-plugin:1.0" };
+  const store = (claim: string): SettingsInput => ({ tieredStorage: { claim, plugin: PLUGIN } });
+  const BACKUP = { enabled: true, endpoint: "http://s3:7070", bucket: "ours", secret: "keys" };
+  const UNDECLARED = "undeclared topics that follow the brokers' default";
+  const cases: Readonly<Record<string, readonly [before: SettingsInput, after: SettingsInput, ...lines: RegExp[]]>> = {
+    "a deleted topic": [orders({}), orders({ state: "absent" }), /^orders: deleted, with all its records$/],
+    "a deleted topic that had no entry": [{}, orders({ state: "absent" }), /^orders: deleted if it exists/],
+    "a recreated topic": [
+      orders({ partitions: 6 }),
+      orders({ partitions: 3, recreate: true }),
+      /^orders: recreated with 3 instead of 6/,
+    ],
+    "a topic that may have been grown by hand, and may now be recreated": [
+      orders({ partitions: 3 }),
+      orders({ partitions: 3, recreate: true }),
+      /^orders: recreated if it has more than 3 partitions/,
+    ],
+    "a shorter retention": [
+      orders({ retention: "30d" }),
+      orders({ retention: "1h" }),
+      /^orders: retention.ms 30d → 1h/,
+    ],
+    "a first limit of time": [orders({ retention: "unlimited" }), orders({ retention: "9d" }), /unlimited → 9d/],
+    "a first limit of size": [
+      orders({}),
+      orders({ retentionBytes: "1Gi" }),
+      /^orders: retention.bytes unlimited → 1 GiB/,
+    ],
+    "a shorter default retention": [
+      orders({}, { kafka: { retention: "7d" } }),
+      orders({}, { kafka: { retention: "1d" } }),
+      /^orders: retention.ms 7d → 1d/,
+      new RegExp(`^${UNDECLARED}: retention.ms 7d → 1d`),
+    ],
+    "a lower default size, which no topic's entry shows": [
+      orders({}, { kafka: { retentionBytes: "2Gi" } }),
+      orders({}, { kafka: { retentionBytes: "1Gi" } }),
+      /^orders: retention.bytes 2 GiB → 1 GiB/,
+      new RegExp(`^${UNDECLARED}: retention.bytes`),
+    ],
+    "a topic that falls back to a lower default": [
+      orders({ retentionBytes: "2Gi" }, { kafka: { retentionBytes: "1Gi" } }),
+      orders({}, { kafka: { retentionBytes: "1Gi" } }),
+      /^orders: retention.bytes 2 GiB → 1 GiB/,
+    ],
+    "a compacted topic that begins to delete": [
+      orders(COMPACTED),
+      orders({ cleanupPolicy: "compact,delete", retention: "9d" }),
+      /^orders: cleanup.policy compact → compact,delete with retention.ms 9d/,
+    ],
+    "a topic that begins to compact": [
+      orders({}),
+      orders(COMPACTED),
+      /^orders: .* all but the last record of each key/,
+    ],
+    "brokers that begin to compact": [
+      orders({}),
+      orders({}, { kafka: { config: { "log.cleanup.policy": "compact" } } }),
+      new RegExp(`^${UNDECLARED}: cleanup.policy delete → compact`),
+    ],
+    "a shorter life of tombstones": [
+      orders(COMPACTED),
+      orders({ ...COMPACTED, config: { "delete.retention.ms": "60000" } }),
+      /^orders: delete.retention.ms 1d → 1m/,
+    ],
+    "a shorter compaction lag of the brokers": [
+      orders(COMPACTED, { kafka: { config: { "log.cleaner.min.compaction.lag.ms": "3600000" } } }),
+      orders(COMPACTED),
+      /^orders: min.compaction.lag.ms 1h → 0ms/,
+    ],
+    "a shorter retention of consumer offsets": [
+      {},
+      { kafka: { config: { "offsets.retention.minutes": "1440" } } },
+      /^consumer groups: offsets.retention.minutes 90d → 1d/,
+    ],
+    "a topic that leaves tiered storage": [
+      orders({ tiered: true }, store("cold")),
+      orders({ config: { "remote.storage.enable": "false", "remote.log.delete.on.disable": "true" } }, store("cold")),
+      /^orders: tiered storage is switched off/,
+    ],
+    "another store for tiered topics": [
+      orders({ tiered: true }, store("cold")),
+      orders({ tiered: true }, store("colder")),
+      /^orders: tiered storage leaves claim cold\//,
+    ],
+    "a shorter life of backups": [
+      { backup: BACKUP },
+      { backup: { ...BACKUP, keep: "10d" } },
+      /^backups: backup.keep 30d → 10d/,
+    ],
+    "nothing for a longer retention": [orders({ retention: "1d" }), orders({ retention: "unlimited" })],
+    "nothing for a size limit that a compacted topic ignores": [
+      orders(COMPACTED),
+      orders({ ...COMPACTED, retentionBytes: "1Gi" }),
+    ],
+    "nothing for a shorter local retention of a tiered topic": [
+      orders({ tiered: true, localRetention: "1d" }, store("cold")),
+      orders({ tiered: true, localRetention: "1h" }, store("cold")),
+    ],
+    "nothing for a topic that is only left out": [orders({}), {}],
+  };
+  for (const [title, [before, after, ...expected]] of Object.entries(cases)) {
+    it(`${title}, and nothing in the deployment after it`, () => {
+      const lines = lost(deployed(before), after);
+      assert.equal(lines.length, expected.length, lines.join("\n"));
+      for (const [index, pattern] of expected.entries()) assert.match(lines[index] ?? "", pattern);
+      assert.deepEqual(lost(deployed(before, after), after), []);
+    });
+  }
+
+  it("a topic in a team's file", () => {
+    const [before, after] = ["retention: 5d", "retention: 1d"].map((entry) => {
+      const text = `topics: { shop.orders: { ${entry} } }`;
+      const teamFiles = () => [{ path: "teams/shop.yaml", team: "shop", ofStack: false, text }];
+      return loadSettings({ security: { mode: "scram" }, teams: { items: { shop: {} } } }, { today: TODAY, teamFiles });
+    });
+    assert.ok(before && after);
+    assert.deepEqual(findLossNotices({ applied: toAppliedValues(before.settings) }, after.settings).lostData, [
+      "shop.orders: retention.ms 5d → 1d: older records are deleted",
+    ]);
+  });
+
+  it("a topic that was left out for some deployments, and returns as absent or with a shorter retention", () => {
+    const last = deployed(orders({ retention: "30d" }), {}, { kafka: { heap: "900m" } });
+    assert.deepEqual(lost(last, orders({ state: "absent" })), ["orders: deleted, with all its records"]);
+    assert.deepEqual(lost(last, orders({ retention: "1d" })), [
+      "orders: retention.ms 30d → 1d: older records are deleted",
+    ]);
+  });
+
+  it("what only an interrupted deployment had created or extended", () => {
+    const absent = orders({ state: "absent" });
+    const revived = begun(begun(deployed(absent), orders({})), { ...absent, kafka: { ioThreads: 9 } });
+    assert.deepEqual(lost(revived, absent), ["orders: deleted, with all its records"]);
+    assert.deepEqual(lost(finished(revived, absent), absent), []);
+    const short = orders({ retention: "1d" });
+    assert.match(lost(begun(deployed(short), orders({ retention: "30d" })), short).join(), /30d → 1d/);
+  });
+
+  it("an absent topic of a new stack only if the stack takes over volumes", () => {
+    const next = settings(orders({ state: "absent" }));
+    assert.deepEqual(findLossNotices({}, next).lostData, []);
+    assert.deepEqual(findLossNotices({}, next, true).lostData, ["orders: deleted if it exists, with all its records"]);
+  });
+
+  it("an absent topic after a first deployment that failed", () => {
+    assert.match(lost(begun({}, orders({})), orders({ state: "absent" })).join(), /^orders: deleted if it exists/);
+  });
+
+  it("are remembered in a record that the same settings leave unchanged", () => {
+    const steps = [orders({}), {}, orders({ retention: "1d" }), { kafka: { heap: "900m" } }];
+    steps.reduce((last: PreviousUpdate, input) => {
+      const state = finished(begun(last, { kafka: { ioThreads: 9 } }), input);
+      assert.deepEqual(begun(state, input).record, state.record);
+      return state;
+    }, deployed({}));
+  });
+});
+
+describe("the access that a plan reports as revoked", () => {
+  const app = (user?: User): SettingsInput =>
+    orders({}, { security: { mode: "scram" }, users: { items: user ? { app: user } : {} } });
+  const revoked = (last: PreviousUpdate, next: SettingsInput): string => {
+    const { lostData, revokedAccess } = findLossNotices(last, settings(next));
+    assert.deepEqual(lostData, []);
+    return revokedAccess.join("\n");
+  };
+
+  it("a user that was left out and is then set to absent, once", () => {
+    const absent = app({ state: "absent" });
+    assert.match(revoked(deployed(app({}), app()), absent), /^app: removed if it exists, with its password/);
+    assert.equal(revoked(deployed(app({}), app(), absent), absent), "");
+  });
+
+  it("a new deny ACL, and a password that is replaced by one from a Secret", () => {
+    const denied = app({ acls: [{ permission: "deny", operations: ["All"], resource: "topic", name: "*" }] });
+    assert.match(revoked(deployed(app({})), denied), /^app: gets the ACL deny All on topic "\*"/);
+    assert.equal(revoked(deployed(denied), denied), "");
+    assert.equal(revoked(deployed(app({})), app({ passwordFrom: "app" })), "app: loses the password of generation 1");
+  });
+
+  it("no ACL that a new prefix covers", () => {
+    const byName = app({ roles: [{ role: "producer", topics: ["orders"] }] });
+    const byPrefix = app({ roles: [{ role: "producer", prefixes: ["ord"] }] });
+    assert.equal(revoked(deployed(byName), byPrefix), "");
+    assert.match(revoked(deployed(byPrefix), byName), /^app: loses .*allow Write on prefixed topic "ord"/);
+  });
+
+  it("a previous password, and a permission", () => {
+    const rotating = app({ credential: { generation: 2, keepPrevious: true } });
+    assert.equal(revoked(deployed(app({})), rotating), "");
+    assert.equal(
+      revoked(deployed(rotating), app({ credential: { generation: 2 } })),
+      "app: loses the password of generation 1",
+    );
+    const producer = app({ roles: [{ role: "producer", topics: ["orders"] }] });
+    assert.match(revoked(deployed(producer), app({})), /^app: loses .*allow Write on topic "orders"/);
+  });
+});
+
+describe("the safeguards that a plan reports as switched off", () => {
+  it("the disk guard, in the deployment that switches it off", () => {
+    const off: SettingsInput = { kafka: { diskGuard: null } };
+    const lines = (last: PreviousUpdate): string => findLossNotices(last, settings(off)).disabledSafeguards.join();
+    assert.match(lines(deployed({})), /^kafka\.diskGuard: the disk guard is switched off/);
+    assert.equal(lines(deployed({}, off)), "");
+  });
+});
+
+describe("the restart plan after an interrupted deployment", () => {
+  const image = (name: string): SettingsInput => ({ kafka: { image: `example.com/${name}:4.3.1` } });
+  const plan = (last: PreviousUpdate, next: SettingsInput, rolledOut?: RolledOutTemplates): string[] =>
+    formatRestartPlan(planPodChangesWithHistory(last, last.applied ?? {}, settings(next), rolledOut));
+  const interrupted = (): PreviousUpdate => begun(deployed(image("kafka")), image("kafak"));
+
+  /** What the state has of the controllers' StatefulSet. */
+  function stored(input: SettingsInput, updatedReplicas: number): RolledOutTemplates {
+    const { name, replicas, template } = describePodSets(settings(input))[0] ?? assert.fail();
+    const outputs = {
+      metadata: { name, generation: 2 },
+      spec: { replicas, template },
+      status: { observedGeneration: 2, updatedReplicas },
+    };
+    const resources = {
+      "urn:kafka:index:KafkaControllers$kubernetes:apps/v1:StatefulSet::controllers-nodes": { outputs },
+    };
+    return readRolledOutTemplates({ outputs: {}, resources }, { name: undefined, urnStart: "urn:" });
+  }
+
+  it("announces the restarts that take the change back", () => {
+    assert.deepEqual(plan(interrupted(), image("kafka")).slice(0, 2), [
+      "controllers: kafka-controller-0 to kafka-controller-2 restart, one at a time, if changed by the interrupted deployment, because of",
+      '  kafka.image: "example.com/kafak:4.3.1" → "example.com/kafka:4.3.1"',
+    ]);
+  });
+
+  it("still announces them if the way back was interrupted too, and no longer once it is finished", () => {
+    const twice = begun(interrupted(), image("kafka"));
+    assert.deepEqual(plan(twice, image("kafka")), plan(interrupted(), image("kafka")));
+    assert.deepEqual(plan(finished(twice, image("kafka")), image("kafka")), []);
+  });
+
+  it("announces them from the record of an earlier release, which has only digests", () => {
+    const last = interrupted();
+    const former = { ...last, record: { ...(last.record ?? assert.fail()), edits: [] } };
+    assert.match(plan(former, image("kafka"))[1] ?? "", /the interrupted deployment had another pod template/);
+  });
+
+  it("does not announce a restart again that is known to be finished", () => {
+    const [controllers, , brokers] = plan(interrupted(), image("kafak"), stored(image("kafak"), 3));
+    assert.equal(controllers, "controllers: no restart; the interrupted deployment has already applied");
+    assert.match(brokers ?? "", /^brokers: .* restart, one at a time, unless the interrupted deployment has done so/);
+    for (const rolledOut of [stored(image("kafak"), 1), stored(image("kafka"), 3)])
+      assert.match(plan(interrupted(), image("kafak"), rolledOut)[0] ?? "", /^controllers: .* restart, .*unless/);
+  });
+});

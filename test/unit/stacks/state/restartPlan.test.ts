@@ -1,0 +1,178 @@
+import assert from "node:assert/strict";
+import type { Settings } from "../../../../components/settings.ts";
+import {
+  type AppliedValues,
+  fillInNewSettings,
+  toAppliedSettings,
+  toAppliedValues,
+} from "../../../../stacks/state/appliedSettings.ts";
+import {
+  formatPodSetLines,
+  formatRestartPlan,
+  planPodChanges,
+  podTemplateDigests,
+} from "../../../../stacks/state/restartPlan.ts";
+import { enforceChangeRules } from "../../../../stacks/state/rules/check.ts";
+import { loadTestSettings, type SetValues } from "../../../support/settings/load.ts";
+
+const settings = (set: SetValues = {}): Settings => loadTestSettings({}, set).settings;
+/** As a program wrote them that did not have the setting yet. */
+const older = (values: AppliedValues, setting: string): AppliedValues =>
+  Object.fromEntries(Object.entries(values).filter(([path]) => !path.startsWith(setting)));
+const plan = (before: SetValues, after: SetValues): string[] =>
+  formatRestartPlan(planPodChanges(toAppliedValues(settings(before)), settings(after)));
+
+describe("the restart plan", () => {
+  it("is empty where no pod is touched", () => {
+    assert.deepEqual(plan({}, {}), []);
+    assert.deepEqual(plan({}, { "names.aliases": ["kafka-one"], 'topics.items["a.b"].partitions': 3 }), []);
+    assert.deepEqual(plan({}, { "kafka.storage.data": "30Gi" }), []);
+  });
+
+  it("names the pods that restart, and the settings because of which they do", () => {
+    assert.deepEqual(plan({}, { "kafka.heap": "900m", "controllers.heap": "500m" }), [
+      "controllers: kafka-controller-0 to kafka-controller-2 restart, one at a time, because of",
+      '  controllers.heap: "512m" → "500m"',
+      "brokers: kafka-0 to kafka-2 restart, one at a time, because of",
+      '  kafka.heap: "1g" → "900m"',
+    ]);
+  });
+
+  it("names no rule that was allowed among the reasons", () => {
+    const allowUnsafe = [{ rule: "voters-changed", reason: "tried by hand", until: "2026-12-01" }];
+    // No setting alone gives other pods here.
+    const replicas = (brokers: number): SetValues => ({ "kafka.replicas": brokers, "controllers.replicas": 1 });
+    const lines = plan(replicas(1), { ...replicas(3), allowUnsafe }).join("\n");
+    assert.match(lines, /restarts.*because of\n.*\n {2}kafka\.replicas: 1 → 3/);
+    assert.doesNotMatch(lines, /allowUnsafe/);
+  });
+
+  it("names no setting of a component that is switched off, and none that leaves the template as it is", () => {
+    const before = { "kafka.replicas": 1, "controllers.replicas": 1 };
+    const after = { ...before, "kafka.replicas": 3, "kafka.heap": "512m", "clients.namespaces.billing.create": true };
+    assert.notEqual(settings(before).schemaRegistry.replicas, settings(after).schemaRegistry.replicas);
+    const [controllers, brokers] = planPodChanges(toAppliedValues(settings(before)), settings(after));
+    assert.deepEqual(controllers?.reasons, ["kafka.replicas: 1 → 3", "kafka.replicationFactor: 1 → 3"]);
+    assert.match(brokers?.reasons.join("\n") ?? "", /^kafka\.heap: .*(?:\nkafka\..*)+$/);
+  });
+
+  it("announces a new default release to a stack that names none, which no rule keeps from it", () => {
+    const applied = toAppliedValues(settings({ "kafka.version": "4.3.1" }));
+    assert.deepEqual(enforceChangeRules(applied, settings()), []);
+    assert.deepEqual(formatRestartPlan(planPodChanges(applied, settings())), [
+      "controllers: kafka-controller-0 to kafka-controller-2 restart, one at a time, because of",
+      '  kafka.image: "docker.io/apache/kafka:4.3.1" → "docker.io/apache/kafka:4.3.2"',
+      "brokers: kafka-0 to kafka-2 restart, one at a time, because of",
+      '  kafka.image: "docker.io/apache/kafka:4.3.1" → "docker.io/apache/kafka:4.3.2"',
+    ]);
+    assert.deepEqual(plan({ "kafka.version": "4.3.1" }, { "kafka.image": "docker.io/apache/kafka:4.3.1" }), []);
+  });
+
+  it("tells what running pods take over", () => {
+    const key = 'kafka.config["num.replica.fetchers"]';
+    assert.deepEqual(plan({}, { "kafka.ioThreads": 12, [key]: 2, "controllers.mode": "dedicated" }), [
+      "controllers: no restart (dynamic update)",
+      "  num.io.threads: 8 → 12",
+      "  num.replica.fetchers: Kafka's default → 2",
+      "brokers: no restart (dynamic update)",
+      "  num.io.threads: 8 → 12",
+      "  num.replica.fetchers: Kafka's default → 2",
+    ]);
+  });
+
+  it("names one property as the cause where another one beside it is live", () => {
+    const [first, cause] = plan({}, { "kafka.ioThreads": 12, 'kafka.config["queued.max.requests"]': 600 });
+    assert.match(first ?? "", /^controllers: .* restart/);
+    assert.equal(cause, '  kafka.config["queued.max.requests"]: none → "600"');
+  });
+
+  it("counts brokers that come and go apart from restarts", () => {
+    const brokers = (replicas: number): SetValues => ({ "kafka.replicas": replicas, "kafka.replicationFactor": 3 });
+    assert.deepEqual(plan(brokers(4), brokers(6)), ["controllers: no restart", "brokers: kafka-4 to kafka-5 come up"]);
+    assert.deepEqual(plan(brokers(5), brokers(4)), [
+      "controllers: no restart",
+      "brokers: kafka-4 go; their volumes stay",
+    ]);
+  });
+
+  it("notices that a new program makes other pods of the same settings", () => {
+    const applied = toAppliedValues(settings());
+    const own = podTemplateDigests(settings());
+    assert.deepEqual(formatRestartPlan(planPodChanges(applied, settings(), own)), []);
+    const lines = formatRestartPlan(planPodChanges(applied, settings(), { ...own, kafka: "00000000" }));
+    assert.deepEqual(lines.slice(1), [
+      "brokers: kafka-0 to kafka-2 restart, one at a time, because of",
+      `  this version of the program has another pod template (00000000 → ${own["kafka"]})`,
+    ]);
+  });
+
+  it("is made of a shape to which settings have been added since", () => {
+    const former = older(toAppliedValues(settings()), "agent.sidecarResources");
+    assert.deepEqual(formatRestartPlan(planPodChanges(former, settings())), []);
+  });
+});
+
+describe("what tells that nodes change", () => {
+  const lines = (set: SetValues = {}) => formatPodSetLines(settings(set)).join();
+
+  it("is another line for what replaces, adds or takes away pods", () => {
+    const before = lines();
+    assert.equal(lines(), before);
+    for (const change of [
+      { "kafka.heap": "1100m" },
+      { "kafka.replicas": 5 },
+      { "agent.image": "mirror/node:24.21.0" },
+    ]) {
+      assert.notEqual(lines(change), before, JSON.stringify(change));
+    }
+  });
+
+  it("stays for volumes and for what running nodes take over", () => {
+    for (const change of [{ "kafka.storage.data": "200Gi" }, { "kafka.retention": "1d" }]) {
+      assert.equal(lines(change), lines(), JSON.stringify(change));
+    }
+  });
+});
+
+describe("a shape that an older program wrote", () => {
+  it("gets the settings that it cannot know, and nothing that was left out on purpose", () => {
+    const before = settings({ "labels.team": "payments", "namespace.quota": null, "users.items.carts": {} });
+    const former = older(toAppliedValues(before), "verify.enabled");
+    const after = settings({
+      "labels.floor": "3",
+      "users.items.carts": {},
+      "users.items.orders": {},
+      "namespace.quota": { cpu: "100", memory: "100Gi", storage: "1Ti" },
+      "kafka.resources.limits.cpu": "2",
+      'topics.items["a.b"].partitions': 3,
+    });
+    const plain = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
+    assert.deepEqual(
+      plain(toAppliedSettings(fillInNewSettings(former, after))),
+      plain(toAppliedSettings(toAppliedValues(before))),
+    );
+  });
+
+  it("had none of what is none by default, so that rules see it come", () => {
+    const former = older(toAppliedValues(settings()), "kafka.storage.logs");
+    const after = settings({ "kafka.storage.logs": "5Gi" });
+    assert.equal(toAppliedSettings(fillInNewSettings(former, after)).kafka.storage.logs, null);
+  });
+
+  it("had no object that may be missing, so that the preview tells of a roll", () => {
+    const encrypted = { "security.mode": "scram-tls" };
+    const after = settings({ ...encrypted, "security.tokens": { client: { issuer: "kubernetes" } } });
+    const former = toAppliedValues(settings(encrypted));
+    assert.equal(toAppliedSettings(fillInNewSettings(former, after)).security.tokens, undefined);
+    const [change] = planPodChanges(former, after).filter(({ role }) => role === "brokers");
+    assert.equal(change?.restart, true);
+    assert.match(change.reasons.join(), /security\.tokens\.client/);
+  });
+
+  it("had the list of now where it knows none, so that nothing seems to change", () => {
+    const after = settings({ "namespace.imagePullSecrets": ["registry-login"] });
+    const former = older(toAppliedValues(after), "namespace.imagePullSecrets");
+    assert.notDeepEqual(former, toAppliedValues(after));
+    assert.deepEqual(toAppliedSettings(fillInNewSettings(former, after)), toAppliedSettings(toAppliedValues(after)));
+  });
+});

@@ -1,0 +1,142 @@
+/** Changes of what a platform is known by, and what others live in: what each rule refuses, and the nearest change that passes. */
+import type { SettingsInput } from "../../../../../../components/schema.ts";
+import { type ChangeCases, zookeeper } from "./case.ts";
+
+const shop = (create: boolean): SettingsInput => ({ clients: { namespaces: { shop: { create } } } });
+
+const loginIn = (namespaces: string[]): SettingsInput => ({
+  security: { mode: "scram" },
+  clients: { namespaces: { shop: {}, web: {} } },
+  users: { items: { orders: { namespaces } } },
+});
+
+export const IDENTITY: ChangeCases = {
+  "identity-changed": [
+    {
+      what: "another namespace",
+      from: {},
+      bad: { namespace: { name: "other" } },
+      good: { namespace: { podSecurity: "baseline" } },
+      at: "namespace.name",
+      says: "new stack",
+    },
+    {
+      what: "another domain of the Kubernetes cluster",
+      from: {},
+      bad: { namespace: { clusterDomain: "corp.example" } },
+      good: { namespace: { clusterDomain: "cluster.local" } },
+      at: "namespace.clusterDomain",
+      says: "every node's address",
+    },
+    {
+      what: "a renamed StatefulSet of brokers",
+      from: {},
+      bad: { names: { brokers: "broker" } },
+      good: { names: { zookeeper: "zk" } },
+      at: "names.brokers",
+      says: "start with empty volumes",
+    },
+    {
+      what: "another place in ZooKeeper",
+      from: { coordination: { mode: "zookeeper" } },
+      bad: { coordination: { mode: "zookeeper" }, zookeeper: { chroot: "/kafka" } },
+      good: { coordination: { mode: "zookeeper" }, zookeeper: { heap: "1g" } },
+      at: "zookeeper.chroot",
+      says: "metadata is there",
+    },
+    {
+      what: "a renamed headless Service",
+      from: {},
+      bad: { names: { headless: "nodes" } },
+      good: { names: { verifyJob: "check" } },
+      at: "names.headless",
+      says: "address",
+    },
+    {
+      what: "renamed controllers",
+      from: {},
+      bad: { names: { controllersHeadless: "voters" } },
+      good: {},
+      at: "names.controllersHeadless",
+      says: "address",
+    },
+    {
+      what: "a renamed ensemble",
+      from: zookeeper(3),
+      bad: { ...zookeeper(3), names: { zookeeper: "zk" } },
+      good: { ...zookeeper(3), names: { controllers: "voters" } },
+      at: "names.zookeeper",
+      says: "PersistentVolumeClaims",
+    },
+  ],
+  "namespace-taken-over": [
+    {
+      what: "a client namespace that was there before",
+      from: shop(false),
+      bad: shop(true),
+      good: shop(false),
+      at: "clients.namespaces.shop.create",
+      says: "there before the stack",
+    },
+    {
+      what: "a namespace that was adopted and is now the stack's own",
+      from: { namespace: { create: false } },
+      bad: {},
+      good: { namespace: { create: false } },
+      at: "namespace.create",
+      says: "there before the stack",
+    },
+  ],
+  "address-removed": [
+    {
+      what: "a namespace whose applications mount what the stack has put there",
+      from: shop(false),
+      bad: {},
+      good: { clients: { namespaces: { shop: { create: false }, more: {} } } },
+      at: "clients.namespaces",
+      says: "shop as well",
+    },
+    {
+      what: "a user's login that is taken out of a namespace",
+      from: loginIn(["shop", "web"]),
+      bad: loginIn(["web"]),
+      good: loginIn(["shop", "web"]),
+      at: "users.items.orders.namespaces",
+      says: "shop as well",
+    },
+    {
+      what: "an account under which applications run",
+      from: { clients: { namespaces: { shop: { serviceAccount: "web" } } } },
+      bad: { clients: { namespaces: { shop: {} } } },
+      good: { clients: { namespaces: { shop: { serviceAccount: "web" }, more: { serviceAccount: "more" } } } },
+      at: "clients.namespaces.shop.serviceAccount",
+      says: "whose account is gone",
+    },
+    {
+      what: "another name of the client Service",
+      from: {},
+      bad: { names: { bootstrap: "bootstrap" } },
+      good: { names: { aliases: ["bootstrap"] } },
+      at: "names.bootstrap",
+      says: "names.aliases",
+    },
+    {
+      what: "an alias that is gone",
+      from: { names: { aliases: ["old", "older"] } },
+      bad: { names: { aliases: ["older"] } },
+      good: { names: { aliases: ["older", "old"] } },
+      at: "names.aliases",
+      says: "old among them",
+    },
+  ],
+  "client-namespace-removed": [
+    {
+      what: "a client namespace of the stack's own that is left out",
+      from: shop(true),
+      bad: {},
+      good: shop(false),
+      at: "clients.namespaces.shop",
+      says: "clients.namespaces.shop.create=false",
+    },
+  ],
+};

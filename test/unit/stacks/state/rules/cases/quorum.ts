@@ -1,0 +1,137 @@
+/** Changes of voters, members and brokers that go: what each rule refuses, and the nearest change that passes. */
+import type { SettingsInput } from "../../../../../../components/schema.ts";
+import { type ChangeCases, events, zookeeper } from "./case.ts";
+
+const combined = (replicas: number): SettingsInput => ({
+  controllers: { mode: "combined" },
+  kafka: { replicas, replicationFactor: 1 },
+});
+
+const dynamic = (replicas: number, change: SettingsInput["kafka"] = {}): SettingsInput => ({
+  coordination: { quorum: "dynamic" },
+  controllers: { mode: "dedicated", replicas },
+  kafka: change,
+});
+
+export const QUORUM: ChangeCases = {
+  "quorum-kind-changed": [
+    {
+      what: "a dynamic quorum before it is prepared",
+      from: { controllers: { replicas: 3 } },
+      bad: { controllers: { replicas: 3 }, coordination: { quorum: "dynamic" } },
+      good: { controllers: { replicas: 3 }, coordination: { quorum: "static" } },
+      at: "coordination.quorum",
+      says: "set coordination.quorum=prepared",
+    },
+    {
+      what: "a dynamic quorum that is to be static",
+      from: dynamic(3),
+      bad: { ...dynamic(3), coordination: { quorum: "static" } },
+      good: dynamic(3),
+      at: "coordination.quorum",
+      says: "keep coordination.quorum=dynamic",
+    },
+  ],
+  "quorum-for-good": [
+    {
+      what: "a quorum that is prepared, which has no way back",
+      from: { controllers: { replicas: 3 } },
+      bad: { controllers: { replicas: 3 }, coordination: { quorum: "prepared" } },
+      good: { controllers: { replicas: 3 } },
+      at: "coordination.quorum",
+      says: "no way back",
+    },
+  ],
+  "voters-amid-others": [
+    {
+      what: "another release beside more voters",
+      from: dynamic(3, { version: "4.2.2" }),
+      bad: dynamic(5, { version: "4.3.2" }),
+      good: dynamic(5, { version: "4.2.2" }),
+      at: "kafka.version",
+      says: "in an up of their own",
+    },
+  ],
+  "voters-changed": [
+    {
+      what: "controllers that take over from brokers before these have let them join",
+      from: { ...combined(3), coordination: { quorum: "dynamic" } },
+      bad: { kafka: { replicas: 3, replicationFactor: 1 }, coordination: { quorum: "dynamic" } },
+      good: {
+        kafka: { replicas: 3, replicationFactor: 1 },
+        coordination: { quorum: "dynamic" },
+        controllers: { mode: "dedicated", joining: true },
+      },
+      at: "controllers.mode",
+      says: "set controllers.joining=true",
+    },
+    {
+      what: "brokers that take the quorum back from dedicated controllers",
+      from: { coordination: { quorum: "dynamic" } },
+      bad: { ...combined(3), coordination: { quorum: "dynamic" } },
+      good: { kafka: { replicas: 4 }, coordination: { quorum: "dynamic" } },
+      at: "controllers.mode",
+      says: "don't take the quorum over",
+    },
+    {
+      what: "more controllers",
+      from: { controllers: { replicas: 3 } },
+      bad: { controllers: { replicas: 5 } },
+      good: { kafka: { replicas: 5 } },
+      at: "controllers.replicas",
+      says: "two leaders",
+    },
+    {
+      what: "more combined nodes",
+      from: combined(1),
+      bad: combined(3),
+      good: { ...combined(1), names: { aliases: ["kafka-one"] } },
+      at: "kafka.replicas",
+      says: "brokers that are the voters",
+    },
+    {
+      what: "voters that move into pods of their own",
+      from: combined(1),
+      bad: { kafka: { replicas: 1 } },
+      good: combined(1),
+      at: "controllers.mode",
+      says: "combined",
+    },
+  ],
+  "brokers-below-copies": [
+    {
+      what: "fewer brokers than the copies of a topic",
+      from: { kafka: { replicas: 5, replicationFactor: 3 }, ...events({ replicationFactor: 4 }) },
+      bad: { kafka: { replicas: 3, replicationFactor: 3 }, ...events({ replicationFactor: 4 }) },
+      good: { kafka: { replicas: 4, replicationFactor: 3 }, ...events({ replicationFactor: 4 }) },
+      at: "kafka.replicas",
+      says: "user.events",
+    },
+  ],
+  "ensemble-resized": [
+    {
+      what: "fewer ZooKeeper nodes",
+      from: zookeeper(5),
+      bad: zookeeper(3),
+      good: zookeeper(7),
+      at: "zookeeper.replicas",
+      says: "at least 5",
+    },
+    {
+      what: "an ensemble in which the new nodes alone would be a majority",
+      from: zookeeper(3),
+      bad: zookeeper(7),
+      good: zookeeper(5),
+      at: "zookeeper.replicas",
+      says: "zookeeper.replicas=5",
+    },
+    {
+      what: "an ensemble made of a single node",
+      from: zookeeper(1),
+      bad: zookeeper(3),
+      good: zookeeper(1),
+      at: "zookeeper.replicas",
+      says: "single node",
+    },
+  ],
+};

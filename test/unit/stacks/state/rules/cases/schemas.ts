@@ -1,0 +1,88 @@
+/** Changes of schemas: what each rule refuses, and the nearest change that passes. */
+import type { SettingsInput } from "../../../../../../components/schema.ts";
+import type { ChangeCases } from "./case.ts";
+
+interface Field {
+  readonly name: string;
+  readonly type: unknown;
+  readonly default?: unknown;
+}
+type Registry = NonNullable<SettingsInput["schemaRegistry"]>;
+
+const record = (name: string, fields: readonly Field[]) => ({ type: "record", name, fields });
+const order = (fields: readonly Field[], more: Registry = {}): SettingsInput => ({
+  schemaRegistry: {
+    enabled: true,
+    schemas: { "orders-value": JSON.stringify(record("Order", fields)) },
+    ...more,
+  },
+});
+const ID: Field = { name: "id", type: "string" };
+const amount = (type: string): Field => ({ name: "amount", type });
+const within = (...fields: Field[]): Field => ({ name: "price", type: record("Price", fields) });
+const state = (...symbols: string[]): Field => ({ name: "state", type: { type: "enum", name: "State", symbols } });
+const AT = "schemaRegistry.schemas.orders-value";
+
+export const SCHEMAS: ChangeCases = {
+  "schema-incompatible": [
+    {
+      what: "a new field without a default, by its name",
+      rows: "R-SR-03",
+      from: order([ID]),
+      bad: order([ID, amount("long")]),
+      good: order([ID, { ...amount("long"), default: 0 }]),
+      at: AT,
+      says: "field amount is new and has no default",
+    },
+    {
+      what: "another type of a field that lies within another one",
+      from: order([ID, within(amount("string"))]),
+      bad: order([ID, within(amount("int"))]),
+      good: order([ID]),
+      at: AT,
+      says: "field price.amount does not fit",
+    },
+    {
+      what: "to take a field away from consumers that are not to be changed first",
+      from: order([ID, amount("long")], { compatibility: "FORWARD" }),
+      bad: order([ID], { compatibility: "FORWARD" }),
+      good: order([ID], { compatibility: "BACKWARD" }),
+      at: AT,
+      says: "field amount is gone and had no default",
+    },
+    {
+      what: "to take a symbol away that records have, by its name",
+      from: order([state("OPEN", "PAID")]),
+      bad: order([state("OPEN")]),
+      good: order([{ name: "state", type: { type: "enum", name: "State", symbols: ["OPEN"], default: "OPEN" } }]),
+      at: AT,
+      says: 'keep PAID, or give the enum a default for it: "default": "OPEN"',
+    },
+    {
+      what: "a new symbol that consumers of the version before cannot read",
+      from: order([state("OPEN")], { compatibility: "FULL" }),
+      bad: order([state("OPEN", "PAID")], { compatibility: "FULL" }),
+      good: order([state("OPEN", "PAID")], { compatibility: "BACKWARD" }),
+      at: AT,
+      says: "field state has the new symbol PAID",
+    },
+    {
+      what: "another namespace that readers do not know",
+      from: order([within(ID)]),
+      bad: order([{ name: "price", type: { ...record("Price", [ID]), namespace: "acme" } }]),
+      good: order([{ name: "price", type: { ...record("Price", [ID]), namespace: "acme", aliases: [".Price"] } }]),
+      at: AT,
+      says: 'add "aliases": [".Price"] beside its name',
+    },
+  ],
+  "schema-registry-exchanged": [
+    {
+      what: "a registry that would give schemas other ids",
+      from: order([ID]),
+      bad: order([ID], { distribution: "confluent" }),
+      good: { schemaRegistry: { enabled: false, distribution: "confluent" } },
+      at: "schemaRegistry.distribution",
+      says: "copy the schemas with their ids",
+    },
+  ],
+};

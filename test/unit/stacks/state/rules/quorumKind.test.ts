@@ -1,0 +1,43 @@
+/** Which kind of quorum a stack gets that states none. */
+import assert from "node:assert/strict";
+import type { SettingsInput } from "../../../../../components/schema.ts";
+import { toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { nextRolloutRecord } from "../../../../../stacks/state/interrupted.ts";
+import { chooseInitialQuorumKind, keepAppliedQuorumKind } from "../../../../../stacks/state/pinnedDefaults.ts";
+import { loadTestSettings } from "../../../../support/settings/load.ts";
+
+const settings = (change: SettingsInput = {}) => loadTestSettings({ preset: "none", ...change }).settings;
+const kindOf = ({ coordination }: ReturnType<typeof settings>) => coordination.quorum;
+
+describe("the kind of quorum of a stack that states none", () => {
+  it("is dynamic for a new one, where its release knows that", () => {
+    assert.equal(kindOf(chooseInitialQuorumKind(settings(), undefined, undefined)), "dynamic");
+    assert.equal(
+      kindOf(chooseInitialQuorumKind(settings({ kafka: { version: "4.0.2" } }), undefined, undefined)),
+      null,
+    );
+    assert.equal(
+      kindOf(chooseInitialQuorumKind(settings({ coordination: { mode: "zookeeper" } }), undefined, undefined)),
+      null,
+    );
+    const stated = settings({ coordination: { quorum: "static" } });
+    assert.equal(kindOf(chooseInitialQuorumKind(stated, undefined, undefined)), "static");
+  });
+
+  it("is that of the volumes that are there, and of a first up that did not finish", () => {
+    assert.equal(kindOf(chooseInitialQuorumKind(settings(), "static", undefined)), null);
+    const begun = (voters?: number[]) => nextRolloutRecord({}, toAppliedValues(settings()), [], voters);
+    assert.equal(kindOf(chooseInitialQuorumKind(settings(), undefined, begun())), null);
+    assert.equal(kindOf(chooseInitialQuorumKind(settings(), undefined, begun([0]))), "dynamic");
+  });
+
+  it("stays what it is in a stack that runs", () => {
+    const dynamic = settings({ coordination: { quorum: "dynamic" } });
+    assert.equal(kindOf(keepAppliedQuorumKind(settings(), toAppliedValues(dynamic))), "dynamic");
+    assert.equal(kindOf(keepAppliedQuorumKind(settings(), toAppliedValues(settings()))), null);
+    const older = Object.fromEntries(
+      Object.entries(toAppliedValues(settings())).filter(([path]) => path !== "coordination.quorum"),
+    );
+    assert.equal(kindOf(keepAppliedQuorumKind(settings(), older)), null);
+  });
+});

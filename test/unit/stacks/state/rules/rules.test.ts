@@ -1,0 +1,177 @@
+/** Each change rule: a bad change is refused by exactly that rule, and the nearest good one passes. */
+import assert from "node:assert/strict";
+import type { SettingsInput } from "../../../../../components/schema.ts";
+import { formatProblem, SettingsError } from "../../../../../components/shared/settings/problem.ts";
+import { parseRefusedProblems } from "../../../../../deploy/engine/classify.ts";
+import { SETTINGS_RULES } from "../../../../../stacks/settings/rules/index.ts";
+import { parseAppliedValues, toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
+import { firstDeploymentWarnings } from "../../../../../stacks/state/rules/firstDeployment.ts";
+import { CHANGE_RULES, UNREADABLE_SETTINGS_RULE } from "../../../../../stacks/state/rules/table.ts";
+import { ALL_STACKS } from "../../../../support/mocks/stacks.ts";
+import { changeProblems, uncheckedSettings } from "../../../../support/settings/changes.ts";
+import { loadTestSettings, violatedRules } from "../../../../support/settings/load.ts";
+import type { ChangeCases } from "./cases/case.ts";
+import { IDENTITY } from "./cases/identity.ts";
+import { LISTENERS } from "./cases/listeners.ts";
+import { MEMORY } from "./cases/memory.ts";
+import { MIGRATION } from "./cases/migration.ts";
+import { NAMESPACES } from "./cases/namespaces.ts";
+import { QUORUM } from "./cases/quorum.ts";
+import { SCHEMAS } from "./cases/schemas.ts";
+import { SECURITY } from "./cases/security.ts";
+import { STORAGE } from "./cases/storage.ts";
+import { TIERED_STORAGE } from "./cases/tieredStorage.ts";
+import { TOKENS } from "./cases/tokens.ts";
+import { TOPICS } from "./cases/topics.ts";
+import { USERS } from "./cases/users.ts";
+import { VERSIONS } from "./cases/versions.ts";
+import { ZONES } from "./cases/zones.ts";
+
+const CHANGE_CASES: ChangeCases = {
+  ...IDENTITY,
+  ...NAMESPACES,
+  ...MEMORY,
+  ...STORAGE,
+  ...QUORUM,
+  ...VERSIONS,
+  ...MIGRATION,
+  ...TOPICS,
+  ...TIERED_STORAGE,
+  ...LISTENERS,
+  ...ZONES,
+  ...SCHEMAS,
+  ...SECURITY,
+  ...USERS,
+  ...TOKENS,
+};
+
+const rulesBetween = (from: SettingsInput, to: SettingsInput): string[] =>
+  [...new Set(changeProblems(from, to).map(({ rule }) => rule))].sort();
+
+describe("change rules", () => {
+  for (const [rule, cases] of Object.entries(CHANGE_CASES)) {
+    for (const { what, from, bad, good, at, says, rows } of cases) {
+      it(`${rows ? `${rows} ` : ""}${rule} refuses ${what}`, () => {
+        const others = rulesBetween(from, good);
+        assert.ok(!others.includes(rule), `the good neighbour breaks ${rule} too`);
+        assert.ok(rulesBetween(from, bad).includes(rule));
+        const found = changeProblems(from, bad);
+        const problem = found.find((one) => one.rule === rule && one.path === at);
+        assert.ok(problem, `no problem at ${at} among ${found.map(({ path }) => path).join(", ")}`);
+        const text = `${problem.found} ${problem.expected} ${problem.remedy}`;
+        assert.ok(text.includes(says), text);
+      });
+    }
+  }
+
+  it("has a case for every rule, and an id that no rule of the settings has", () => {
+    const ids = CHANGE_RULES.map(({ id }) => id);
+    // test/unit/components/teams/files.test.ts has the last one.
+    const known = [...Object.keys(CHANGE_CASES), UNREADABLE_SETTINGS_RULE.id, "user-changes-hands"];
+    assert.deepEqual(known.sort(), [...ids].sort());
+    assert.equal(new Set([...ids, ...SETTINGS_RULES.map(({ id }) => id)]).size, ids.length + SETTINGS_RULES.length);
+  });
+
+  it("has nothing against the same settings again, for every stack", () => {
+    for (const stack of ALL_STACKS) {
+      assert.deepEqual(enforceChangeRules(toAppliedValues(stack.settings()), stack.settings()), [], stack.title);
+    }
+  });
+
+  it("R-OPS-02 lets one broker become three with one override, while the voters stay", () => {
+    const one = { kafka: { replicas: 1 } };
+    const three = { kafka: { replicas: 3 }, controllers: { replicas: 1 } };
+    assert.deepEqual(rulesBetween(one, three), ["replication-factor-changed"]);
+    const allowUnsafe = [{ rule: "replication-factor-changed", reason: "it grows", until: "2027-01-01" }];
+    assert.deepEqual(violatedRules({ ...three, allowUnsafe }), violatedRules(three));
+    const left = changeProblems(one, { ...three, allowUnsafe });
+    assert.deepEqual([...new Set(left.map(({ severity }) => severity))], ["warning"]);
+  });
+
+  it("has nothing to say of a stack that was never brought up", () => {
+    assert.deepEqual(enforceChangeRules(undefined, uncheckedSettings({ names: { brokers: "other" } })), []);
+  });
+
+  it("refuses to judge by settings that it cannot read", () => {
+    assert.throws(
+      () => enforceChangeRules(parseAppliedValues("kafka: 3\n"), uncheckedSettings({})),
+      /\[applied-shape-unreadable\] appliedShape: found "kafka: 3", which is no "path = JSON value"/,
+    );
+  });
+});
+
+describe("the metadata version", () => {
+  const at = (version: string, metadataVersion: string): SettingsInput => ({ kafka: { version, metadataVersion } });
+
+  it("rises in an up of its own, after the binaries", () => {
+    const binaries = at("4.3.1", "4.2-IV1");
+    assert.deepEqual(rulesBetween(at("4.2.1", "4.2-IV1"), { kafka: { version: "4.3.1" } }), ["upgrade-in-one-step"]);
+    assert.deepEqual(rulesBetween(at("4.2.1", "4.2-IV1"), binaries), []);
+    assert.deepEqual(rulesBetween(binaries, { kafka: { version: "4.3.1" } }), []);
+  });
+
+  it("decides how far back the binaries may go", () => {
+    assert.deepEqual(rulesBetween(at("4.3.1", "4.2-IV1"), at("4.2.1", "4.2-IV1")), []);
+    assert.deepEqual(rulesBetween(at("4.3.1", "4.3-IV0"), at("4.2.1", "4.2-IV1")), ["kafka-downgraded"]);
+  });
+});
+
+describe("overrides of change rules", () => {
+  const from: SettingsInput = { kafka: { storage: { data: "20Gi" } } };
+  const smaller = (allowUnsafe: NonNullable<SettingsInput["allowUnsafe"]>): SettingsInput => ({
+    kafka: { storage: { data: "10Gi" } },
+    allowUnsafe,
+  });
+  const override = { rule: "volume-shrunk", reason: "the volumes were copied over" };
+
+  it("let a change pass until a date, and leave a warning with the reason", () => {
+    const [problem, ...others] = changeProblems(from, smaller([{ ...override, until: "2026-11-30" }]));
+    assert.deepEqual(others, []);
+    assert.deepEqual(
+      [problem?.severity, problem?.remedy],
+      ["warning", "allowed until 2026-11-30: the volumes were copied over"],
+    );
+  });
+
+  it("need an end, and have none of their own when it has passed", () => {
+    assert.deepEqual(violatedRules(smaller([override])), ["allow-unsafe-open-ended"]);
+    assert.deepEqual(violatedRules(smaller([{ ...override, until: "2026-11-20" }])), ["allow-unsafe-expired"]);
+    assert.deepEqual(violatedRules(smaller([{ ...override, until: "2026-11-21" }])), []);
+  });
+});
+
+describe("a refused change", () => {
+  it("R-PRG-17 is read back by the deploy library as every problem that it has", () => {
+    let message = "";
+    try {
+      enforceChangeRules(
+        toAppliedValues(uncheckedSettings({ topics: { items: { "user.events": { partitions: 3 } } } })),
+        uncheckedSettings({ kafka: { storage: { data: "1Gi" } }, names: { headless: "x" }, profile: "development" }),
+      );
+    } catch (error) {
+      assert.ok(error instanceof SettingsError);
+      message = error.message;
+    }
+    assert.match(message, /^2 problems with the change\n/);
+    // A warning refuses nothing, so it is not among them.
+    assert.match(message, /\[topic-left-out\]/);
+    assert.deepEqual(
+      parseRefusedProblems(message).map(({ rule }) => rule),
+      ["identity-changed", "volume-shrunk"],
+    );
+  });
+});
+
+describe("the first up", () => {
+  it("is told, and no later one, that nodes with both roles stay as many", () => {
+    const of = (input: SettingsInput, isUp = false) =>
+      firstDeploymentWarnings(isUp, loadTestSettings(input).settings).map(formatProblem);
+    const dev: SettingsInput = { preset: "selfmonitor", coordination: { mode: "kraft" } };
+    const [warning = "", ...others] = of(dev);
+    assert.match(warning, /one node is broker and controller.*controllers\.mode=dedicated and controllers\.replicas=3/);
+    const grows = { ...dev, controllers: { mode: "dedicated", replicas: 3 } } as const;
+    const ensemble = { ...dev, coordination: { mode: "zookeeper" } } as const;
+    assert.deepEqual([...others, ...of(dev, true), ...of(grows), ...of(ensemble)], []);
+  });
+});

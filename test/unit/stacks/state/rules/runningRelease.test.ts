@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { type AppliedValues, toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { pinKafkaReleaseLine } from "../../../../../stacks/state/pinnedDefaults.ts";
+import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
+import { loadTestSettings } from "../../../../support/settings/load.ts";
+
+const applied = (version: string): AppliedValues => toAppliedValues(loadTestSettings({ kafka: { version } }).settings);
+
+describe("the release of a running stack that names none", () => {
+  it("stays on its line where the default is another one, and no rule refuses the stack", () => {
+    const before = applied("4.2.1");
+    const { settings } = loadTestSettings({}, pinKafkaReleaseLine({}, before));
+    assert.equal(settings.kafka.version, "4.2.1");
+    assert.equal(settings.kafka.metadataVersion, "4.2-IV1");
+    assert.deepEqual(enforceChangeRules(before, settings), []);
+  });
+
+  it("is the default's patch on the default's line, and the default where nothing runs", () => {
+    for (const before of [applied("4.3.1"), undefined, {}]) assert.deepEqual(pinKafkaReleaseLine({}, before), {});
+  });
+
+  it("gives way to what the stack file names, be it by an image", () => {
+    for (const kafka of [{ version: "4.3.2" }, { image: "docker.io/apache/kafka:4.3.2" }])
+      assert.deepEqual(pinKafkaReleaseLine({ kafka }, applied("4.2.1")), {});
+  });
+
+  it("is Kafka 3.9 after the way from ZooKeeper, until another one is named", () => {
+    assert.deepEqual(pinKafkaReleaseLine({ coordination: { mode: "kraft" } }, applied("3.9.2")), {
+      "kafka.version": "3.9.2",
+    });
+    assert.deepEqual(pinKafkaReleaseLine({ coordination: { mode: "zookeeper" } }, applied("4.3.2")), {});
+  });
+});

@@ -1,0 +1,292 @@
+/** What an `up` that did not finish leaves for the rules to compare with. */
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import type { SettingsInput } from "../../../../../components/schema.ts";
+import { SettingsError } from "../../../../../components/shared/settings/problem.ts";
+import type { MigrationPhase } from "../../../../../kafka/coordination.ts";
+import { type AppliedValues, toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { nextRolloutRecord, unfinishedNodeSettings } from "../../../../../stacks/state/interrupted.ts";
+import { type PreviousUpdate, parseRolloutRecord } from "../../../../../stacks/state/read.ts";
+import { formatPodSetLines } from "../../../../../stacks/state/restartPlan.ts";
+import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
+import { uncheckedSettings } from "../../../../support/settings/changes.ts";
+
+const FORMER = { client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } };
+const NEXT = { client: { port: 9192 }, replication: { port: 9191 }, controller: { port: 9193 } };
+const ALONE: SettingsInput = { security: { mode: "plaintext" } };
+const BESIDE: SettingsInput = { security: { mode: "plaintext", alongside: { mode: "scram-tls", listeners: NEXT } } };
+const IN_USE: SettingsInput = {
+  listeners: NEXT,
+  security: { mode: "scram-tls", alongside: { mode: "plaintext", listeners: FORMER } },
+};
+const OVER: SettingsInput = { listeners: NEXT, security: { mode: "scram-tls" } };
+const certs = (generation: number, rotation: "done" | "trust" | "sign"): SettingsInput => ({
+  security: { mode: "scram-tls" },
+  certificates: { authority: { generation, rotation } },
+});
+const words = (generation: number, rotation: "done" | "trust" | "use"): SettingsInput => ({
+  security: { mode: "scram-tls", platformPasswords: { generation, rotation } },
+});
+
+/** A stack and its ups, each brought to its end or not; what the rules refuse changes nothing. */
+class Ups {
+  private last: PreviousUpdate = {};
+
+  private up(input: SettingsInput, ends: boolean): void {
+    const settings = uncheckedSettings(input);
+    enforceChangeRules(this.last.applied, settings, unfinishedNodeSettings(this.last));
+    const applied = toAppliedValues(settings);
+    const record = nextRolloutRecord(this.last, applied, formatPodSetLines(settings));
+    this.last = ends ? { applied, record, stepsFinished: record.number } : { ...this.last, record };
+  }
+
+  done(input: SettingsInput): this {
+    this.up(input, true);
+    return this;
+  }
+  cutShort(input: SettingsInput): this {
+    this.up(input, false);
+    return this;
+  }
+  /** What the rules say; fails where they let it pass. */
+  refused(input: SettingsInput): string {
+    try {
+      this.up(input, false);
+    } catch (error) {
+      if (error instanceof SettingsError) return error.message;
+      throw error;
+    }
+    return assert.fail("not refused");
+  }
+}
+
+describe("a step after an up that did not finish", () => {
+  const MODE = /^\[security-in-one-step\] security\./m;
+  const AUTHORITY = /^\[authority-rotated-at-once\] certificates\.authority/m;
+  const PASSWORDS = /^\[platform-passwords-at-once\] security\.platformPasswords/m;
+  const FORKS: readonly (readonly [string, RegExp, SettingsInput, SettingsInput, SettingsInput])[] = [
+    ["R-LSN-02 beside those in use: listeners closed", MODE, BESIDE, IN_USE, ALONE],
+    ["R-LSN-02 beside those in use: listeners used", MODE, BESIDE, ALONE, IN_USE],
+    ["R-LSN-02 used, others beside: these closed", MODE, IN_USE, BESIDE, OVER],
+    ["R-LSN-02 used, others beside: the way back", MODE, IN_USE, OVER, BESIDE],
+    ["R-TLS-03 an authority trusted: given up", AUTHORITY, certs(2, "trust"), certs(2, "sign"), certs(1, "done")],
+    ["R-TLS-03 an authority trusted: signing", AUTHORITY, certs(2, "trust"), certs(1, "done"), certs(2, "sign")],
+    ["R-USR-11 passwords known: given up", PASSWORDS, words(2, "trust"), words(2, "use"), words(1, "done")],
+    ["R-USR-11 passwords known: used", PASSWORDS, words(2, "trust"), words(1, "done"), words(2, "use")],
+  ];
+  for (const [what, rule, from, half, other] of FORKS) {
+    it(`${what}, only after what was begun instead has ended or was taken back`, () => {
+      new Ups().done(from).done(other);
+      const ups = new Ups().done(from).cutShort(half);
+      assert.match(ups.refused(other), rule);
+      ups.done(from).done(other);
+      new Ups().done(from).cutShort(half).done(half);
+    });
+  }
+
+  it("R-LSN-02 is judged by what nodes may still have, not by what was applied last", () => {
+    const ups = new Ups().done(BESIDE).cutShort(IN_USE);
+    const text = ups.refused(ALONE);
+    assert.match(text, /^1 problem with the change\n/);
+    assert.match(text, /applied is scram-tls with plaintext alongside by an interrupted up, expected/);
+    assert.match(text, / — run that up again first; then next set security\.mode=plaintext, /);
+    // Half of the way back leaves nodes behind as well.
+    ups.cutShort(BESIDE);
+    assert.match(ups.refused(ALONE), /by an interrupted up/);
+    ups.done(BESIDE).done(ALONE);
+  });
+
+  it("R-TLS-03 R-USR-11 leads forward alone from the third one: what was before it may be gone", () => {
+    for (const [used, done, rule] of [
+      [certs(2, "sign"), certs(2, "done"), AUTHORITY],
+      [words(2, "use"), words(2, "done"), PASSWORDS],
+    ] as const) {
+      const ups = new Ups().done(used).cutShort(done);
+      assert.match(ups.refused(used), rule);
+      ups.done(done);
+    }
+  });
+
+  it("R-USR-11 keeps a password open that a client may have taken already", () => {
+    const app = (credential: object, others: SettingsInput["users"] = {}): SettingsInput => ({
+      security: { mode: "scram" },
+      users: { items: { "an app": { credential }, ...others.items } },
+    });
+    const next = { generation: 2, keepPrevious: true };
+    const more = { items: { other: { credential: next } } };
+    const ups = new Ups().done(app({})).cutShort(app(next, more));
+    assert.match(
+      ups.refused(app({})),
+      /^1 problem with the change\n\[password-replaced-at-once\] users\.items\["an app"\]\.credential\.generation: found 1, /,
+    );
+    ups.done(app(next)).done(app({ generation: 2 }));
+  });
+
+  it("R-PRG-15 goes on by the same up, whoever is new in it", () => {
+    const withUsers = (...names: string[]): SettingsInput => ({
+      security: { mode: "scram" },
+      clients: { namespaces: { shop: {} } },
+      users: { items: Object.fromEntries(names.map((name) => [name, {}])) },
+    });
+    new Ups().done(withUsers()).cutShort(withUsers("first")).done(withUsers("first"));
+    new Ups().done(withUsers("first")).cutShort(withUsers("first", "second")).done(withUsers("first", "second"));
+  });
+
+  it("R-CRD-33 leads forward alone once an up has begun to leave ZooKeeper for good; of other phases the brokers know", () => {
+    const at = (phase: MigrationPhase, mode: "zookeeper" | "kraft" = "zookeeper"): SettingsInput => ({
+      kafka: { version: "3.9.2" },
+      coordination: { mode, phase },
+    });
+    const ups = new Ups().done(at("brokers-kraft")).cutShort(at("kraft"));
+    assert.match(
+      ups.refused(at("dual-write")),
+      /^1 problem with the change\n\[coordination-jump\] coordination\.phase: .* by an interrupted up/,
+    );
+    ups.cutShort(at("kraft")).done(at("kraft")).done(at("kraft", "kraft"));
+    new Ups().done(at("controllers")).cutShort(at("dual-write")).done(at("controllers"));
+  });
+
+  it("says what is wrong with any other setting once", () => {
+    const ups = new Ups().done({ ...BESIDE, kafka: { storage: { data: "20Gi" } } });
+    ups.cutShort({ ...IN_USE, kafka: { storage: { data: "20Gi" } } });
+    const text = ups.refused({ ...IN_USE, kafka: { storage: { data: "10Gi" } } });
+    assert.equal(text.split("[volume-shrunk]").length, 2);
+  });
+
+  it("is free after a first up that did not finish: nothing was applied", () => {
+    new Ups().cutShort(ALONE).cutShort(OVER).done(ALONE);
+  });
+});
+
+describe("the record of steps", () => {
+  const pods = ["kafka × 3: 1a2b"];
+  const shape = (place: number): AppliedValues => ({ "security.mode": String(place), "kafka.replicas": "3" });
+  const up = fc.record({ place: fc.nat(3), ends: fc.boolean() });
+
+  it("knows every place that a node may be at, whatever ups came before", () => {
+    fc.assert(
+      fc.property(fc.array(up, { maxLength: 12 }), (ups) => {
+        let last: PreviousUpdate = {};
+        let places = new Set<number>();
+        for (const { place, ends } of ups) {
+          const applied = shape(place);
+          const record = nextRolloutRecord(last, applied, pods);
+          places = ends ? new Set([place]) : new Set([...places, place]);
+          last = ends ? { applied, record, stepsFinished: record.number } : { ...last, record };
+          if (last.applied === undefined) continue;
+          const known = [last.applied, ...unfinishedNodeSettings(last)].map((one) => Number(one["security.mode"]));
+          for (const one of places) assert.ok(known.includes(one), String(one));
+          if (ends) assert.equal(known.length, 1, "what was brought to its end alone");
+        }
+      }),
+    );
+  });
+
+  it("changes in no up that changes nothing", () => {
+    fc.assert(
+      fc.property(fc.array(up, { maxLength: 12 }), fc.nat(3), (ups, place) => {
+        let last: PreviousUpdate = {};
+        for (const { place: to, ends } of [...ups, { place, ends: true }]) {
+          const record = nextRolloutRecord(last, shape(to), pods);
+          last = ends ? { applied: shape(to), record, stepsFinished: record.number } : { ...last, record };
+        }
+        assert.deepEqual(nextRolloutRecord(last, shape(place), pods), last.record);
+      }),
+    );
+  });
+
+  it("counts each up that goes on after one that did not finish, so that Jobs see to the nodes again", () => {
+    const up = (last: PreviousUpdate, made: string, ends: boolean): PreviousUpdate => {
+      const record = nextRolloutRecord(last, shape(1), [made]);
+      return ends ? { applied: shape(1), record, stepsFinished: record.number } : { ...last, record };
+    };
+    const three = up({}, "kafka × 3", true);
+    const fewer = up(three, "kafka × 2", false);
+    const counts = [three, fewer, up(fewer, "kafka × 2", true), up(fewer, "kafka × 3", true)];
+    assert.deepEqual(
+      counts.map(({ record }) => record?.resumed),
+      [0, 0, 1, 1],
+    );
+    const whole = up(fewer, "kafka × 2", true);
+    assert.equal(up(whole, "kafka × 2", true).record, whole.record, "nothing is left to do");
+    assert.equal(up(whole, "kafka × 3", true).record?.resumed, 1);
+  });
+
+  it("knows how many brokers there were, until the next change", () => {
+    const up = (last: PreviousUpdate, brokers: number, ends = true): PreviousUpdate => {
+      const applied = { "kafka.replicas": String(brokers) };
+      const record = nextRolloutRecord(last, applied, [`kafka × ${brokers}`]);
+      return ends ? { applied, record, stepsFinished: record.number } : { ...last, record };
+    };
+    const three = up({}, 3);
+    const begun = up(up(three, 5), 3, false);
+    const fewer = up(begun, 3);
+    const ups = [three, begun, fewer, up(fewer, 3), up(fewer, 4)];
+    assert.deepEqual(
+      ups.map(({ record }) => record?.formerBrokers),
+      [undefined, 5, 5, 5, undefined],
+    );
+  });
+
+  it("knows that one voter is joined by others, until the next change", () => {
+    const up = (last: PreviousUpdate, voters: number, heap: string): PreviousUpdate => {
+      const applied = {
+        "kafka.replicas": "3",
+        "controllers.mode": '"dedicated"',
+        "controllers.replicas": String(voters),
+      };
+      const record = nextRolloutRecord(last, applied, [`controllers × ${voters}, ${heap}`]);
+      return { applied, record, stepsFinished: record.number };
+    };
+    const one = up({}, 1, "1g");
+    const three = up(one, 3, "1g");
+    const ups = [one, three, up(three, 3, "1g"), up(three, 3, "2g"), up(three, 5, "1g"), up(three, 1, "1g")];
+    assert.deepEqual(
+      ups.map(({ record }) => record?.growsFromOne),
+      [undefined, true, true, undefined, undefined, undefined],
+    );
+  });
+
+  it("knows that a controller joins the one broker that votes", () => {
+    const one = { "kafka.replicas": "1", "controllers.mode": '"combined"' };
+    const joining = {
+      ...one,
+      "controllers.mode": '"dedicated"',
+      "controllers.replicas": "1",
+      "controllers.joining": "true",
+    };
+    const last = { applied: one, stepsFinished: 1 };
+    assert.equal(nextRolloutRecord(last, joining, ["kafka", "controllers"]).growsFromOne, true);
+    const alone = nextRolloutRecord({ ...last, applied: joining }, { ...joining, "controllers.joining": "false" }, [
+      "controllers",
+    ]);
+    assert.equal(alone.growsFromOne, undefined);
+  });
+
+  it("holds steps alone, and of a stack from before it what was applied", () => {
+    const before = { applied: shape(1) };
+    const first = { format: 2, number: 1, pods, resumed: 0 };
+    const mode = (value: string) => ({ "security.mode": value });
+    assert.deepEqual(nextRolloutRecord({}, shape(0), pods), { ...first, isNew: true, begun: [mode("0")] });
+    assert.deepEqual(nextRolloutRecord(before, shape(1), pods), { ...first, begun: [mode("1")] });
+    assert.deepEqual(nextRolloutRecord(before, shape(2), pods).begun, [mode("1"), mode("2")]);
+    assert.deepEqual(unfinishedNodeSettings(before), []);
+  });
+
+  it("keeps what security needs of a real stack, and nothing else", () => {
+    const [shared = {}] = nextRolloutRecord({}, toAppliedValues(uncheckedSettings(IN_USE)), pods).begun;
+    const paths = Object.keys(shared);
+    for (const path of ["security.mode", "security.alongside.mode", "listeners.client.port"]) {
+      assert.ok(paths.includes(path), path);
+    }
+    assert.ok(!paths.some((path) => /^(kafka|topics|users|names)/.test(path)), paths.join(" "));
+  });
+
+  it("reads what the first two releases kept, as lines of text", () => {
+    const former = { number: 4, begun: [["security.mode = 1"], ["security.mode = 2"]], pods, resumed: 1 };
+    const record = parseRolloutRecord(former);
+    assert.deepEqual(unfinishedNodeSettings({ applied: shape(1), stepsFinished: 3, record }), [shape(1), shape(2)]);
+    const last = { applied: shape(1), stepsFinished: 4, record };
+    assert.deepEqual(nextRolloutRecord(last, shape(1), pods), record, "an update of the program alone rolls nothing");
+  });
+});

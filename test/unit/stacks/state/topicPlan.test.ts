@@ -1,0 +1,78 @@
+/** A change of topics and users in words. */
+import assert from "node:assert/strict";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import { formatTopicPlan } from "../../../../stacks/state/topicPlan.ts";
+import { formatUserPlan } from "../../../../stacks/state/userPlan.ts";
+import { loadTestSettings } from "../../../support/settings/load.ts";
+
+type Items = NonNullable<NonNullable<SettingsInput["topics"]>["items"]>;
+const stack = (items: Items) => loadTestSettings({ topics: { items } }).settings;
+const lines = (before: Items, after: Items) => formatTopicPlan(stack(before), stack(after));
+
+describe("the plan of topics", () => {
+  it("says what changes, and what cannot be taken back", () => {
+    const before = { grows: { partitions: 12 }, keeps: { retention: "30d" }, goes: {}, stays: {} } as const;
+    const after = {
+      grows: { partitions: 24 },
+      keeps: { retention: "7d" },
+      goes: { state: "absent" },
+      stays: {},
+    } as const;
+    assert.deepEqual(lines(before, { ...after, comes: { partitions: 3 } }), [
+      "goes: deleted, with all its records",
+      "keeps: retention.ms 30d → 7d: older records are deleted",
+      "grows: 12 → 24 partitions: records of a key go to another one from then on",
+      "comes: new, 3 partitions, replication factor 3",
+    ]);
+    assert.deepEqual(lines(before, before), []);
+  });
+
+  it("counts what nobody would read", () => {
+    const many = Object.fromEntries(Array.from({ length: 60 }, (_, index) => [`topic-${index}`, {}]));
+    assert.equal(lines({}, many).length, 41);
+    assert.equal(lines({}, many).at(-1), "and 20 more: 20 new");
+  });
+
+  it("lists every deletion first, however many other topics change", () => {
+    const numbered = (prefix: string, topic: Items[string]): Items =>
+      Object.fromEntries(Array.from({ length: 45 }, (_, index) => [`${prefix}.t${index}`, topic]));
+    const plan = lines(
+      { ...numbered("grows", { partitions: 1 }), ...numbered("goes", {}) },
+      { ...numbered("comes", {}), ...numbered("grows", { partitions: 2 }), ...numbered("goes", { state: "absent" }) },
+    );
+    assert.deepEqual(
+      plan.slice(0, 45),
+      Object.keys(numbered("goes", {})).map((name) => `${name}: deleted, with all its records`),
+    );
+    assert.equal(plan.at(-1), "and 50 more: 5 changed without a loss of records, 45 new");
+  });
+});
+
+describe("the plan of users", () => {
+  const users = (states: Readonly<Record<string, "present" | "locked" | "absent">>) => {
+    const items = Object.fromEntries(Object.entries(states).map(([name, state]) => [name, { state }]));
+    return loadTestSettings({ security: { mode: "scram" }, users: { items } }).settings;
+  };
+
+  it("says who is locked, and nothing of those who stay as they are", () => {
+    const before = users({ partner: "present", back: "locked", goes: "locked", stays: "locked", gone: "absent" });
+    const after = users({
+      partner: "locked",
+      back: "present",
+      goes: "absent",
+      stays: "locked",
+      gone: "absent",
+      comes: "present",
+    });
+    assert.deepEqual(
+      formatUserPlan(before, after).map((line) => line.split(/[:,] /, 2)),
+      [
+        ["partner", "locked"],
+        ["goes", "removed"],
+        ["back", "unlocked"],
+        ["comes", "new"],
+      ],
+    );
+    assert.deepEqual(formatUserPlan(after, after), []);
+  });
+});

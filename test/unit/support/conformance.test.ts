@@ -1,0 +1,100 @@
+import { strict as assert } from "node:assert";
+import {
+  collectProofs,
+  parseClaims,
+  type RequirementRegister,
+  renderConformance,
+  retainedProofs,
+  type TestResult,
+  unknownRequirementIds,
+  withoutProofSummary,
+} from "../../support/reporting/conformance.ts";
+
+const REGISTER: RequirementRegister = {
+  areas: { BRK: "Brokers", UI: "Kafka UI" },
+  rows: [
+    { id: "R-BRK-01", text: "StatefulSet kafka" },
+    { id: "R-BRK-02", text: "Version" },
+    { id: "R-UI-01", text: "Web UI", later: "ui.enabled" },
+    { id: "R-UI-02", text: "Another UI", out: "not asked for" },
+  ],
+};
+const passed = (title: string, file = "test/unit/a.test.ts"): TestResult => ({ title, file, state: "passed" });
+
+describe("conformance page", () => {
+  it("takes a row for proved by a passing test only", () => {
+    const failed: TestResult = { ...passed("R-BRK-02 version"), state: "failed" };
+    const page = renderConformance(REGISTER, collectProofs([passed("brokers R-BRK-01 named"), failed]));
+    assert.match(
+      page,
+      /\*\*R-BRK-01\*\* proved · StatefulSet kafka\n {2}- `test\/unit\/a\.test\.ts`: brokers R-BRK-01 named/,
+    );
+    assert.match(page, /\*\*R-BRK-02\*\* open/);
+    assert.match(page, /\*\*R-UI-01\*\* later: ui\.enabled/);
+    assert.match(page, /\*\*R-UI-02\*\* out: not asked for/);
+    assert.match(page, /All 4 rows: 1 proved, 1 later, 1 out, 1 open\./);
+  });
+
+  it("proves a row that was put off as soon as a test does", () => {
+    assert.match(renderConformance(REGISTER, collectProofs([passed("R-UI-01 ui")])), /\*\*R-UI-01\*\* proved/);
+  });
+
+  it("is the same whatever the order of the results", () => {
+    const results = [passed("R-BRK-01 b"), passed("R-BRK-01 a"), passed("R-BRK-01 c", "test/golden/z.test.ts")];
+    assert.equal(
+      renderConformance(REGISTER, collectProofs(results)),
+      renderConformance(REGISTER, collectProofs([...results].reverse())),
+    );
+  });
+
+  it("keeps what files that did not run proved, and drops what files that ran no longer prove", () => {
+    const before = renderConformance(
+      REGISTER,
+      collectProofs([passed("R-BRK-01 unit"), passed("R-BRK-02 cluster", "test/cluster/c.test.ts")]),
+    );
+    const after = renderConformance(
+      REGISTER,
+      collectProofs([]),
+      retainedProofs(before, (file) => file === "test/unit/a.test.ts"),
+    );
+    assert.match(after, /\*\*R-BRK-01\*\* open/);
+    assert.match(after, /\*\*R-BRK-02\*\* proved/);
+    const kept = renderConformance(
+      REGISTER,
+      new Map(),
+      retainedProofs(before, () => false),
+    );
+    assert.notEqual(kept, before, "nothing ran");
+    assert.equal(withoutProofSummary(kept), withoutProofSummary(before));
+  });
+
+  it("counts apart what a test runs, what tests only read, and what an earlier run proved", () => {
+    const ways = (ran: readonly TestResult[], earlier: readonly TestResult[] = []) => {
+      const before = renderConformance(REGISTER, collectProofs(earlier));
+      const page = renderConformance(
+        REGISTER,
+        collectProofs(ran),
+        retainedProofs(before, () => false),
+      );
+      return /^Of those proved, (\d+) .* (\d+) .* (\d+) /m.exec(page)?.slice(1).map(Number);
+    };
+    const cluster = (title: string) => passed(title, "test/cluster/c.test.ts");
+    const read = [passed("pages R-BRK-01 name it"), passed("the page for R-BRK-02 names it")];
+    assert.deepEqual(ways([...read, passed("package.json R-UI-01 has it")]), [0, 3, 0]);
+    assert.deepEqual(ways([...read, passed("brokers R-BRK-01 run")]), [1, 1, 0], "both in one file");
+    assert.deepEqual(ways(read, [cluster("brokers R-BRK-01 run")]), [0, 1, 1], "a page is no proof of this run");
+    assert.deepEqual(ways([passed("brokers R-BRK-01 run")], [cluster("R-BRK-01 R-BRK-02 pods")]), [1, 0, 1]);
+  });
+
+  it("claims a row by a file, whatever the titles in it", () => {
+    const [before, after] = ["R-BRK-01 old title", "R-BRK-01 new title"].map((title) =>
+      parseClaims(renderConformance(REGISTER, collectProofs([passed(title)]))),
+    );
+    assert.deepEqual([...(before ?? [])], ["R-BRK-01 by test/unit/a.test.ts"]);
+    assert.deepEqual(after, before);
+  });
+
+  it("finds a row that does not exist", () => {
+    assert.deepEqual(unknownRequirementIds(REGISTER, [passed("R-BRK-01 x"), passed("R-BRK-99 y")]), ["R-BRK-99"]);
+  });
+});
