@@ -14,9 +14,6 @@ const TIERS = ["component", "golden", "unit"];
 /** The checks follow one another, which takes longest where there are cores enough: tests stand back for them. */
 const NICE = 10;
 
-/** For what is young: a compiler makes much that soon goes, and collecting it often takes a tenth of its time. */
-const ROOM = "--max-semi-space-size=256";
-
 const root = join(import.meta.dirname, "..");
 const packages = join(root, "node_modules");
 
@@ -48,7 +45,7 @@ async function succeeds(title: string, [script = "", ...args]: readonly string[]
 }
 
 async function checks(): Promise<number> {
-  const typed = await succeeds("types and lint", [ROOM, join(import.meta.dirname, "support", "check.ts")]);
+  const typed = await succeeds("types and lint", [join(packages, "oxlint", "bin", "oxlint"), "--deny-warnings"]);
   const formatted = await succeeds("format", [join(packages, "@biomejs", "biome", "bin", "biome"), "check", "."]);
   return [typed, formatted].filter((passed) => !passed).length;
 }

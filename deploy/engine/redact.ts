@@ -1,7 +1,6 @@
 /** Removes secrets from other programs' output before it reaches a terminal, a log or a caller. */
 import { redactSecretsInText } from "../../kafka/values/redaction.ts";
 
-// eslint's no-control-regex does not apply to a RegExp made from text.
 const ANSI = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*m`, "g");
 const COLOUR_TAG = /<\{%[^%]*%\}>/g;
 /** Matches the names of variables that hold secrets. Variables that hold file names or switches are excluded. */
