@@ -1,11 +1,13 @@
 /**
- * The state of every row of the register, from the results of the test tiers: proved, later, out or open. Pure; what reads
- * and writes files is conformanceCli.ts.
+ * The state of every row of the register, from the results of the test tiers: proved, documented, later, out or open.
+ * This module is pure: conformanceCli.ts reads and writes the files.
  */
 
 export interface RegisterRow {
   readonly id: string;
   readonly text: string;
+  /** The file that meets a requirement which no test can prove, such as advice on a page. */
+  readonly documented?: string;
   /** The toggle or part that brings it. */
   readonly later?: string;
   /** Why it is not this program's. */
@@ -87,22 +89,22 @@ export function unknownRequirementIds(register: RequirementRegister, results: re
   return [...new Set(named)].filter((id) => !known.has(id)).sort();
 }
 
-type State = "proved" | "later" | "out" | "open";
+const STATES = ["proved", "documented", "later", "out", "open"] as const;
+type State = (typeof STATES)[number];
 
 function stateOf(row: RegisterRow, proofs: ProofsByRequirement): State {
   if ((proofs.get(row.id)?.length ?? 0) > 0) return "proved";
+  if (row.documented !== undefined) return "documented";
   if (row.out !== undefined) return "out";
   return row.later === undefined ? "open" : "later";
 }
 
 const count = (states: readonly State[]): string =>
-  (["proved", "later", "out", "open"] as const)
-    .map((state) => `${states.filter((one) => one === state).length} ${state}`)
-    .join(", ");
+  STATES.map((state) => `${states.filter((one) => one === state).length} ${state}`).join(", ");
 
 function describe(row: RegisterRow, proofs: ProofsByRequirement): string[] {
   const state = stateOf(row, proofs);
-  const why = state === "later" ? `: ${row.later ?? ""}` : state === "out" ? `: ${row.out ?? ""}` : "";
+  const why = state === "proved" || state === "open" ? "" : `: ${row[state] ?? ""}`;
   const lines = state === "proved" ? [...(proofs.get(row.id) ?? [])].sort() : [];
   return [`- **${row.id}** ${state}${why} · ${row.text}`, ...lines];
 }
@@ -148,6 +150,7 @@ export function renderConformance(
     "test tiers; not written by hand.",
     "",
     "- **proved**: a test that carries the row's id in its title passes",
+    "- **documented**: the named file meets the requirement, and no test checks its wording",
     "- **later**: comes with the toggle or part that is named",
     "- **out**: not this program's, and why",
     "- **open**: nothing proves it yet",

@@ -77,9 +77,10 @@ describe("imports", () => {
   });
 });
 
-describe("a folder of source", () => {
+describe("a folder of source, of unit or component tests, or of test helpers", () => {
   it("has at most 25 files at its top", () => {
-    const counts = groupBy(FILES, dirname);
+    const tests = globSync("test/{unit,component,support}/**/*.*", { cwd: PROJECT_ROOT });
+    const counts = groupBy([...FILES, ...tests], dirname);
     const full = [...counts]
       .filter(([, files]) => files.length > 25)
       .map(([folder, files]) => `${folder}: ${files.length}`);

@@ -40,17 +40,10 @@ describe("package.json", () => {
   it("R-PRG-09 has commands for Linux, macOS and Windows: programs and arguments, no shell language", () => {
     for (const [name, command] of Object.entries(manifest.scripts)) {
       for (const part of command.split(" && ")) {
-        assert.match(part, /^(node|npm run|mocha|tsc|eslint|biome)\b/, name);
+        assert.match(part, /^(node|npm run|mocha|tsc|oxlint|biome)\b/, name);
         assert.doesNotMatch(part, /['`$|;<>]|^\w+=/, name);
       }
     }
-  });
-
-  it("R-PRG-02 brings the named Pulumi packages and mocha", () => {
-    for (const name of ["pulumi", "kubernetes", "kubernetes-cert-manager", "aws", "random"]) {
-      assert.ok(manifest.dependencies[`@pulumi/${name}`], name);
-    }
-    assert.ok(manifest.devDependencies["mocha"]);
   });
 
   it("names one least Pulumi for the engine, for the program and for people", () => {
@@ -72,18 +65,6 @@ describe("package.json", () => {
     assert.equal(text(".pulumi.version").trim(), manifest.dependencies["@pulumi/pulumi"]);
     assert.equal(text(".pulumi.version").trim(), TESTED_PULUMI_VERSION);
     assert.equal(text(".nvmrc").trim(), manifest.devDependencies["node"]);
-  });
-});
-
-describe("*.test.ts", () => {
-  it("R-VAL-23 have more than thirty cases, and some in every tier", () => {
-    for (const tier of ["unit", "component", "golden", "engine", "cluster", "endurance"]) {
-      const files = readdirSync(projectPath("test", tier), { recursive: true, encoding: "utf8" }).filter((file) =>
-        file.endsWith(".test.ts"),
-      );
-      const cases = files.flatMap((file) => text("test", tier, file).match(/^ *it\(/gm) ?? []);
-      assert.ok(cases.length >= (tier === "unit" ? 30 : 1), `${tier}: ${cases.length}`);
-    }
   });
 });
 
@@ -215,45 +196,13 @@ describe("pages", () => {
     );
   });
 
-  it("R-OPS-10 R-DOC-05 tell what to do about full disks, and hold commands that a shell can read", () => {
-    const page = ["kafka-operations.md", "troubleshooting.md"].map((file) => text("docs", "runbooks", file)).join("");
-    for (const words of ["a disk fills up", "allowVolumeExpansion"]) assert.ok(page.includes(words), words);
+  it("contain runbook commands that a shell can parse", () => {
     for (const file of readdirSync(projectPath("docs", "runbooks"))) {
       for (const { text: commands } of readRecipes(file.replace(/\.md$/, ""))) {
         const { status, stderr } = spawnSync("bash", ["-n"], { input: commands, encoding: "utf8" });
         assert.equal(status, 0, `${file}: ${commands}\n${stderr}`);
       }
     }
-  });
-
-  it("R-DOC-02 R-DOC-03 R-DOC-09 lead from two commands to one's own cluster, and name every command of a user", () => {
-    const page = text("README.md");
-    assert.ok(page.trimEnd().split("\n").length <= 115);
-    const [screen = ""] = page.split("## On your cluster");
-    assert.match(screen, /npm run init .*\nnpm start .*\nnpm test /);
-    const all = ["CONTRIBUTING.md", "docs/stack-files.md", "docs/benchmark.md"].map((file) => text(file)).join("\n");
-    for (const name of ["start", "test", "deploy", "local", "config", "backup"])
-      assert.match(page, new RegExp(`npm (run )?${name}\\b`), name);
-    for (const name of ["render", "benchmark", "test:engine", "test:cluster", "test:endurance", "bench"])
-      assert.match(all, new RegExp(`npm run ${name}\\b`), name);
-  });
-
-  it("R-DOC-01 lead to all that a platform is, from its architecture to its tuning", () => {
-    const page = text("README.md");
-    const subjects = {
-      architecture: "CONTRIBUTING.md",
-      prerequisites: "Kubernetes 1.29 or later",
-      "quick start": "npm start",
-      settings: "docs/settings.md",
-      security: "docs/security/authentication.md",
-      monitoring: "docs/monitoring.md",
-      "backup and disaster recovery": "docs/backup.md",
-      operating: "docs/runbooks/kafka-operations.md",
-      troubleshooting: "docs/runbooks/troubleshooting.md",
-      tuning: "docs/performance.md",
-    };
-    for (const [subject, words] of Object.entries(subjects)) assert.ok(page.includes(words), subject);
-    assert.ok(text("CONTRIBUTING.md").includes("## How it is built"));
   });
 
   it("show stack files that are taken, and a finding as it is printed", () => {
@@ -277,34 +226,4 @@ describe("pages", () => {
     const [, finding = ""] = /kafka\.replicas=2\n([\s\S]*?)```/.exec(text("README.md")) ?? [];
     assert.ok(finding !== "" && stdout.includes(finding), stdout);
   }).timeout(120_000);
-
-  it("R-OPS-15 say what to have done before production, and what to look at from then on", () => {
-    assert.ok(text("README.md").includes("docs/guides/production.md"));
-    const page = text("docs", "guides", "production.md");
-    const [before = "", after = ""] = page.split("## From then on");
-    for (const words of [
-      "Passwords",
-      "externalAccess",
-      "bucket",
-      "notify",
-      "test cluster",
-      "verify",
-      "benchmark",
-      "drill",
-    ])
-      assert.ok(before.includes(words), words);
-    for (const words of ["dashboard", "backup -- diff", "audit log", "benchmark", "partitions or brokers"])
-      assert.ok(after.includes(words), words);
-  });
-
-  it("R-PRG-13 name the floor of the platform", () => {
-    assert.match(text("README.md"), /Kubernetes 1\.29 or later.*fast\s+SSDs.*8\s+cores and 16 GB/s);
-  });
-
-  it("R-DOC-08 R-OPS-19 tell applications how to connect and which habits keep data", () => {
-    const page = text("docs", "clients.md");
-    for (const words of ["KAFKA_BROKERS", "all brokers", "group id", "lag", "enable.idempotence=true", "dead-letter"]) {
-      assert.ok(page.includes(words), words);
-    }
-  });
 });

@@ -1,4 +1,6 @@
 import { strict as assert } from "node:assert";
+import { existsSync, readFileSync } from "node:fs";
+import { projectPath } from "../../support/paths.ts";
 import {
   collectProofs,
   parseClaims,
@@ -32,7 +34,24 @@ describe("conformance page", () => {
     assert.match(page, /\*\*R-BRK-02\*\* open/);
     assert.match(page, /\*\*R-UI-01\*\* later: ui\.enabled/);
     assert.match(page, /\*\*R-UI-02\*\* out: not asked for/);
-    assert.match(page, /All 4 rows: 1 proved, 1 later, 1 out, 1 open\./);
+    assert.match(page, /All 4 rows: 1 proved, 0 documented, 1 later, 1 out, 1 open\./);
+  });
+
+  it("shows a row as documented, with its page, unless a test proves it", () => {
+    const register = { ...REGISTER, rows: [{ id: "R-BRK-01", text: "Sizing advice", documented: "docs/sizing.md" }] };
+    const page = renderConformance(register, collectProofs([]));
+    assert.match(page, /\*\*R-BRK-01\*\* documented: docs\/sizing\.md · Sizing advice/);
+    assert.match(page, /All 1 rows: 0 proved, 1 documented, 0 later, 0 out, 0 open\./);
+    assert.deepEqual([...parseClaims(page)], []);
+    assert.match(renderConformance(register, collectProofs([passed("R-BRK-01 sizes")])), /\*\*R-BRK-01\*\* proved/);
+  });
+
+  it("refers to existing files for the documented rows of the project's register", () => {
+    const { rows } = JSON.parse(readFileSync(projectPath("test/register.json"), "utf8")) as RequirementRegister;
+    assert.deepEqual(
+      rows.filter(({ documented }) => documented !== undefined && !existsSync(projectPath(documented))),
+      [],
+    );
   });
 
   it("proves a row that was put off as soon as a test does", () => {
