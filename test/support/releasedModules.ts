@@ -1,0 +1,57 @@
+/** Serves `kafka-platform/components/*` from the table in compat/, so that tests need not build the package. */
+import { readFileSync } from "node:fs";
+import { registerHooks } from "node:module";
+import { pathToFileURL } from "node:url";
+import { GENERATED_FOLDER, renderModules } from "../../compat/modules.ts";
+import { readTable } from "../../compat/table.ts";
+import { projectPath } from "./paths.ts";
+
+export const RELEASED_PREFIX = "kafka-platform/components/";
+
+export interface ReleasedExport {
+  readonly path: string;
+  readonly name: string;
+  readonly isValue: boolean;
+}
+
+/** Returns what the released commits exported, from lists that were frozen independently of the table. */
+export const readReleasedExports = (): ReleasedExport[] =>
+  ["12e4443", "7152b08"].flatMap((commit) =>
+    readFileSync(projectPath(`test/released/exports-${commit}.txt`), "utf8")
+      .split("\n")
+      .filter((line) => line !== "" && !line.startsWith("#"))
+      .flatMap((line) => {
+        const [path = "", ...kinds] = line.split(/[:|]/);
+        return kinds.flatMap((names, index) =>
+          (names.match(/\w+/g) ?? []).map((name) => ({ path, name, isValue: index === 0 })),
+        );
+      }),
+  );
+
+const moduleUrl = (path: string): string => pathToFileURL(projectPath(`${GENERATED_FOLDER}/${path}.ts`)).href;
+
+let sourceByUrl: ReadonlyMap<string, string> | undefined;
+
+/**
+ * Imports a program of test/released/, or a released path. The specifier is a parameter so that the compiler does not
+ * follow it, because these modules only resolve after `node compat/generate.ts`.
+ */
+export async function importReleased<Module>(specifier: string): Promise<Module> {
+  sourceByUrl ??= new Map([...renderModules(readTable())].map(([path, source]) => [moduleUrl(path), source]));
+  const hooks = registerHooks({
+    resolve: (name, context, next) =>
+      name.startsWith(RELEASED_PREFIX)
+        ? { url: moduleUrl(name.slice(RELEASED_PREFIX.length)), shortCircuit: true }
+        : next(name, context),
+    load: (url, context, next) => {
+      const source = sourceByUrl?.get(url);
+      return source === undefined ? next(url, context) : { format: "module-typescript", source, shortCircuit: true };
+    },
+  });
+  try {
+    const isPath = specifier.startsWith(RELEASED_PREFIX);
+    return (await import(isPath ? specifier : pathToFileURL(projectPath(specifier)).href)) as Module;
+  } finally {
+    hooks.deregister();
+  }
+}
