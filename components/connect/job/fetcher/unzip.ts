@@ -1,9 +1,12 @@
 /**
  * Unpacks a ZIP archive, because the Node image has no program for that. It follows PKWARE's APPNOTE.TXT, without ZIP64
  * and encryption.
+ *
+ * fflate cannot do this job. Its `unzipSync` needs the whole archive in memory, which exceeds the container's limit for
+ * a large plugin, and its streaming reader mistakes the entries of a nested jar for entries of the archive.
  */
 import { createReadStream, createWriteStream } from "node:fs";
-import { mkdir, open } from "node:fs/promises";
+import { mkdir, open, writeFile } from "node:fs/promises";
 import { dirname, join, normalize } from "node:path";
 import { PassThrough } from "node:stream";
 import { pipeline } from "node:stream/promises";
@@ -51,19 +54,18 @@ export async function extractZipFile(file: string, folder: string): Promise<void
       at +=
         ENTRY.size + nameLength + directory.readUInt16LE(at + ENTRY.extra) + directory.readUInt16LE(at + ENTRY.comment);
       const path = normalize(name);
-      if (path.startsWith("/") || path.startsWith("..")) throw new Error(`found ${name}, expected a file inside`);
+      if (path.startsWith("/") || path.split("/")[0] === "..") throw new Error(`found ${name}, expected a file inside`);
       if (name.endsWith("/")) continue;
       if (method !== STORED && method !== DEFLATED) throw new Error(`found ${name} packed by method ${method}`);
       const local = await read(start, LOCAL.size);
       const data = start + LOCAL.size + local.readUInt16LE(LOCAL.name) + local.readUInt16LE(LOCAL.extra);
       await mkdir(dirname(join(folder, path)), { recursive: true });
-      const target = createWriteStream(join(folder, path));
-      if (packed === 0) target.end();
+      if (packed === 0) await writeFile(join(folder, path), "");
       else {
         await pipeline(
           createReadStream(file, { start: data, end: data + packed - 1 }),
           method === STORED ? new PassThrough() : createInflateRaw(),
-          target,
+          createWriteStream(join(folder, path)),
         );
       }
     }
