@@ -2,6 +2,7 @@
 
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeError } from "../../../kafka/client/retry.ts";
+import { formatTopicPartition } from "../../rollout/job/reassign/state.ts";
 import type { TopicCatalogue } from "../../teams/request/catalogue.ts";
 import { clusterMetricFamilies } from "./families.ts";
 import { EndOffsetHistory } from "./history.ts";
@@ -56,6 +57,7 @@ export class KafkaMetricsExporter {
     try {
       const observation = await pollClusterMetrics(cluster, this.#now, this.#isExcluded);
       this.#history.remember(observation.at, observation.ends);
+      this.#history.keep(existingPartitions(observation));
       if (!this.#latest || this.#failure !== undefined) {
         this.#log(`the cluster answers: ${observation.brokers} brokers, ${observation.groups.length} groups`);
       }
@@ -91,4 +93,13 @@ export class KafkaMetricsExporter {
   topics(): TopicListEntry[] {
     return this.#latest ? buildTopicList(this.#latest.observation, this.#catalogues()) : [];
   }
+}
+
+/** Lists every partition in the metadata. Unlike the end offsets, it includes the partitions without a leader. */
+function existingPartitions({ topics }: ClusterMetricsSnapshot): Set<string> {
+  return new Set(
+    [...topics].flatMap(([topic, length]) =>
+      Array.from({ length }, (_, partition) => formatTopicPartition(topic, partition)),
+    ),
+  );
 }

@@ -27,6 +27,7 @@ function fakeCluster() {
   const fake = {
     /** `topic-partition` → its end; none for one without a leader. */
     ends: { "orders-0": 100, "orders-1": 50, "clicks-0": 7 } as Record<string, number>,
+    topics: ["orders", "clicks"],
     groups: new Map<string, Group>(),
     calls: [] as string[],
     failure: undefined as Error | undefined,
@@ -38,7 +39,7 @@ function fakeCluster() {
   const answers: Record<string, (broker: number, ...args: never[]) => unknown> = {
     Metadata: () => ({
       brokers,
-      topics: ["orders", "clicks"].map((name) => ({
+      topics: fake.topics.map((name) => ({
         name,
         partitions: ["orders-0", "orders-1", "clicks-0"]
           .map(partition)
@@ -177,6 +178,16 @@ describe("the exporter", () => {
     await exporter.look(kafka.cluster);
     assert.equal(value('kafka_consumergroup_lag{consumergroup="billing",topic="orders"}'), 10);
     assert.ok(!exporter.text().includes('topic="gone"'));
+  });
+
+  it("stops reporting the lag of a topic that is deleted while the exporter runs", async () => {
+    kafka.groups.set("billing", { type: "classic", members: 0, committed: { "orders-0": 90, "clicks-0": 3 } });
+    const lag = (topic: string) => value(`kafka_consumergroup_lag{consumergroup="billing",topic="${topic}"}`);
+    await exporter.look(kafka.cluster);
+    assert.deepEqual([lag("orders"), lag("clicks")], [10, 4]);
+    kafka.state.topics = ["orders"];
+    await exporter.look(kafka.cluster);
+    assert.deepEqual([lag("orders"), lag("clicks")], [10, undefined]);
   });
 
   it("a group that has read all but the mark at the end of a transaction does not grow old", async () => {
