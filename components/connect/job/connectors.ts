@@ -164,5 +164,5 @@ function findFailureReason(connector: ConnectorInfo | undefined): string | undef
   if (traces.length === 0) return undefined;
   const lines = (traces[0] ?? "").split("\n");
   const cause = lines.findLast((line) => line.startsWith("Caused by: "));
-  return cause ?? lines[0] ?? "no reason is given";
+  return cause ?? lines.find((line) => line.trim() !== "") ?? "no reason is given";
 }

@@ -97,13 +97,16 @@ class SmallConnect {
     return undefined;
   }
 
+  /** Replaces the stack trace of a failed task. */
+  trace: string | undefined;
+
   #show({ config, state }: Running, expand: readonly string[]) {
     if (!expand.includes("status")) return { info: { config } };
     const failed = state === "RUNNING" && this.failures > 0;
     if (failed) this.failures -= 1;
     if (failed && this.breaksOnFailure) this.broken = true;
     const url = resolved(config["url"] ?? "dr");
-    const trace = `java.lang.Exception: no\nCaused by: java.net.UnknownHostException: ${url}`;
+    const trace = this.trace ?? `java.lang.Exception: no\nCaused by: java.net.UnknownHostException: ${url}`;
     const task = failed ? { id: 0, state: "FAILED", trace } : { id: 0, state };
     return { info: { config }, status: { connector: { state }, tasks: [task] } };
   }
@@ -290,6 +293,13 @@ describe("agent connectors", () => {
     connect.failures = 100;
     assert.equal(await run(connector("a")), AGENT_EXIT_CODES.failed);
     assert.match(said, /failed: a: Caused by: java.net.UnknownHostException: dr/);
+  });
+
+  it("says so if a task fails without a stack trace", async () => {
+    connect.failures = 100;
+    connect.trace = "";
+    assert.equal(await run(connector("a")), AGENT_EXIT_CODES.failed);
+    assert.match(said, /failed: a: no reason is given/);
   });
 
   it("are read back as they were written, and refused where they are not whole", () => {
