@@ -11,7 +11,7 @@ import { agentJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { ComponentContext } from "../shared/part.ts";
-import { REGISTRY_KEY_SECRET, serviceUrl } from "../shared/services.ts";
+import { REGISTRY_KEY_FILE, REGISTRY_KEY_SECRET, serviceUrl } from "../shared/services.ts";
 import { reconcileSchemasCommand } from "./job/index.ts";
 import { areSchemasBackedUp, SCHEMAS_CONFIG_MAP, type SchemaRegistrySettingsView } from "./part.ts";
 
@@ -31,7 +31,7 @@ export function schemasJobObjects(context: ComponentContext<SchemaRegistrySettin
     url: serviceUrl("schemaRegistry", stack.namespace),
     kind: distribution,
     alone: !applicationsRegister,
-    key: applicationsRegister ? undefined : `${KEY_FOLDER}/key`,
+    key: applicationsRegister ? undefined : `${KEY_FOLDER}/${REGISTRY_KEY_FILE}`,
   };
   const run = (check: boolean): AgentInvocation => ({
     ...reconcileSchemasCommand.withInput({ ...input, check }, (DEADLINE_SECONDS - 60) * 1000),
