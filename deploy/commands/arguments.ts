@@ -1,6 +1,5 @@
 /** Helpers that all CLI commands share. */
 import { type Command, CommanderError, InvalidArgumentError } from "commander";
-import { parseDurationMs } from "../../kafka/values/units.ts";
 
 /** Use this for everything except a command's result, so that standard output can be piped to another program. */
 export const printStderr = (text: string): void => {
@@ -11,13 +10,6 @@ export const printStderr = (text: string): void => {
 export function parsePositiveIntOption(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError("Expected a whole number from 1.");
   return Number(text);
-}
-
-/** Parses an option's value as a duration, and returns milliseconds. */
-export function parseDurationOption(text: string): number {
-  const value = parseDurationMs(text);
-  if (value === undefined) throw new InvalidArgumentError('Expected a duration such as "60s".');
-  return value;
 }
 
 /**
@@ -40,15 +32,4 @@ export async function runCliProgram(program: Command, toExitCode: (error: unknow
     if (!(error instanceof CommanderError)) printStderr(await describeFailure(error));
     process.exitCode = error instanceof CommanderError && error.exitCode === 0 ? 0 : toExitCode(error);
   }
-}
-
-/** Formats rows as lines, padding each column to its longest cell. */
-export function alignTableRows(rows: readonly (readonly string[])[]): string[] {
-  const width = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(width(column)))
-      .join("  ")
-      .trimEnd(),
-  );
 }

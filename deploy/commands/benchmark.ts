@@ -1,10 +1,11 @@
 #!/usr/bin/env node
+import { Command, InvalidArgumentError, Option } from "commander";
 /**
  * Implements `npm run benchmark`, which runs a pod that measures whether the brokers meet the target in the stack's
  * settings.
  */
-import { Command, InvalidArgumentError, Option } from "commander";
-import { parseDurationOption, parsePositiveIntOption, printStderr, runCliProgram } from "./arguments.ts";
+import { parseDurationFlag } from "../../components/shared/runtime/flags.ts";
+import { parsePositiveIntOption, printStderr, runCliProgram } from "./arguments.ts";
 import { type BenchmarkFlags, planBenchmarkJob, runBenchmarkJob } from "./benchmarkRun.ts";
 import { addClusterFlags, type ClusterFlags, resolveStackCluster } from "./clusterFlags.ts";
 
@@ -29,7 +30,7 @@ const program = addClusterFlags(
     .argument("<stack>", "name of the stack, whose settings say what is measured")
     .option("--rate <n>", "records a second; default the target's", parseRateOption)
     .option("--records <n>", "how many; default as many as --duration takes", parsePositiveIntOption)
-    .option("--duration <duration>", "how long to write, such as 60s", parseDurationOption)
+    .option("--duration <duration>", "how long to write, such as 60s", parseDurationFlag)
     .option("--size <bytes>", "of each record", parsePositiveIntOption)
     .option("--threads <n>", "threads that write; as many read", parsePositiveIntOption)
     .addOption(new Option("--acks <acks>", "what a record waits for").choices(["all", "1", "0"]))

@@ -2,13 +2,14 @@
  * Implements `npm run config -- check|explain <stack>`, which validates the settings or shows where each value comes
  * from.
  */
+
 import { Command } from "commander";
 import type { Settings } from "../../components/settings.ts";
+import { alignTableRows } from "../../kafka/values/messageText.ts";
 import { formatBytes } from "../../kafka/values/units.ts";
 import { stackResourceDemand } from "../../stacks/resourceDemand.ts";
 import { explainSettings, formatExplainedSettings } from "../../stacks/settings/explain.ts";
 import { type LoadedSettings, SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
-import { alignTableRows } from "./arguments.ts";
 import { addSettingsFlags, loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
 
 interface Options extends SettingsFlags {

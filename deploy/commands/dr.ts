@@ -1,13 +1,14 @@
 #!/usr/bin/env node
+import type { V1PodSpec } from "@kubernetes/client-node";
+import { Command } from "commander";
 /**
  * Implements `npm run dr`, which switches clients from a source cluster to the stack that mirrors it, and back. A pod
  * in the cluster does the work, so this machine does not need access to the brokers or the MirrorMaker workers.
  */
-import type { V1PodSpec } from "@kubernetes/client-node";
-import { Command } from "commander";
+import { parseDurationFlag } from "../../components/shared/runtime/flags.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { findIdenticalRunningJob, listCronJobPodSpecs, runOneOffJob, waitForJobResult } from "../cluster/cluster.ts";
-import { parseDurationOption, parsePositiveIntOption, printStderr, runCliProgram } from "./arguments.ts";
+import { parsePositiveIntOption, printStderr, runCliProgram } from "./arguments.ts";
 import { addPlatformFlags, type PlatformFlags, resolveAndPrintTarget } from "./clusterFlags.ts";
 
 interface Flags extends PlatformFlags {
@@ -81,7 +82,7 @@ async function runDrCommand(role: DrCommand, args: readonly string[], flags: Fla
 
 /** Validates a duration but returns the original text, because the agent parses it again. */
 function validateDuration(text: string): string {
-  parseDurationOption(text);
+  parseDurationFlag(text);
   return text;
 }
 

@@ -2,6 +2,7 @@
  * Implements `npm run deploy -- groups`, which shows consumer lag by team, and previews and resets a group's offsets.
  * It does not need the Pulumi engine.
  */
+
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type {
   OffsetResetTarget,
@@ -9,7 +10,7 @@ import type {
   TopicPartitionSelection,
 } from "../../components/groups/job/input.ts";
 import type { Settings } from "../../components/settings.ts";
-import { pluralize } from "../../kafka/values/messageText.ts";
+import { alignTableRows, pluralize } from "../../kafka/values/messageText.ts";
 import { parseDurationMs } from "../../kafka/values/units.ts";
 import {
   applyOffsetReset,
@@ -21,7 +22,7 @@ import {
   planOffsetReset,
   type TeamGroupLag,
 } from "../cluster/groups.ts";
-import { alignTableRows, printStderr } from "./arguments.ts";
+import { printStderr } from "./arguments.ts";
 import { addClusterFlags, type ClusterFlags, printClusterTarget, resolveStackCluster } from "./clusterFlags.ts";
 import { EXIT_REFUSED } from "./exitCodes.ts";
 

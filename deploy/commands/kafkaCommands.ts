@@ -2,10 +2,11 @@
  * Implements `npm run deploy -- tool` and `who`, which query a stack with Kafka's own tools. They do not need the
  * Pulumi engine.
  */
+
 import type { Command } from "commander";
+import { alignTableRows } from "../../kafka/values/messageText.ts";
 import { resolveKafkaToolTarget, runKafkaTool, type ToolPodOptions } from "../cluster/kafkaTool.ts";
 import { createKafkaToolRunner, readTopicUsage, type TopicUsage } from "../cluster/topicUsage.ts";
-import { alignTableRows } from "./arguments.ts";
 import { addClusterFlags, type ClusterFlags, printClusterTarget, resolveStackCluster } from "./clusterFlags.ts";
 import { EXIT_INTERRUPTED } from "./exitCodes.ts";
 import { onParentProcessExit } from "./orphaned.ts";

@@ -2,9 +2,11 @@
  * Implements `npm run deploy -- next`, which tracks changes that take several deployments and writes their next step
  * into the stack file. The file is restored if no part of the step was applied.
  */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Settings } from "../../components/settings.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
+import { alignTableRows } from "../../kafka/values/messageText.ts";
 import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { keepAppliedQuorumKind } from "../../stacks/state/pinnedDefaults.ts";
@@ -89,13 +91,14 @@ const unappliedStatus = (
 /** Formats the statuses for the terminal, with changes in progress first. */
 export function formatProcedureStatuses(stack: string, statuses: readonly ProcedureStatus[]): string {
   const sorted = [...statuses].sort((status, other) => Number(other.isUnderWay) - Number(status.isUnderWay));
-  const width = Math.max(...sorted.map(({ name }) => name.length));
-  const lines = sorted.flatMap(({ name, now, isUnderWay, forward, back }) => [
-    `${name.padEnd(width)}  ${isUnderWay ? "under way: " : ""}${now}`,
-    ...(forward ? [`${" ".repeat(width)}    next: ${describeStep(forward)}`] : []),
-    ...(back ? [`${" ".repeat(width)}    back: ${describeStep(back)}`] : []),
+  const rows = sorted.flatMap(({ name, now, isUnderWay, forward, back }) => [
+    [name, `${isUnderWay ? "under way: " : ""}${now}`],
+    ...(forward ? [["", `  next: ${describeStep(forward)}`]] : []),
+    ...(back ? [["", `  back: ${describeStep(back)}`]] : []),
   ]);
-  return [...lines, "", `Take a step: npm run deploy -- next ${stack} <name>, or with --back`].join("\n");
+  return [...alignTableRows(rows), "", `Take a step: npm run deploy -- next ${stack} <name>, or with --back`].join(
+    "\n",
+  );
 }
 
 const describeStep = ({ does, forGood }: ProcedureStep): string =>

@@ -2,6 +2,7 @@
 
 import { settingsToJsonObject } from "../../components/settings.ts";
 import { formatSettingPath, listLeafValues } from "../../components/shared/settings/path.ts";
+import { alignTableRows } from "../../kafka/values/messageText.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import type { LoadedSettings } from "./load.ts";
 import { redactSettingValue } from "./redactSetting.ts";
@@ -23,14 +24,12 @@ export function explainSettings({ settings, provenance }: LoadedSettings, prefix
 
 const DURATION_PATHS = /(?:^|\.)(?:retention|terminationGrace|startupBudget|rebalance\.timeout)$|\["retention\.ms"\]$/;
 
+const MAX_VALUE_WIDTH = 60;
+
 /** Formats the settings in three columns: path, value and layer. */
 export function formatExplainedSettings(explanations: readonly ExplainedSetting[]): string {
   const rows = explanations.map(({ path, value, layer }) => [path, formatValue(path, value), layer] as const);
-  const width = (column: 0 | 1) => Math.max(0, ...rows.map((row) => row[column].length));
-  const [pathWidth, valueWidth] = [width(0), Math.min(60, width(1))];
-  return rows
-    .map(([path, value, layer]) => `${path.padEnd(pathWidth)}  ${value.padEnd(valueWidth)}  ${layer}`)
-    .join("\n");
+  return alignTableRows(rows, [Infinity, MAX_VALUE_WIDTH]).join("\n");
 }
 
 function formatValue(path: string, value: unknown): string {
