@@ -58,9 +58,9 @@ export async function expandClaims(
   const problems = (await Promise.all(targets.map(expandClaim))).filter((problem) => problem !== undefined);
   for (const problem of problems) out.error(`x ${problem}`);
   const outcome = problems.length > 0 ? "failed" : grown.length > 0 ? "grown" : "unchanged";
-  const summary = `${pluralize(targets.length, "claim")}, ${grown.length} expansion requested`;
-  if (outcome === "failed") out.error(`failed: ${problems.length} of ${summary}`);
-  else out.line(`PersistentVolumeClaims as declared: ${summary}`);
+  const total = pluralize(targets.length, "claim");
+  if (outcome === "failed") out.error(`failed: ${problems.length} of ${total} did not reach the declared size`);
+  else out.line(`PersistentVolumeClaims as declared: ${total}, ${grown.length} expanded`);
   out.document({ outcome, grown, problems } satisfies ClaimExpansionReport);
   return outcome === "failed" ? AGENT_EXIT_CODES.failed : AGENT_EXIT_CODES.ok;
 }

@@ -114,7 +114,7 @@ describe("growth of claims", () => {
     const { code, text } = await run(fake, 10_000, "a=2Gi", "b=2Gi");
     assert.equal(code, 1);
     assert.match(text, /^x claim a: the API server answered 403 no expansion$/m);
-    assert.match(text, /^failed: 1 of 2 claims/m);
+    assert.match(text, /^failed: 1 of 2 claims did not reach the declared size$/m);
   });
 
   it("fails at its deadline with what the storage class says", async () => {
