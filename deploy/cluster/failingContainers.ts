@@ -46,22 +46,23 @@ export function diagnoseContainers({ metadata, spec, status }: Pod): ContainerFa
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
   const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   return statuses.flatMap((containerStatus): ContainerFailure[] => {
-    const container = containers.find((other) => other.name === containerStatus.name);
-    const subject = `Container ${containerStatus.name} of pod ${namespace}/${name}`;
+    const { name: containerName = "" } = containerStatus;
+    const container = containers.find((other) => other.name === containerName);
+    const subject = `Container ${containerName} of pod ${namespace}/${name}`;
     if (isImagePullFailing(containerStatus)) {
       const other = app === "kafka-agent" ? "agent.image" : "the setting of this image";
-      const remedy = imagePullRemedy(section === undefined ? other : imageSettingPath(app, containerStatus.name));
+      const remedy = imagePullRemedy(section === undefined ? other : imageSettingPath(app, containerName));
       return [{ text: `${subject} cannot pull "${container?.image ?? ""}". ${remedy} ${STOP_FIRST}`, isUrgent: true }];
     }
     if (ranOutOfMemory(containerStatus)) {
       const limit = container?.resources?.limits?.["memory"] ?? "none";
-      const remedy = `${memoryRemedy(section, containerStatus.name)}, and deploy again.`;
+      const remedy = `${memoryRemedy(section, containerName)}, and deploy again.`;
       return [{ text: `${subject} was OOMKilled (memory limit: ${limit}). ${remedy} ${STOP_FIRST}`, isUrgent: true }];
     }
     // Other components may crash until the brokers are up.
     if (section === undefined || !isCrashLooping(containerStatus)) return [];
-    const logs = `\`kubectl -n ${namespace} logs ${name} -c ${containerStatus.name} --previous\` shows why.`;
-    const flags = containerStatus.name === "kafka" ? `, such as ${section}.jvmOptions,` : "";
+    const logs = `\`kubectl -n ${namespace} logs ${name} -c ${containerName} --previous\` shows why.`;
+    const flags = containerName === "kafka" ? `, such as ${section}.jvmOptions,` : "";
     const remedy = `If a setting${flags} is the cause, correct it and deploy again.`;
     return [{ text: `${subject} keeps crashing. ${logs} ${remedy} ${STOP_FIRST}`, isUrgent: false }];
   });

@@ -2,24 +2,14 @@
  * Detects a deployment, a rolling restart or another rebalance that a rebalance must yield to. If two operations moved
  * replicas at once, a replica could land on a broker that is being removed.
  */
+import type { V1Job, V1StatefulSet } from "@kubernetes/client-node";
 import type { PreflightInput } from "../../rollout/job/index.ts";
+import type { RawObject, WithReplicas } from "../../shared/runtime/apiObjects.ts";
 import type { BalanceInput } from "./input.ts";
 
-/** The fields of a Job that this module reads. */
-export interface JobSummary {
-  readonly metadata: { readonly name: string; readonly creationTimestamp: string; readonly deletionTimestamp?: string };
-  readonly spec: {
-    readonly template: { readonly spec: { readonly containers: readonly { readonly command?: readonly string[] }[] } };
-  };
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
-}
+export type JobSummary = RawObject<V1Job, "name" | "creationTimestamp">;
 
-/** The fields of a StatefulSet that this module reads. */
-export interface StatefulSetSummary {
-  readonly metadata: { readonly name: string; readonly generation: number };
-  readonly spec: { readonly replicas: number };
-  readonly status?: { readonly observedGeneration?: number; readonly updatedReplicas?: number };
-}
+export type StatefulSetSummary = RawObject<V1StatefulSet, "name" | "generation"> & WithReplicas;
 
 /** The name prefix of the Job that replaces the brokers' volumes one at a time. */
 const NEW_VOLUMES_JOB = "kafka-new-volumes";
@@ -34,20 +24,20 @@ const [SUCCEEDED, FAILED] = [
 ];
 
 const hasCondition = ({ status }: JobSummary, types: readonly string[]): boolean =>
-  (status?.conditions ?? []).some((condition) => condition.status === "True" && types.includes(condition.type));
+  (status?.conditions ?? []).some((condition) => condition.status === "True" && types.includes(condition.type ?? ""));
 const isActive = (job: JobSummary): boolean =>
   job.metadata.deletionTimestamp === undefined && !hasCondition(job, [...SUCCEEDED, ...FAILED]);
 const creationSortKey = ({ metadata }: JobSummary): string => `${metadata.creationTimestamp} ${metadata.name}`;
 
 /** Returns the number of brokers that the deployment of a preflight Job scales to. */
 function targetBrokerCount({ spec }: JobSummary): number | undefined {
-  const input = spec.template.spec.containers[0]?.command?.find((arg) => arg.startsWith("{"));
+  const input = spec.template?.spec?.containers?.[0]?.command?.find((arg) => arg.startsWith("{"));
   return (JSON.parse(input ?? "{}") as Partial<PreflightInput>).replicas;
 }
 
 /** Whether a Job reconciles topics and may change their replication factors. Most topic Jobs move nothing. */
 function changesReplicationFactors({ spec }: JobSummary): boolean {
-  const [, program = "", command, input = ""] = spec.template.spec.containers[0]?.command ?? [];
+  const [, program = "", command, input = ""] = spec.template?.spec?.containers?.[0]?.command ?? [];
   if (!program.endsWith("agent.mjs") || command !== "reconcile" || !input.startsWith("{")) return false;
   return (JSON.parse(input) as { readonly replication?: unknown }).replication !== undefined;
 }

@@ -1,5 +1,7 @@
 /** The input that `npm run deploy -- next <stack> volumes` sends to the agent, and the report that it gets back. */
+import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
+import type { Raw } from "../../shared/runtime/apiObjects.ts";
 
 /** The volumes that every broker should have. */
 export interface DesiredBrokerVolumes {
@@ -41,16 +43,8 @@ export type VolumeReplacementReport =
   /** The run has stopped and deletes no further claims. */
   | { readonly outcome: "refused"; readonly reasons: readonly string[] };
 
-/** The fields of a PersistentVolumeClaim, or of a claim template, that volume replacement reads. */
-export interface VolumeClaimSpec {
-  readonly metadata?: { readonly name?: string | undefined } | undefined;
-  readonly spec?:
-    | {
-        readonly storageClassName?: string | undefined;
-        readonly resources?: { readonly requests?: Readonly<Record<string, string>> | undefined } | undefined;
-      }
-    | undefined;
-}
+/** A PersistentVolumeClaim or a claim template, either as raw JSON or from the Kubernetes client. */
+export type VolumeClaimSpec = Raw<V1PersistentVolumeClaim> | V1PersistentVolumeClaim;
 
 export const requestedClaimSize = ({ spec }: VolumeClaimSpec): string => spec?.resources?.requests?.["storage"] ?? "0";
 

@@ -1,6 +1,8 @@
 /** Accesses the brokers' StatefulSet, pods and claims through the API server. */
+import type { V1PersistentVolumeClaim, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
 import { createNodePodClient } from "../../rollout/job/renewals/kubernetes.ts";
 import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
+import type { RawObject, WithReplicas } from "../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../shared/runtime/apiServer.ts";
 import {
   brokerPodNames,
@@ -8,7 +10,6 @@ import {
   claimTemplatesMatch,
   type DesiredBrokerVolumes,
   requestedClaimSize,
-  type VolumeClaimSpec,
 } from "./input.ts";
 
 export interface ObservedBrokerClaim extends ClaimToReplace {
@@ -53,29 +54,18 @@ export interface BrokerVolumeClient {
   evict(name: string, uid: string, dryRun?: boolean): Promise<string | undefined>;
 }
 
-interface Metadata {
-  readonly metadata: { readonly uid: string; readonly generation?: number; readonly deletionTimestamp?: string };
-}
-interface Pod extends Metadata {
-  readonly spec: { readonly nodeName?: string };
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
-}
-interface StatefulSet extends Metadata {
-  readonly spec: { readonly replicas: number; readonly volumeClaimTemplates?: readonly VolumeClaimSpec[] };
-  readonly status?: {
-    readonly observedGeneration?: number;
-    readonly replicas?: number;
-    readonly updatedReplicas?: number;
-  };
-}
+type Claim = RawObject<V1PersistentVolumeClaim, "uid">;
+type Pod = RawObject<V1Pod, "uid">;
+type StatefulSet = RawObject<V1StatefulSet> & WithReplicas;
 
 function findStatefulSetProblem(set: StatefulSet | undefined, desired: DesiredBrokerVolumes): string | undefined {
   const name = `StatefulSet ${desired.set}`;
   if (set === undefined || set.metadata.deletionTimestamp !== undefined) return `there is no ${name}`;
-  const { spec, status = {} } = set;
+  const { spec, status } = set;
   if (!claimTemplatesMatch(spec.volumeClaimTemplates ?? [], desired)) return `${name} has other claim templates`;
   if (spec.replicas !== desired.replicas) return `${name} has ${spec.replicas} replicas, expected ${desired.replicas}`;
-  const isRolled = status.observedGeneration === set.metadata.generation && status.updatedReplicas === status.replicas;
+  const isRolled =
+    status?.observedGeneration === set.metadata.generation && status?.updatedReplicas === status?.replicas;
   return isRolled ? undefined : `${name} is in a rolling restart`;
 }
 
@@ -91,9 +81,9 @@ export function createBrokerVolumeClient(api: ApiServerClient, desired: DesiredB
   const firstUids = new Map<string, string>();
   const readClaim = async (pod: string, volume: string, size: string): Promise<ObservedBrokerClaim[]> => {
     const name = `${volume}-${pod}`;
-    const claim = await read<Metadata & VolumeClaimSpec>("persistentvolumeclaims", name);
+    const claim = await read<Claim>("persistentvolumeclaims", name);
     if (claim === undefined) return [];
-    const found = { class: claim.spec?.storageClassName ?? null, size: requestedClaimSize(claim) };
+    const found = { class: claim.spec.storageClassName ?? null, size: requestedClaimSize(claim) };
     const { uid, deletionTimestamp } = claim.metadata;
     if (!firstUids.has(name)) firstUids.set(name, uid);
     const differs =

@@ -1,22 +1,17 @@
 /**
  * A Kubernetes client for the objects in the teams' namespaces. It reads requests and writes answers and credentials.
  */
+import type { V1ConfigMap, V1ObjectMeta, V1Secret } from "@kubernetes/client-node";
+import type { Raw } from "../../shared/runtime/apiObjects.ts";
 
 import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../shared/runtime/apiServer.ts";
 import { TEAM_REQUEST_LABEL } from "../request/serving.ts";
 
-export interface RequestObjectMetadata {
-  readonly name: string;
-  readonly namespace: string;
-  readonly uid: string;
-  readonly resourceVersion: string;
-  readonly creationTimestamp: string;
-  readonly deletionTimestamp?: string;
-}
-interface DataObject {
-  readonly metadata: RequestObjectMetadata;
-  readonly data?: Readonly<Record<string, string>>;
-}
+export type RequestObjectMetadata = Raw<
+  V1ObjectMeta,
+  "name" | "namespace" | "uid" | "resourceVersion" | "creationTimestamp"
+>;
+type DataObject = Raw<V1ConfigMap | V1Secret> & { readonly metadata: RequestObjectMetadata };
 type Kind = "configmaps" | "secrets";
 /** A patch for an object's data, in which null removes a key. */
 export type ObjectDataPatch = Readonly<Record<string, string | null>>;

@@ -2,9 +2,10 @@
  * Makes a backup before a deployment changes anything. The change goes ahead even if the backup fails: the Job succeeds
  * and stores the problem in an annotation, which the deployment shows as a warning.
  */
-
+import type { V1CronJob } from "@kubernetes/client-node";
 import { describeError, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
 import { hostnameResolves } from "../../../rollout/job/preflight/domain.ts";
+import type { RawObject } from "../../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import { currentJobName, reportJobProblem } from "../../../shared/runtime/jobProblem.ts";
@@ -42,19 +43,6 @@ async function isNotCreatedYet(
   );
 }
 
-interface CronJobView {
-  readonly spec: {
-    readonly jobTemplate: {
-      readonly spec: {
-        readonly template: { readonly spec: { readonly containers: readonly { env?: EnvVariable[] }[] } };
-      };
-    };
-  };
-}
-interface EnvVariable {
-  readonly name: string;
-}
-
 /**
  * Returns whether an earlier deployment already made backups with an IAM role. The backup CronJob shows this, because
  * it refers to the Secret if access keys are used instead. Its name is this Job's name without the digest.
@@ -65,9 +53,12 @@ async function usedIamRoleBefore(api: () => ApiServerClient, out: Reporter): Pro
   const retry = { deadline: Date.now() + API_SERVER_TIMEOUT_MS, say: out.progress };
   try {
     const found = await retryUntilDeadline(what, retry, async () =>
-      bodyOrUndefined(await api().send<CronJobView>("GET", { api: "apis/batch/v1", plural: "cronjobs", name }), what),
+      bodyOrUndefined(
+        await api().send<RawObject<V1CronJob>>("GET", { api: "apis/batch/v1", plural: "cronjobs", name }),
+        what,
+      ),
     );
-    const [container] = found?.spec.jobTemplate.spec.template.spec.containers ?? [];
+    const [container] = found?.spec.jobTemplate?.spec?.template?.spec?.containers ?? [];
     return container !== undefined && !(container.env ?? []).some((variable) => variable.name === "BACKUP_KEYS");
   } catch {
     return true;

@@ -1,26 +1,11 @@
 /** Interprets the status that the kubelet reports for a container, and finds the settings that are responsible for a failure. */
+import type { V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
+import type { Raw, RawObject } from "../../../shared/runtime/apiObjects.ts";
 
-export interface ContainerStatus {
-  readonly name: string;
-  readonly image?: string;
-  readonly imageID?: string;
-  /** True once the startup probe has passed, which for a server means that its port is open. */
-  readonly started?: boolean;
-  readonly restartCount?: number;
-  readonly state?: ContainerState;
-  readonly lastState?: ContainerState;
-}
+export type PodApiResponse = Pick<RawObject<V1Pod, "name" | "uid">, "metadata" | "status">;
 
-interface ContainerState {
-  readonly waiting?: { readonly reason?: string; readonly message?: string };
-  readonly running?: object;
-  readonly terminated?: {
-    readonly reason?: string;
-    readonly exitCode?: number;
-    readonly startedAt?: string | Date;
-    readonly finishedAt?: string | Date;
-  };
-}
+/** The status as raw JSON or from the Kubernetes client. */
+export type ContainerStatus = Raw<V1ContainerStatus> | V1ContainerStatus;
 
 /** These reasons are defined in the kubelet's pkg/kubelet/images. */
 const PULL_FAILURES = [

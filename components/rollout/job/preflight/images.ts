@@ -5,15 +5,23 @@
  * kubelet's verdict from the pod's status, and scales it back. The preflight therefore needs no permission to create pods, which would
  * give it access to every Secret of the namespace.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
+import type { V1Deployment } from "@kubernetes/client-node";
 import { describeError, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
 import { IMAGE_CHECK_APP } from "../../../shared/labels.ts";
+import type { RawObject } from "../../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, bodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
-import { hasPulledImage, imagePullRemedy, isImagePullFailing } from "./containerState.ts";
-import { APPS_API_PATH, type ObservedStatefulSet, type PodApiResponse } from "./nodePods.ts";
-import type { NodePodTemplate } from "./podTemplate.ts";
+import {
+  type ContainerStatus,
+  hasPulledImage,
+  imagePullRemedy,
+  isImagePullFailing,
+  type PodApiResponse,
+} from "./containerState.ts";
+import { APPS_API_PATH, type ObservedStatefulSet } from "./nodePods.ts";
 
 /** A label of the Deployment's pods. The value is a digest, so that the pod of an earlier check is never mistaken for the current one. */
 export const IMAGE_CHECK_LABEL = "kafka-platform/image-check";
@@ -135,7 +143,7 @@ async function readVerdict(api: ApiServerClient, digest: string, images: readonl
     const remedy = "Check scheduling.nodeSelector and scheduling.tolerations, or add a Kubernetes node.";
     return { state: "pending", lines: [`No Kubernetes node accepts the pod: ${message} ${remedy}`] };
   }
-  const statusOf = ({ container }: CheckedImage) =>
+  const statusOf = ({ container }: CheckedImage): ContainerStatus =>
     pod.status?.containerStatuses?.find(({ name }) => name === container) ?? { name: container };
   const failed = images.filter((checked) => isImagePullFailing(statusOf(checked)));
   if (failed.length > 0) {
@@ -151,19 +159,15 @@ async function readVerdict(api: ApiServerClient, digest: string, images: readonl
   return { state: lines.length === 0 ? "pulled" : "pending", lines };
 }
 
-interface ApiDeployment extends Pick<PodApiResponse, "status"> {
-  readonly spec: { readonly replicas: number; readonly template: NodePodTemplate };
-}
-
 /** The preflight of an interrupted deployment may still be running, so two checks can share the Deployment for a moment. */
 async function verdictWithoutPod(api: ApiServerClient, digest: string): Promise<Verdict> {
-  const answer = await api.send<ApiDeployment>("GET", {
+  const answer = await api.send<RawObject<V1Deployment>>("GET", {
     api: APPS_API_PATH,
     plural: "deployments",
     name: IMAGE_CHECK_APP,
   });
   const { spec, status: { conditions = [] } = {} } = bodyOrThrow(answer, `Deployment ${IMAGE_CHECK_APP}`);
-  if (spec.template.metadata?.labels?.[IMAGE_CHECK_LABEL] !== digest) {
+  if (spec.template?.metadata?.labels?.[IMAGE_CHECK_LABEL] !== digest) {
     return { state: "failed", lines: [`Another deployment has changed the images of Deployment ${IMAGE_CHECK_APP}.`] };
   }
   if (spec.replicas === 0) await scale(api, 1);

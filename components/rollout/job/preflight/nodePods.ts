@@ -1,7 +1,10 @@
 /** Reads the pods of brokers, controllers and ZooKeeper from the API server, with the templates that they were created from. */
+
 import { isDeepStrictEqual } from "node:util";
+import type { V1StatefulSet } from "@kubernetes/client-node";
+import type { RawObject, WithReplicas } from "../../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
-import { type ContainerStatus, isContainerFailing } from "./containerState.ts";
+import { isContainerFailing, type PodApiResponse } from "./containerState.ts";
 import {
   metadataOutsideFingerprint,
   type NodePodTemplate,
@@ -52,25 +55,8 @@ export interface ObservedStatefulSet extends PlannedStatefulSet {
   readonly plannedRevision: string | undefined;
 }
 
-export interface PodApiResponse {
-  readonly metadata: {
-    readonly name: string;
-    readonly uid: string;
-    readonly labels?: Readonly<Record<string, string>>;
-    readonly deletionTimestamp?: string;
-  };
-  readonly status?: {
-    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
-    readonly containerStatuses?: readonly ContainerStatus[];
-    readonly initContainerStatuses?: readonly ContainerStatus[];
-  };
-}
-
-interface StatefulSetResponse {
-  readonly metadata: { readonly generation: number };
-  readonly spec: { readonly replicas: number; readonly template: NodePodTemplate };
-  readonly status?: { readonly observedGeneration?: number; readonly updateRevision?: string };
-}
+type StatefulSetResponse = RawObject<V1StatefulSet, "generation"> &
+  WithReplicas & { readonly spec: { readonly template: NodePodTemplate } };
 
 export const APPS_API_PATH = "apis/apps/v1";
 

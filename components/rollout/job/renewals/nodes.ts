@@ -3,6 +3,8 @@
  * start time of a server shows which certificate it uses, because a Kafka node's connection to the controllers, and
  * every connection of a ZooKeeper member, keep the certificate that was current at startup.
  */
+import type { V1Condition, V1Pod } from "@kubernetes/client-node";
+import type { Raw } from "../../../shared/runtime/apiObjects.ts";
 import { renewalRestartDelays } from "./restarts.ts";
 
 /** The fields of a cert-manager Certificate that this module reads. */
@@ -18,23 +20,9 @@ export interface CertManagerCertificate {
   };
 }
 
-/** The fields of a Pod that this module reads. */
-export interface PodWithStartTime {
-  readonly metadata?: { readonly uid?: string; readonly deletionTimestamp?: string };
-  readonly status?: {
-    readonly conditions?: readonly Condition[];
-    readonly containerStatuses?: readonly {
-      readonly name: string;
-      readonly state?: { readonly running?: { readonly startedAt?: string } };
-    }[];
-  };
-}
+export type PodWithStartTime = Raw<V1Pod>;
 
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly message?: string;
-}
+type Condition = Raw<V1Condition>;
 
 /** The observed state of a node set that shares one certificate. A missing Certificate or pod is undefined. */
 export interface ObservedCertificateNodeSet {
@@ -169,7 +157,7 @@ function newestCertificateStart({
 }
 
 function serverStartTime(pod: PodWithStartTime | undefined): number | undefined {
-  const server = pod?.status?.containerStatuses?.find(({ name }) => SERVER_CONTAINERS.has(name));
+  const server = pod?.status?.containerStatuses?.find(({ name = "" }) => SERVER_CONTAINERS.has(name));
   const at = Date.parse(server?.state?.running?.startedAt ?? "");
   return Number.isNaN(at) ? undefined : at;
 }

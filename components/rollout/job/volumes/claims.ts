@@ -1,16 +1,10 @@
 /** Pure functions that decide the next step for expanding a PersistentVolumeClaim. */
+import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { formatBytes, parseQuantityBytes } from "../../../../kafka/values/units.ts";
+import type { Raw } from "../../../shared/runtime/apiObjects.ts";
 
-/** The fields of a PersistentVolumeClaim that volume expansion reads. */
-export interface VolumeClaim {
-  readonly metadata?: { readonly creationTimestamp?: string | Date; readonly deletionTimestamp?: string | Date };
-  readonly spec?: { readonly resources?: { readonly requests?: { readonly storage?: string } } };
-  readonly status?: {
-    readonly phase?: string;
-    readonly capacity?: { readonly storage?: string };
-    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
-  };
-}
+/** A PersistentVolumeClaim, either as raw JSON or from the Kubernetes client. */
+export type VolumeClaim = Raw<V1PersistentVolumeClaim> | V1PersistentVolumeClaim;
 
 export interface DesiredClaimSize {
   readonly name: string;

@@ -1,20 +1,25 @@
 /** Growth of volume claims, against an API server in memory. */
+
 import assert from "node:assert/strict";
+import type { V1PersistentVolumeClaimStatus } from "@kubernetes/client-node";
 import fc from "fast-check";
 import { nextClaimExpansionStep, type VolumeClaim } from "../../../../components/rollout/job/volumes/claims.ts";
 import { expandClaims } from "../../../../components/rollout/job/volumes/grow.ts";
 import type { VolumeClaimClient } from "../../../../components/rollout/job/volumes/kubernetes.ts";
+import type { Raw } from "../../../../components/shared/runtime/apiObjects.ts";
 import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
 import { parseQuantityBytes } from "../../../../kafka/values/units.ts";
 
-const claim = (asked: string, capacity = asked, change: VolumeClaim["status"] = {}): VolumeClaim => ({
+type ClaimStatus = Raw<V1PersistentVolumeClaimStatus>;
+
+const claim = (asked: string, capacity = asked, change: ClaimStatus = {}): VolumeClaim => ({
   spec: { resources: { requests: { storage: asked } } },
   status: { phase: "Bound", capacity: { storage: capacity }, ...change },
 });
 const want = { name: "data-kafka-0", size: "2Gi" };
 
 /** Claims by name; what grows has its new capacity at the next look, unless `stuck` says why not. */
-function fakeClaims(claims: Record<string, VolumeClaim | undefined>, stuck?: VolumeClaim["status"], refuses?: string) {
+function fakeClaims(claims: Record<string, VolumeClaim | undefined>, stuck?: ClaimStatus, refuses?: string) {
   const patched: string[] = [];
   const fake: VolumeClaimClient = {
     read: (name) => Promise.resolve(claims[name]),
@@ -99,9 +104,10 @@ describe("growth of claims", () => {
       "data-kafka-1": claim("2Gi"),
       "data-kafka-2": claim("1Gi"),
     });
-    const { code, report } = await run(fake, 10_000, "data-kafka-0=2Gi", "data-kafka-1=2Gi", "data-kafka-2=2Gi");
+    const { code, report, text } = await run(fake, 10_000, "data-kafka-0=2Gi", "data-kafka-1=2Gi", "data-kafka-2=2Gi");
     assert.deepEqual([code, report["outcome"]], [0, "grown"]);
     assert.deepEqual(patched.sort(), ["data-kafka-0=2Gi", "data-kafka-2=2Gi"]);
+    assert.match(text, /^PersistentVolumeClaims as declared: 3 claims, 2 expanded$/m);
     assert.equal((await run(fake, 10_000, "data-kafka-0=2Gi")).report["outcome"], "unchanged");
   });
 
