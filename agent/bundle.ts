@@ -61,19 +61,28 @@ export async function bundlePrograms(): Promise<BundledPrograms> {
   return { agent, sidecar, fetcher, reporter: jar.toString("base64") };
 }
 
-const AGENT_ENTRY = "main.ts";
+const AGENT_ENTRY = "podMain.ts";
 /** The sidecar does not include the Kafka client library, because it implements the wire protocol itself. */
 const SIDECAR_ENTRY = "../components/brokers/job/sidecar/main.ts";
 /** The fetcher is separate from the agent, so that a new agent does not restart the Connect workers. */
 const FETCHER_ENTRY = "../components/connect/job/fetcher/main.ts";
 
+/**
+ * Returns the folders in which a new job/index.ts can appear. Such a file changes none of the bundled files, so the
+ * cache must watch these folders too.
+ */
+export function commandSearchFolders(componentsDir: string): string[] {
+  const components = readdirSync(componentsDir, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => join(componentsDir, name));
+  const jobs = components.map((component) => join(component, "job")).filter((job) => existsSync(job));
+  return [componentsDir, ...components, ...jobs];
+}
+
 async function packedAgent(): Promise<BuildResult<ProgramBundle>> {
   const { inputs, made } = await bundle(AGENT_ENTRY);
-  // Adding a job/ folder changes the component's folder but none of the bundled files, so the folders count as inputs
-  // too.
-  const folders = readdirSync(COMPONENTS_DIR).map((name) => join(COMPONENTS_DIR, name));
   return {
-    inputs: [PACKER_FILE, COMPONENTS_DIR, ...folders, ...inputs],
+    inputs: [PACKER_FILE, ...commandSearchFolders(COMPONENTS_DIR), ...inputs],
     made: { ...made, code: assertFitsConfigMap(AGENT_ENTRY, packSelfExtracting(made.code)) },
   };
 }

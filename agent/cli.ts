@@ -146,7 +146,7 @@ async function reportFailure(error: unknown, out: Reporter): Promise<AgentExitCo
   return error instanceof AgentUsageError ? AGENT_EXIT_CODES.usage : AGENT_EXIT_CODES.failed;
 }
 
-function parseBrokersFlag(text: string): string[] {
+export function parseBrokersFlag(text: string): string[] {
   try {
     return parseBrokerList(text);
   } catch (error) {
@@ -158,7 +158,7 @@ function parseBrokersFlag(text: string): string[] {
  * Parses a command's JSON input. The fields are not validated, because a pod refers to its agent by digest, so the same
  * program wrote the input and built the agent.
  */
-function parseJsonInput(text: string): unknown {
+export function parseJsonInput(text: string): unknown {
   try {
     if (text.trimStart().startsWith("{")) return JSON.parse(text);
   } catch {

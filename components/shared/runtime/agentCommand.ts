@@ -61,7 +61,7 @@ export interface JsonAgentCommand<Input, Flags = never> extends AgentCommand<Inp
    * because anyone who can see the pod can read it.
    * @param timeout in milliseconds; defaults to the command's timeout
    */
-  readonly withInput: (order: Json<Input>, timeout?: number) => { role: string; args: string[] };
+  readonly withInput: (input: Json<Input>, timeout?: number) => { role: string; args: string[] };
 }
 
 /** Defines a command that a deployment starts. Its input is a single value, passed as one JSON argument. */

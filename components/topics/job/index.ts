@@ -32,7 +32,7 @@ export interface ReconcileUsersInput {
   /**
    * The endpoint and client properties file for testing passwords. Defaults to the endpoint that the agent itself uses.
    */
-  readonly saslEndpoint?: { readonly brokers: string; readonly clientConfig: string } | undefined;
+  readonly saslEndpoint?: { readonly brokers: string; readonly clientConfig: string | undefined } | undefined;
 }
 
 export const reconcileCommand = defineJsonCommand<ReconcileInput>({

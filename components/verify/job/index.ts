@@ -24,7 +24,7 @@ export const verifyCommand = defineJsonCommand<VerifyInput, { roundTrip?: string
   // release.
   flags: (command) =>
     command
-      .option("--round-trip <topic>", "write records to this topic, not to that of the order, and read them back")
+      .option("--round-trip <topic>", "write records to this topic, not to that of the input, and read them back")
       .option("--records <n>", "how many records", parsePositiveIntegerFlag, 10)
       .option(VERIFY_HEALTH_FLAG, "also check disk space, the disk guard and internal topics"),
   async run({ topics: folder, ...input }, { connected, retry, out }, flags) {

@@ -29,6 +29,11 @@ describe("agent bundle", () => {
     assert.ok(!bundle.code.includes("node_modules/"));
   });
 
+  it("does not contain the legacy flags", () => {
+    assert.ok(bundle.code.includes("--client-config"));
+    assert.ok(!bundle.code.includes("--end-compaction"));
+  });
+
   it("runs from an empty folder, without packages, and has the roles of all components", async () => {
     const roles = await loadAgentCommands();
     assert.ok(roles.some(({ name }) => name === "reconcile"));

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as after } from "node:timers/promises";
+import { commandSearchFolders } from "../../../agent/bundle.ts";
 import { cachedBuild } from "../../../agent/bundleCache.ts";
 
 describe("what was bundled", () => {
@@ -20,6 +21,24 @@ describe("what was bundled", () => {
   });
   afterEach(() => {
     rmSync(folder, { recursive: true });
+  });
+
+  it("is rebuilt when a job/index.ts appears, also in a job/ folder that already exists", async () => {
+    const components = join(folder, "components");
+    const build = () =>
+      cachedBuild(join(folder, "agent.json"), () =>
+        Promise.resolve({ inputs: commandSearchFolders(components), made: ++times }),
+      );
+    mkdirSync(join(components, "withJobFolder", "job"), { recursive: true });
+    mkdirSync(join(components, "withoutJobFolder"));
+    await after(20);
+    assert.deepEqual([await build(), await build()], [1, 1]);
+    for (const [index, component] of ["withJobFolder", "withoutJobFolder", "new"].entries()) {
+      mkdirSync(join(components, component, "job"), { recursive: true });
+      writeFileSync(join(components, component, "job", "index.ts"), "");
+      await after(20);
+      assert.deepEqual([await build(), await build()], [index + 2, index + 2], component);
+    }
   });
 
   it("is made once, and again after a change that leaves the size as it was", async () => {
