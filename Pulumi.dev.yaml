@@ -1,8 +1,12 @@
 # yaml-language-server: $schema=stacks/stack.schema.json
-# SelfMonitor on one node that is broker and controller: see stacks/presets/selfmonitor.ts for what is not said here.
-# From one such node to three: docs/runbooks/kafka-operations.md, "Replication factor".
+# SelfMonitor on one node that is broker and controller. All other values come from stacks/presets/selfmonitor.ts.
+# To grow to three nodes, see "Replication factor" in docs/runbooks/kafka-operations.md.
 config:
   pulumi:disable-default-providers: ["kubernetes"]
   kafka-platform:preset: selfmonitor
   kafka-platform:environment: dev
   kafka-platform:coordination: { mode: kraft }
+  kafka-platform:kafka:
+    replicas: 1
+    storage: { data: 10Gi } # per broker
+    heap: 320m # must fit into the memory request, which is 512Mi in the preset

@@ -22,7 +22,13 @@ describe("settings of this project's stacks", () => {
       assert.equal(settings.kafka.replicas, { dev: 1, staging: 3, prod: 5 }[stack]);
     });
 
-    it(`Pulumi.${stack}.yaml says only what differs, keeps the default provider off and names its schema`, () => {
+    it(`Pulumi.${stack}.yaml shows replicas, storage size and heap with the values that the preset results in`, () => {
+      const { kafka, ...withoutSizes } = readStackFileSettings(".", stack);
+      const { replicas, storage, heap } = loadTestSettings(withoutSizes).settings.kafka;
+      assert.deepEqual(kafka, { replicas, storage: { data: storage.data }, heap });
+    });
+
+    it(`Pulumi.${stack}.yaml is short, keeps the default provider off and names its schema`, () => {
       const text = readFileSync(`Pulumi.${stack}.yaml`, "utf8");
       assert.match(text, /^# yaml-language-server: \$schema=stacks\/stack\.schema\.json\n/);
       const { config } = parse(text) as { config: JsonObject };

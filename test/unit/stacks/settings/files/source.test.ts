@@ -282,7 +282,7 @@ describe("settings from command lines", function () {
       stdout,
       [
         "kafka.storage.class  null  defaults",
-        "kafka.storage.data   10Gi  preset selfmonitor/dev",
+        "kafka.storage.data   10Gi  stack file",
         "kafka.storage.logs   null  defaults",
         "kafka.storage.max    null  defaults",
         "",
