@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
  * do.
  */
 export class LocalSetupError extends Error {
-  override readonly name = "LocalError";
+  override readonly name = "LocalSetupError";
 }
 
 /**

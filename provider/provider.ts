@@ -43,7 +43,7 @@ export async function constructPlatform(
  * Starts the plugin's server.
  * @param args the arguments that the engine passes to the plugin
  */
-export async function serve(args: string[]): Promise<void> {
+export async function startProviderServer(args: string[]): Promise<void> {
   const getSchema = () => Promise.resolve().then(() => JSON.stringify(buildPulumiPackageSchema()));
   await main({ version: PLUGIN_VERSION, getSchema, construct: constructPlatform }, args);
   // `main` enables source maps for stack traces, which is slow (see deploy/program.mjs).

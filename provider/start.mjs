@@ -22,4 +22,4 @@ process.env.PULUMI_NODEJS_ROOT_DIRECTORY = findProjectRoot(process.cwd());
 // them.
 for (const stream of [process.stdout, process.stderr]) stream.on("error", () => process.exit(1));
 
-load("provider/provider").then(({ serve }) => serve(process.argv.slice(2)));
+load("provider/provider").then(({ startProviderServer }) => startProviderServer(process.argv.slice(2)));

@@ -16,7 +16,7 @@ const { LanguageServer } = createRequire(import.meta.url)("@pulumi/pulumi/automa
 };
 const server = new LanguageServer(runAndLogErrors);
 
-export function run(call: unknown, callback: GrpcCallback): void {
+export function handleRunRequest(call: unknown, callback: GrpcCallback): void {
   let isAnswered = false;
   server.run(call, (error, response) => {
     // After an error, the SDK calls back a second time as if the run had succeeded.

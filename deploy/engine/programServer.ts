@@ -9,7 +9,7 @@ import languagePb from "@pulumi/pulumi/proto/language_pb.js";
 import pluginPb from "@pulumi/pulumi/proto/plugin_pb.js";
 import type { GrpcCallback } from "./programRun.ts";
 
-let program: Promise<{ readonly run: (call: unknown, callback: GrpcCallback) => void }> | undefined;
+let program: Promise<{ readonly handleRunRequest: (call: unknown, callback: GrpcCallback) => void }> | undefined;
 /** If loading fails, every run reports the error. */
 const loadProgram = () => (program ??= import("./programRun.ts"));
 
@@ -24,8 +24,8 @@ const service = {
     callback(undefined, info);
   },
   run: (call: unknown, callback: GrpcCallback): void => {
-    loadProgram().then(({ run }) => {
-      run(call, callback);
+    loadProgram().then(({ handleRunRequest }) => {
+      handleRunRequest(call, callback);
     }, callback);
   },
 };
