@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prepares a member of the ensemble: its configuration and its id.
-## ../../shellText.ts writes what pods run. Remarks like this one stay here.
+## components/shared/shellTemplate.ts renders this template, and drops comments that start with two hash signs.
 set -eu
 
 refuse() {

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prepares a Kafka node: its server.properties, and its storage on first start.
-## ../shellText.ts writes what pods run: it puts in what stands for each __NAME__, and of the files that are sourced those that a
-## node needs. Remarks like this one stay here.
+## components/shared/shellTemplate.ts renders this template. It replaces each __NAME__, inlines the sourced files that a
+## node needs, and drops comments that start with two hash signs.
 set -eu
 # Process 1 gets no signal that it has not asked for: a pod that is deleted now would start its server, and keep it until it is killed.
 trap 'exit 143' TERM
