@@ -3,6 +3,14 @@
  * components. The schema describes the merged settings: defaults, then the preset, its environment and the stack file.
  * Unknown keys are rejected everywhere except in free-form property maps.
  */
+
+import { backupSettings } from "./backup/settings.ts";
+import { connectSettings } from "./connect/settings.ts";
+import { ksqldbSettings } from "./ksqldb/settings.ts";
+import { mirrorMakerSettings } from "./mirrorMaker/settings.ts";
+import { schemaRegistrySettings } from "./schemaRegistry/settings.ts";
+import { tieredStorageSettings } from "./tieredStorage/settings.ts";
+import { uiSettings } from "./ui/settings.ts";
 import "./shared/settings/disableZodJit.ts";
 import * as z from "zod";
 import { PASSWORD_ROTATION_STEPS } from "../kafka/access/platformLogins.ts";
@@ -20,7 +28,6 @@ import {
 import { certificatesSettings } from "./certificates/settings.ts";
 import { clientsSettings } from "./clients/settings.ts";
 import { externalAccessSettings } from "./externalAccess/settings.ts";
-import { COMPONENT_TABLE } from "./index.ts";
 import { monitoringSettings } from "./monitoring/settings.ts";
 import { namespaceSettings } from "./namespace/settings.ts";
 import { defineSettingsSection, type SectionSettings, type SettingsSection } from "./shared/settings/section.ts";
@@ -217,7 +224,13 @@ const TYPED_SECTIONS = [
   externalAccessSettings,
   rackAwarenessSettings,
   monitoringSettings,
-  ...COMPONENT_TABLE.flatMap((component) => ("settings" in component ? [component.settings] : [])),
+  schemaRegistrySettings,
+  connectSettings,
+  mirrorMakerSettings,
+  ksqldbSettings,
+  uiSettings,
+  backupSettings,
+  tieredStorageSettings,
   benchmarkSettings,
   clientsSettings,
   schedulingSettings,

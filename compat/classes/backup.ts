@@ -1,12 +1,12 @@
 /** The KafkaBackup and KafkaBackupAhead classes, for programs that use them on their own. */
 
 import type { BackupArgs } from "../../components/backup/agentRun.ts";
+import { backupObjectNames } from "../../components/backup/location.ts";
 import {
   backupCronJobObjects,
   type PreChangeBackupOptions,
   preChangeBackupJobObjects,
 } from "../../components/backup/objects.ts";
-import { backupObjectNames } from "../../components/backup/part.ts";
 import { warnAboutJobProblem } from "../../components/shared/jobs/jobProblem.ts";
 import { defineComponentClass } from "./base.ts";
 

@@ -2,6 +2,7 @@
  * Wraps components as classes, for programs that use one component on its own. Each class registers the same objects as
  * the full platform does.
  */
+
 import * as pulumi from "@pulumi/pulumi";
 import { CLUSTER_ID_KEY, type StringInput } from "../../components/shared/deferred.ts";
 import type { PlatformObject } from "../../components/shared/objects.ts";

@@ -1,14 +1,14 @@
 /** The KafkaConnect and KafkaConnectWorkers classes, for programs that use them on their own. */
 
+import { CONNECT_APP } from "../../components/connect/connectors.ts";
 import { connectObjects } from "../../components/connect/objects.ts";
-import { CONNECT_APP } from "../../components/connect/part.ts";
 import type { ConnectSettingsView } from "../../components/connect/settingsView.ts";
 import {
   type ConnectWorkersArgs,
   connectWorkersObjects,
   connectWorkersUrl,
 } from "../../components/connect/workersObjects.ts";
-import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { defineComponentClass } from "./base.ts";
 
 export class KafkaConnect extends defineComponentClass(

@@ -1,8 +1,8 @@
 /** The KafkaKsqldb class, for programs that use it on its own. */
 
 import { ksqldbObjects } from "../../components/ksqldb/objects.ts";
-import type { KsqldbSettingsView } from "../../components/ksqldb/part.ts";
-import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import type { KsqldbSettingsView } from "../../components/ksqldb/settings.ts";
+import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { serviceUrl } from "../../components/shared/services.ts";
 import { defineComponentClass } from "./base.ts";
 

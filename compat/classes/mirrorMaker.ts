@@ -4,7 +4,7 @@ import { connectWorkersUrl } from "../../components/connect/workersObjects.ts";
 import { MIRROR_MAKER_NAME } from "../../components/mirrorMaker/connectors.ts";
 import type { MirrorMakerSettingsView } from "../../components/mirrorMaker/flows.ts";
 import { mirrorMakerObjects } from "../../components/mirrorMaker/objects.ts";
-import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { defineComponentClass } from "./base.ts";
 
 export class KafkaMirrorMaker extends defineComponentClass(

@@ -2,9 +2,9 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { networkPolicyObjects } from "../../components/networkPolicies/objects.ts";
 import type { NetworkPoliciesInput } from "../../components/networkPolicies/policies.ts";
+import type { ComponentPods } from "../../components/shared/componentContext.ts";
 import type { Labels } from "../../components/shared/labels.ts";
 import { objectIds } from "../../components/shared/objects.ts";
-import type { ComponentPods } from "../../components/shared/part.ts";
 import { defineComponentClass } from "./base.ts";
 
 export interface KafkaNetworkPoliciesArgs {

@@ -1,9 +1,10 @@
 /** The KafkaSchemaRegistry and KafkaSchemas classes, for programs that use them on their own. */
 
 import { schemaRegistryObjects } from "../../components/schemaRegistry/objects.ts";
-import { hasSchemasJob, type SchemaRegistrySettingsView } from "../../components/schemaRegistry/part.ts";
+import { hasSchemasJob } from "../../components/schemaRegistry/resolve.ts";
 import { schemasJobObjects } from "../../components/schemaRegistry/schemasObjects.ts";
-import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import type { SchemaRegistrySettingsView } from "../../components/schemaRegistry/settings.ts";
+import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { serviceUrl } from "../../components/shared/services.ts";
 import { defineComponentClass } from "./base.ts";
 

@@ -3,10 +3,10 @@
  * the platform.
  */
 
-import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { type KafkaCataloguesArgs, topicCatalogueObjects } from "../../components/teams/cataloguesObjects.ts";
 import { teamRequestServerObjects } from "../../components/teams/objects.ts";
-import type { TeamRequestsSettingsView } from "../../components/teams/part.ts";
+import type { TeamRequestsSettingsView } from "../../components/teams/settingsView.ts";
 import { defineComponentClass } from "./base.ts";
 
 export * from "../../components/teams/cataloguesObjects.ts";

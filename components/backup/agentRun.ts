@@ -1,11 +1,11 @@
 /** Describes how to run an agent command that reads or writes backups. */
 
+import type { ComponentClassArgs, ComponentContext } from "../shared/componentContext.ts";
 import type { StringInput } from "../shared/deferred.ts";
 import type { AgentInvocation } from "../shared/jobs/agentPod.ts";
-import type { ComponentClassArgs, ComponentContext } from "../shared/part.ts";
 import { serviceUrl } from "../shared/services.ts";
 import { backupBucketAccess } from "./bucketAccess.ts";
-import type { BackupSettingsView } from "./part.ts";
+import type { BackupSettingsView } from "./settings.ts";
 
 export interface BackupArgs<
   Context extends ComponentContext<BackupSettingsView> = ComponentClassArgs<BackupSettingsView>,

@@ -1,9 +1,9 @@
 /** Passes the location of a stack's backups to the pods that read or write them. */
 import { createHash } from "node:crypto";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
+import type { BaseSettings } from "../shared/componentContext.ts";
 import { CLUSTER_ID_KEY, deferred, deriveString, type StringInput } from "../shared/deferred.ts";
 import type { AgentInvocation } from "../shared/jobs/agentPod.ts";
-import type { BaseSettings } from "../shared/part.ts";
 import { type BackupSettings, backupKeyPrefix } from "./location.ts";
 
 const CREDENTIALS_FOLDER = "/etc/kafka-platform/bucket";

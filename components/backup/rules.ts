@@ -3,7 +3,7 @@
 import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
 import { formatDuration, parseDurationMs } from "../../kafka/values/units.ts";
 import { formatGlobMatches } from "../../kafka/values/wildcards.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import { AWS_REGION_PATTERN } from "./awsRegions.ts";

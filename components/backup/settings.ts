@@ -1,7 +1,7 @@
 /** The `backup` settings: where backups go, what they contain, how often they run and how long they are kept. */
 
 import * as z from "zod";
-import type { BaseSettings } from "../shared/part.ts";
+import type { BaseSettings } from "../shared/componentContext.ts";
 import type { SchemaRegistryKind } from "../shared/services.ts";
 import { s3BucketSchemaFields } from "../shared/settings/bucket.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";

@@ -1,6 +1,7 @@
 /** The settings that the balance component reads, and the names of its objects. */
+
+import type { BaseSettings } from "../shared/componentContext.ts";
 import type { RebalanceSettings } from "../shared/jobs/rebalance.ts";
-import type { BaseSettings } from "../shared/part.ts";
 import type { ResourceSettings } from "../shared/pod.ts";
 
 export type BalanceSettingsView = BaseSettings & {

@@ -7,7 +7,7 @@ import {
   JOB_EVER_SCRAPED_METRIC,
   runningPodsQuery,
 } from "../shared/alert.ts";
-import type { BaseSettings } from "../shared/part.ts";
+import type { BaseSettings } from "../shared/componentContext.ts";
 import { SHARED_SERVICES } from "../shared/services.ts";
 import type { ConnectSettings } from "./settings.ts";
 import { hasTimeBoundSinks, longestSinkRotationMs, timeBoundSinksMatcher } from "./sinks.ts";

@@ -1,7 +1,7 @@
 /** Building blocks for the rules that check connectors. */
 
 import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import type { DeclaredConnector } from "./settings.ts";
 import type { ConnectSettingsView } from "./settingsView.ts";

@@ -3,7 +3,7 @@
  * converters.
  */
 
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import {
   autoRegistersSchemas,

@@ -1,7 +1,7 @@
 /** Rules for the plugins, topics and Secrets that connectors refer to. */
 
 import { exposesSecret, mayBeSecret, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_WARNING } from "../shared/rule.ts";
 import {
   connectorTopicReferences,

@@ -1,6 +1,6 @@
 /** The settings that Kafka Connect and its rules read. */
 
-import type { BaseSettings } from "../shared/part.ts";
+import type { BaseSettings } from "../shared/componentContext.ts";
 import type { StackClusterInfo } from "./config/debezium.ts";
 import type { ConnectSettings } from "./settings.ts";
 

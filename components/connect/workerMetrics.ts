@@ -2,7 +2,7 @@
 import type { types } from "@pulumi/kubernetes";
 import { METRICS_PORT_NAME, NODE_METRICS_CONFIG, reporterConfigMapName } from "../../kafka/metrics.ts";
 import type { GroupedProperties } from "../../kafka/properties.ts";
-import type { BaseSettings } from "../shared/part.ts";
+import type { BaseSettings } from "../shared/componentContext.ts";
 import { WORKER_METRICS_PROPERTIES } from "./config/workerMetrics.ts";
 
 interface WorkerMetricsPodParts {

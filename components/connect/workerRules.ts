@@ -3,7 +3,7 @@
 import { clientsSupportingKey, knownClientConfigKeys } from "../../kafka/catalogue/catalogue.ts";
 import { exposesSecret, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
 import { editDistance } from "../../kafka/values/suggestions.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import { findUnresolvedWorkerReferences, reservedWorkerKeyReason } from "./config/workerSettings.ts";

@@ -8,12 +8,12 @@ import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
 import { type GroupedProperties, renderProperties } from "../../kafka/properties.ts";
 import { type KafkaDistribution, kafkaImagePaths } from "../../kafka/versions.ts";
 import { serviceAccountObject } from "../shared/commonObjects.ts";
+import type { BaseSettings, ComponentClassArgs, ComponentContext } from "../shared/componentContext.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { DNS_CACHE_TTL_FLAG, jvmHeapFlags } from "../shared/jvm.ts";
 import { appSelector, platformPodSelector } from "../shared/labels.ts";
 import { nodeLoggingConfig } from "../shared/logging.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import type { BaseSettings, ComponentClassArgs, ComponentContext } from "../shared/part.ts";
 import {
   type ContainerResources,
   emptyDirVolume,

@@ -3,7 +3,7 @@
 import { usesSasl } from "../../kafka/security/modes.ts";
 import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
 import { formatGlobMatches } from "../../kafka/values/wildcards.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import type { KsqldbSettingsView } from "./settings.ts";
 

@@ -2,7 +2,7 @@
 
 import * as z from "zod";
 import type { CaRotation } from "../certificates/caRotation.ts";
-import type { BaseSettings } from "../shared/part.ts";
+import type { BaseSettings } from "../shared/componentContext.ts";
 import type { enabledServiceUrls } from "../shared/services.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
 import {

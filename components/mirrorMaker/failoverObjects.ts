@@ -6,11 +6,11 @@ import { platformSecretNames } from "../../kafka/access/secrets.ts";
 import { CONNECT_WORKER_PATHS } from "../connect/config/workers.ts";
 import { connectorFiles } from "../connect/connectorsJob.ts";
 import { connectWorkersUrl } from "../connect/workersObjects.ts";
+import type { ComponentContext } from "../shared/componentContext.ts";
 import { type AgentInvocation, agentPodSpec } from "../shared/jobs/agentPod.ts";
 import { oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import type { ComponentContext } from "../shared/part.ts";
 import { MIRROR_MAKER_NAME } from "./connectors.ts";
 import {
   failbackConnectors,
@@ -20,7 +20,7 @@ import {
   remoteClusterEntries,
   sharedFailoverHost,
 } from "./flows.ts";
-import { FAILOVER_CRON_JOB_NAMES, MIRROR_MAKER_USER } from "./part.ts";
+import { FAILOVER_CRON_JOB_NAMES, MIRROR_MAKER_USER } from "./names.ts";
 
 interface FailoverObjectsArgs {
   readonly context: ComponentContext<MirrorMakerSettingsView>;

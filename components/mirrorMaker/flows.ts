@@ -95,3 +95,7 @@ export function failbackConnectors(
       config: { ...config, "sync.topic.configs.enabled": "false", "heartbeats.replication.enabled": "false" },
     }));
 }
+
+/** Returns whether the stack runs MirrorMaker, which needs at least one remote cluster. */
+export const isMirrorMakerEnabled = (stack: MirrorMakerSettingsView): boolean =>
+  stack.mirrorMaker.enabled && remoteClusterEntries(stack).length > 0;

@@ -2,7 +2,7 @@
 
 import { formatDuration, parseDurationMs } from "../../kafka/values/units.ts";
 import { splitPatternList } from "../connect/config/patternLists.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import { matchesWholeName } from "./filters.ts";
 import {

@@ -5,7 +5,7 @@ import { formatRedacted } from "../../kafka/values/redaction.ts";
 import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
 import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { splitPatternList } from "../connect/config/patternLists.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import { mirrorConfigKeyProblem } from "./config.ts";

@@ -3,7 +3,7 @@
 import * as z from "zod";
 import { CONNECTOR_STATES } from "../connect/config/connector.ts";
 import { CONNECT_SASL_MECHANISMS } from "../connect/config/workers.ts";
-import type { BaseSettings } from "../shared/part.ts";
+import type { BaseSettings } from "../shared/componentContext.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
 import {
   countSchema,

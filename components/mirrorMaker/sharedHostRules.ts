@@ -1,6 +1,6 @@
 /** Rules that validate failover through a DNS name that two clusters share. */
 import { allExternalHosts } from "../externalAccess/listener.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR } from "../shared/rule.ts";
 import { type MirrorMakerSettingsView, remoteClusterEntries, sharedFailoverHost } from "./flows.ts";
 import { mirrorSettingPath } from "./topicSelection.ts";

@@ -8,7 +8,7 @@ import { appSelector, type Labels } from "../shared/labels.ts";
 import { CATALOGUES_DIR } from "../teams/request/catalogue.ts";
 import { EXPORTER_ENDPOINT } from "./job/endpoint.ts";
 import { exportMetricsCommand } from "./job/index.ts";
-import { EXPORTER_APP_LABEL } from "./part.ts";
+import { EXPORTER_APP_LABEL } from "./names.ts";
 
 export interface ExporterArgs {
   readonly labels: Labels;

@@ -1,7 +1,7 @@
 /** Rules that validate the scrape settings and the alert receivers. */
 
 import { formatDuration } from "../../kafka/values/units.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import type { AlertSettingsView } from "./alerts/alert.ts";
 import { ALERT_OVERRIDE_RULES } from "./alerts/rules.ts";

@@ -5,8 +5,8 @@
  * and the preStop hook stays inside its pod.
  */
 
+import type { ComponentPods } from "../shared/componentContext.ts";
 import { appSelector, IMAGE_CHECK_APP, type Labels, platformPodSelector } from "../shared/labels.ts";
-import type { ComponentPods } from "../shared/part.ts";
 import {
   accessPolicyName,
   activeNetworkFlows,

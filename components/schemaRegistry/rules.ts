@@ -1,7 +1,7 @@
 /** The rules that check the declared schemas. */
 
 import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import { findAvroSchemaProblem } from "./avro.ts";
 import type { SchemaRegistrySettingsView } from "./settings.ts";

@@ -4,16 +4,18 @@
  */
 
 import { backupBucketAccess, backupBucketName } from "../backup/bucketAccess.ts";
-import { BACKUP_USER, backupObjectNames } from "../backup/part.ts";
+import { backupObjectNames } from "../backup/location.ts";
+import { BACKUP_USER } from "../backup/names.ts";
+import type { ComponentContext } from "../shared/componentContext.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { type AgentInvocation, agentPodSpec } from "../shared/jobs/agentPod.ts";
 import { agentJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import type { ComponentContext } from "../shared/part.ts";
 import { REGISTRY_KEY_FILE, REGISTRY_KEY_SECRET, serviceUrl } from "../shared/services.ts";
 import { reconcileSchemasCommand } from "./job/index.ts";
-import { areSchemasBackedUp, SCHEMAS_CONFIG_MAP, type SchemaRegistrySettingsView } from "./part.ts";
+import { areSchemasBackedUp, SCHEMAS_CONFIG_MAP } from "./resolve.ts";
+import type { SchemaRegistrySettingsView } from "./settings.ts";
 
 const SCHEMAS_FILE = "schemas.json";
 const SCHEMAS_FOLDER = "/etc/kafka-platform/schemas";

@@ -2,7 +2,7 @@
 
 import * as z from "zod";
 import type { BackupSettings } from "../backup/settings.ts";
-import type { BaseSettings } from "../shared/part.ts";
+import type { BaseSettings } from "../shared/componentContext.ts";
 import type { ResourceSettings } from "../shared/pod.ts";
 import { SCHEMA_REGISTRY_KINDS } from "../shared/services.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";

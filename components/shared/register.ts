@@ -107,7 +107,7 @@ export function registerObjects(
     { type, objects: children }: ComponentSpec,
     opts: pulumi.ComponentResourceOptions,
   ) {
-    return new GenericComponent(type, child, { namespace, values, prefix }, children, opts);
+    return new PlatformComponent(type, child, { namespace, values, prefix }, children, opts);
   }
   function registerResource(
     child: string,
@@ -167,33 +167,42 @@ export const createSecretPatch = (
   opts: pulumi.CustomResourceOptions,
 ): k8s.core.v1.SecretPatch => new k8s.core.v1.SecretPatch(name, args, opts);
 
-export interface RegisterComponentsOptions {
+export interface ComponentRegistryOptions {
   readonly namespace: StringInput;
   /** The prefix of each resource name (see components/shared/scope.ts). */
   readonly prefix: string;
   /** The resource options that every component gets. */
   readonly options: pulumi.ComponentResourceOptions;
-  /** Other resources that components can depend on, by id. */
-  readonly others: Readonly<Record<string, pulumi.Resource>>;
 }
 
-/** Registers all components of a program. Each component depends on those of the ids in its `after` list that exist. */
-export function registerComponents(
-  specs: readonly ComponentSpec[],
-  { namespace, prefix, options, others }: RegisterComponentsOptions,
-): RegisteredResources {
+/** The components that a program has registered so far. */
+export interface ComponentRegistry extends RegisteredResources {
+  /** Creates the ComponentResource of a spec, with its objects. */
+  readonly register: (spec: ComponentSpec) => void;
+  /** Lets later components depend on a resource that was created elsewhere. */
+  readonly add: (id: string, resource: pulumi.Resource) => void;
+  /** Returns the resources at these paths, and skips the paths of components that the stack does not have. */
+  readonly existing: (paths: readonly string[]) => pulumi.Resource[];
+}
+
+export function createComponentRegistry({ namespace, prefix, options }: ComponentRegistryOptions): ComponentRegistry {
   const values: DeferredValueMap = new Map();
-  const resources = new Map<string, pulumi.Resource>(Object.entries(others));
-  const found = resourceLookup(resources, "");
-  for (const { type, id, objects, after = [] } of specs) {
-    const dependsOn = after.filter((path) => resources.has(path.split("/")[0] ?? "")).map(found.resource);
-    resources.set(
-      id,
-      new GenericComponent(type, id, { namespace, values, prefix }, objects, { ...options, dependsOn }),
-    );
-  }
-  const find = (key: string) => values.get(key);
-  return { ...found, text: (text) => pulumi.output(resolveDeferred(text, find) as StringInput) };
+  const resources = new Map<string, pulumi.Resource>();
+  const lookup = resourceLookup(resources, "");
+  const existing = (paths: readonly string[]) =>
+    paths.filter((path) => resources.has(path.split("/")[0] ?? "")).map(lookup.resource);
+  return {
+    ...lookup,
+    existing,
+    text: (text) => pulumi.output(resolveDeferred(text, (key) => values.get(key)) as StringInput),
+    add: (id, resource) => {
+      resources.set(id, resource);
+    },
+    register: ({ type, id, objects, after = [] }) => {
+      const componentOptions = { ...options, dependsOn: existing(after) };
+      resources.set(id, new PlatformComponent(type, id, { namespace, values, prefix }, objects, componentOptions));
+    },
+  };
 }
 
 function resourceLookup(
@@ -204,7 +213,7 @@ function resourceLookup(
     const [id = "", ...within] = path.split("/");
     const found = resources.get(id);
     if (found === undefined) throw new Error(`${name}${path}: expected something of that id before`);
-    return found instanceof GenericComponent && within.length > 0 ? found.made.resource(within.join("/")) : found;
+    return found instanceof PlatformComponent && within.length > 0 ? found.made.resource(within.join("/")) : found;
   };
   const one = <K extends KubernetesKind>(kind: K, path: string): InstanceType<(typeof RESOURCE_CLASS_BY_KIND)[K]> => {
     const found = resource(path);
@@ -215,8 +224,8 @@ function resourceLookup(
   return { resource, one };
 }
 
-/** The ComponentResource for any component that has no class of its own. */
-export class GenericComponent extends pulumi.ComponentResource {
+/** The ComponentResource of a row in the table of components, such as `kafka:index:KafkaBrokers`. */
+export class PlatformComponent extends pulumi.ComponentResource {
   public readonly made: RegisteredResources;
 
   /** @param type the resource type, such as `KafkaVolumes`, which is part of the URN of every child */

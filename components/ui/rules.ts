@@ -1,6 +1,6 @@
 /** The rules that check the web UI settings. */
 
-import type { ComponentRule } from "../shared/part.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR } from "../shared/rule.ts";
 import type { UiSettingsView } from "./settings.ts";
 

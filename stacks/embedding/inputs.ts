@@ -2,8 +2,10 @@
  * Resolves the settings that a calling program passes. Any value may be an Output or a promise, but the rules need
  * plain values.
  */
+
 import * as pulumi from "@pulumi/pulumi";
 import type { SettingsInput } from "../../components/schema.ts";
+import type { JsonObject } from "../../components/shared/settings/path.ts";
 import { formatSettingPath, isJsonObject } from "../../components/shared/settings/path.ts";
 import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { isOutputKnown } from "../state/engineCalls.ts";
@@ -55,3 +57,8 @@ export async function resolveSettingInputs(args: KafkaPlatformArgs): Promise<Set
   if (problems.length > 0) throw new SettingsError(problems);
   return settings as SettingsInput;
 }
+
+/**
+ * The settings, with the keys of a stack file, or a function that returns them and is told whether the platform is new.
+ */
+export type PlatformInput = KafkaPlatformArgs | ((isNew: boolean) => JsonObject);

@@ -2,11 +2,12 @@
  * Compares the platforms of one program with each other. An object that two of them would both create is not in the
  * cluster yet, so no lookup would find it.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
+import { certManager } from "../../components/certificates/index.ts";
 import type { Settings } from "../../components/settings.ts";
 import { type RuleFinding, SettingsError } from "../../components/shared/settings/problem.ts";
-import { certManagerDependency } from "../access.ts";
 import type { ProviderConfig } from "../state/engineCalls.ts";
 import { objectRefKey, objectsOutsideOwnNamespace, settingPathForObject } from "../state/foreignObjects.ts";
 import { isSameCluster } from "./lookups.ts";
@@ -108,7 +109,7 @@ function findCollisions(ownSettings: Settings, { name, settings: other }: Siblin
       const remedy = object.kind === "Namespace" ? `set ${path}=false for one of them` : `choose another ${path}`;
       return finding(path, `${object.kind} ${object.name}`, remedy);
     });
-  if ([ownSettings, other].every((settings) => certManagerDependency(settings).length > 0)) {
+  if ([ownSettings, other].every(certManager.isEnabled)) {
     const remedy = "set certificates.certManager=present for one of them, and let it depend on the other (dependsOn)";
     findings.push(finding("certificates.certManager", "a release of cert-manager", remedy));
   }

@@ -3,6 +3,7 @@
  * such fields (see stacks/provider.ts), so the plan has to report them first.
  */
 import type { KubernetesObject } from "@kubernetes/client-node";
+import { describePodSets } from "../../components/podSets.ts";
 import type { Settings } from "../../components/settings.ts";
 import { platformPodSelector } from "../../components/shared/labels.ts";
 import { type KubernetesKind, listKubernetesObjects } from "../../components/shared/objects.ts";
@@ -12,7 +13,6 @@ import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { type FieldConflict, findFieldConflicts } from "../apiServer/fieldConflicts.ts";
 import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
 import { componentSpecsForSettings } from "../contents.ts";
-import { describePodSets } from "../podSets.ts";
 import { readAppliedValue } from "./appliedSettings.ts";
 import type { PreviousUpdate } from "./read.ts";
 

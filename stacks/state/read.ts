@@ -14,8 +14,10 @@
  * found, see stacks/state/runningPlatform.ts. A named platform prefixes each Stash with its name, and uses the outputs
  * of its component.
  */
+
 import * as pulumi from "@pulumi/pulumi";
 import { CLUSTER_ID_COMPONENT, clusterIdResourceName } from "../../components/brokers/clusterIdObjects.ts";
+import type { RolloutState } from "../../components/context.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
 import { type AppliedValues, parseAppliedValues } from "./appliedSettings.ts";
@@ -53,10 +55,8 @@ export const STATE_OUTPUT_NAMES: readonly string[] = [
 export type PodTemplateDigests = Readonly<Record<string, string>>;
 
 /** The record that a deployment writes before it changes any node. */
-export interface RolloutRecord {
+export interface RolloutRecord extends RolloutState {
   readonly format: 2;
-  /** The sequence number, which starts at 1 and increases whenever the record changes. */
-  readonly number: number;
   /**
    * Each combination of shared settings that some nodes may be running with. Shared settings are those on which all
    * nodes must agree.
@@ -67,23 +67,8 @@ export interface RolloutRecord {
    * changes.
    */
   readonly settings?: string;
-  /** The pod sets that the newest settings lead to, one per line. */
-  readonly pods?: readonly string[];
   /** How many deployments have found an unfinished predecessor (see stacks/state/interrupted.ts). */
   readonly resumed?: number;
-  /** Set if no deployment of the stack has finished yet. */
-  readonly isNew?: true;
-  /** The previous number of brokers, if the deployment scales down. */
-  readonly formerBrokers?: number;
-  /** The lowest id of the brokers that the deployment adds, or keeps after an interrupted scale-down. */
-  readonly joinedFrom?: number;
-  /** Set if a single voter had the metadata and other voters are about to join it. */
-  readonly growsFromOne?: true;
-  /**
-   * The node ids of the voters with which a dynamic quorum started. They stay the same in every record unless the
-   * cluster is lost.
-   */
-  readonly firstVoters?: readonly number[];
   /**
    * The setting changes of earlier interrupted deployments, followed by those of this deployment (see
    * stacks/state/history.ts).

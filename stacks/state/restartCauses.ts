@@ -1,6 +1,7 @@
 /** Works out which of the changed settings give a pod set a new template. */
+
+import { describePodSets } from "../../components/podSets.ts";
 import { parseSettingPath } from "../../components/shared/settings/path.ts";
-import { describePodSets } from "../podSets.ts";
 import { type AppliedValues, formatSettingChange, toAppliedSettings } from "./appliedSettings.ts";
 
 const SECTIONS_WITHOUT_PODS: readonly string[] = ["topics", "users", "allowUnsafe"];

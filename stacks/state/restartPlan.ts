@@ -3,8 +3,9 @@
  * sets are untouched.
  */
 
+import type { PodSet } from "../../components/podSets.ts";
+import { describePodSets } from "../../components/podSets.ts";
 import { redactPropertyValue } from "../../kafka/values/redaction.ts";
-import { describePodSets, type PodSet } from "../podSets.ts";
 import {
   type AppliedSettings,
   type AppliedValues,

@@ -16,8 +16,9 @@ import { renderBrokerConfigFile } from "../../components/topics/brokerConfigFile
 import { type ReconcileInput, reconcileCommand } from "../../components/topics/job/index.ts";
 import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { renderTopicFile } from "../../kafka/topicFile.ts";
+import { MIB } from "../../kafka/values/units.ts";
 import { agentArgv, settleArgs } from "../support/agent/commandInputs.ts";
-import { MIB, testRetryOptions } from "../support/agent/replicaCommands.ts";
+import { testRetryOptions } from "../support/agent/replicaCommands.ts";
 import { topicFacts, withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { type AgentCluster, startAgentCluster } from "../support/processes/agentCluster.ts";

@@ -6,6 +6,7 @@ import { currentGuardRate, LEGACY_GUARD_RATES } from "../../components/balance/j
 import { createReporter } from "../../components/shared/runtime/reporter.ts";
 import { readActualAccess } from "../../components/users/job/observe.ts";
 import { platformUserAcls } from "../../components/users/platformAcls.ts";
+import { verifyJobExpectations } from "../../components/verify/expectations.ts";
 import type { VerifyCheck } from "../../components/verify/job/checks.ts";
 import { createHealthChecks } from "../../components/verify/job/healthChecks.ts";
 import { runVerifyChecks } from "../../components/verify/job/verify.ts";
@@ -15,7 +16,6 @@ import { PLATFORM_USERS, VERIFY_CONSUMER_GROUP, VERIFY_TOPIC } from "../../kafka
 import type { RoleGrant } from "../../kafka/access/roles.ts";
 import { ANY_CLIENT_ID } from "../../kafka/access/userFile.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
-import { verifyJobExpectations } from "../../stacks/verification.ts";
 import { runAgentCommand } from "../support/agent/runCommand.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { testTopic } from "../support/mocks/fixtures.ts";

@@ -9,11 +9,11 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
+import type { ComponentDefinition } from "../../components/definition.ts";
 import { KSQLDB_PATHS, ksqldbProperties, ksqldbStartScript } from "../../components/ksqldb/config.ts";
-import { ksqldb } from "../../components/ksqldb/part.ts";
-import type { ComponentDefinition } from "../../components/shared/part.ts";
+import { ksqldb } from "../../components/ksqldb/index.ts";
 import { buildUiProductConfig } from "../../components/ui/config.ts";
-import { ui } from "../../components/ui/part.ts";
+import { ui } from "../../components/ui/index.ts";
 import { formatJaasConfig } from "../../kafka/access/jaas.ts";
 import { componentUsername } from "../../kafka/access/platformLogins.ts";
 import { formatPropertyLine, renderProperties } from "../../kafka/properties.ts";
@@ -29,8 +29,8 @@ const { settings } = loadTestSettings({
 const NOTHING = { schemaRegistry: undefined, connect: undefined, ksqldb: undefined };
 
 /** A part's user with its rights, as the reconcile Job makes it. */
-function userOf(part: ComponentDefinition<never>) {
-  const [[name, acls] = ["", []]] = Object.entries(part.users?.(settings as never) ?? {});
+function userOf(part: ComponentDefinition) {
+  const [[name, acls] = ["", []]] = Object.entries(part.users?.(settings) ?? {});
   return userWithRole(componentUsername(name), {}, { acls });
 }
 const loginOf = (username: string) => formatJaasConfig("SCRAM-SHA-512", { username, password: testPassword(username) });

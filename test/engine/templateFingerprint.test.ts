@@ -4,11 +4,11 @@
  */
 import assert from "node:assert/strict";
 import { AppsV1Api, KubeConfig, type V1StatefulSet } from "@kubernetes/client-node";
+import { describePodSets } from "../../components/podSets.ts";
 import { type NodePodTemplate, podTemplateFingerprint } from "../../components/rollout/job/preflight/podTemplate.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { DeferredValue } from "../../components/shared/deferred.ts";
 import { ensureEmbeddedCluster } from "../../local/index.ts";
-import { describePodSets } from "../../stacks/podSets.ts";
 import { ALL_COMPONENTS_ENABLED } from "../support/settings/allComponents.ts";
 import { loadTestSettings } from "../support/settings/load.ts";
 

@@ -2,7 +2,7 @@
 
 import { CLIENT_METRICS_REPORTER_CLASS, METRICS_ALLOWLIST_KEY, NODE_METRICS_CONFIG } from "../../../kafka/metrics.ts";
 import type { PropertyGroup } from "../../../kafka/properties.ts";
-import type { ComponentPort } from "../../shared/part.ts";
+import type { ComponentPort } from "../../shared/componentContext.ts";
 
 /**
  * The metrics that rules and dashboards read. The others are left out because they have a series per topic, client or

@@ -3,8 +3,8 @@
 import type { BackupSettings } from "../../backup/settings.ts";
 import type { ConnectWorkersSettingsView } from "../../connect/alerts.ts";
 import type { AlertDefinition, AlertQueryContext, AlertSeverity } from "../../shared/alert.ts";
+import type { BaseSettings } from "../../shared/componentContext.ts";
 import type { Labels } from "../../shared/labels.ts";
-import type { BaseSettings } from "../../shared/part.ts";
 import type { AlertReceiverSettings } from "./receivers.ts";
 
 /** A stack's overrides for one alert. */

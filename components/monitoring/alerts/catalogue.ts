@@ -1,25 +1,53 @@
-/** Collects all alerts, keyed by the name that on-call engineers see. */
-import { COMPONENT_TABLE } from "../../index.ts";
-import { type ComponentDefinition, isComponentEnabled } from "../../shared/part.ts";
+/**
+ * Collects all alerts, keyed by the name that on-call engineers see. Each name is also a key of `monitoring.alerts`, so the
+ * settings schema reads this file, and the alerts cannot come from the table of components.
+ */
+
+import { BACKUP_ALERTS } from "../../backup/alerts.ts";
+import type { BackupSettingsView } from "../../backup/settings.ts";
+import { BALANCE_ALERTS } from "../../balance/alerts.ts";
+import { hasBalanceSettings } from "../../balance/settingsView.ts";
+import { CONNECT_ALERTS } from "../../connect/alerts.ts";
+import type { ConnectSettingsView } from "../../connect/settingsView.ts";
+import { MIRROR_MAKER_ALERTS } from "../../mirrorMaker/alerts.ts";
+import { isMirrorMakerEnabled } from "../../mirrorMaker/flows.ts";
+import type { AlertDefinition } from "../../shared/alert.ts";
+import type { TieredAlertSettingsView } from "../../tieredStorage/alerts.ts";
+import { TIERED_STORAGE_ALERTS } from "../../tieredStorage/alerts.ts";
+import { hasTieredStore } from "../../tieredStorage/settings.ts";
 import type { AlertSettingsView, MonitoringAlert } from "./alert.ts";
 import { CLUSTER_HEALTH_ALERTS } from "./cluster.ts";
 import { INFRASTRUCTURE_ALERTS } from "./infrastructure.ts";
 import { KAFKA_LOAD_ALERTS } from "./load.ts";
 
-type AlertNamesOf<One> = One extends { readonly alerts: infer Alerts } ? keyof Alerts : never;
-export type AlertName =
-  | keyof (typeof CLUSTER_HEALTH_ALERTS & typeof KAFKA_LOAD_ALERTS & typeof INFRASTRUCTURE_ALERTS)
-  | AlertNamesOf<(typeof COMPONENT_TABLE)[number]>;
+/**
+ * Restricts a component's alerts to the stacks that have the component, unless an alert has its own condition.
+ * @param section the key of the component's settings. A program that uses KafkaMonitoring alone may omit that key.
+ */
+function whileEnabled<View, Name extends string>(
+  section: string,
+  isEnabled: (stack: View) => boolean,
+  alerts: Readonly<Record<Name, AlertDefinition<never>>>,
+): Record<Name, MonitoringAlert> {
+  const when = (stack: AlertSettingsView): boolean => section in stack && isEnabled(stack as View);
+  const entries = Object.entries<AlertDefinition<never>>(alerts).map(([name, alert]) => [name, { when, ...alert }]);
+  return Object.fromEntries(entries) as Record<Name, MonitoringAlert>;
+}
 
-const componentAlerts = (component: ComponentDefinition<never>) =>
-  Object.entries(component.alerts ?? {}).map(([name, alert]) => [
-    name,
-    { when: (stack: AlertSettingsView) => isComponentEnabled(component, stack), ...alert },
-  ]);
-
-export const ALL_ALERTS = {
+const ALERTS = {
   ...CLUSTER_HEALTH_ALERTS,
   ...KAFKA_LOAD_ALERTS,
-  ...Object.fromEntries(COMPONENT_TABLE.flatMap(componentAlerts)),
+  ...whileEnabled("connect", ({ connect }: ConnectSettingsView) => connect.enabled, CONNECT_ALERTS),
+  ...whileEnabled("mirrorMaker", isMirrorMakerEnabled, MIRROR_MAKER_ALERTS),
+  ...whileEnabled("backup", ({ backup }: BackupSettingsView) => backup.enabled, BACKUP_ALERTS),
+  ...whileEnabled("kafka", hasBalanceSettings, BALANCE_ALERTS),
+  ...whileEnabled(
+    "tieredStorage",
+    ({ tieredStorage }: TieredAlertSettingsView) => hasTieredStore(tieredStorage),
+    TIERED_STORAGE_ALERTS,
+  ),
   ...INFRASTRUCTURE_ALERTS,
-} as Readonly<Record<AlertName, MonitoringAlert>>;
+};
+
+export type AlertName = keyof typeof ALERTS;
+export const ALL_ALERTS: Readonly<Record<AlertName, MonitoringAlert>> = ALERTS;

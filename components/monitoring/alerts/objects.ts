@@ -1,8 +1,8 @@
 /** Publishes the Prometheus rules, either as a PrometheusRule for the operator or as a ConfigMap for `rule_files`. */
 import { stringify } from "yaml";
+import type { ComponentContext } from "../../shared/componentContext.ts";
 import type { PlatformObject } from "../../shared/objects.ts";
-import type { ComponentContext } from "../../shared/part.ts";
-import { EXPORTER_APP_LABEL } from "../part.ts";
+import { EXPORTER_APP_LABEL } from "../names.ts";
 import type { AlertSettingsView } from "./alert.ts";
 import { prometheusRulesName } from "./objectNames.ts";
 import { prometheusRuleGroups } from "./ruleGroups.ts";

@@ -1,7 +1,7 @@
 /** Rules that check a stack's alert overrides for the right unit and a sensible order. */
 
 import { formatDuration } from "../../../kafka/values/units.ts";
-import type { ComponentRule } from "../../shared/part.ts";
+import type { ComponentRule } from "../../shared/componentContext.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
 import type { AlertSettingsView, MonitoringAlert } from "./alert.ts";
 import { ALL_ALERTS } from "./catalogue.ts";

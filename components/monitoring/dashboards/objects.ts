@@ -1,11 +1,12 @@
 /** Builds one ConfigMap per dashboard, with the label by which the usual Grafana chart discovers it. */
 
+import type { ComponentContext } from "../../shared/componentContext.ts";
 import { lazyString } from "../../shared/deferred.ts";
 import { shortDigest } from "../../shared/digest.ts";
 import type { PlatformObject } from "../../shared/objects.ts";
-import type { ComponentContext } from "../../shared/part.ts";
 import { dashboardConfigMapName } from "../alerts/objectNames.ts";
-import { EXPORTER_APP_LABEL, type MonitoringSettingsView } from "../part.ts";
+import { EXPORTER_APP_LABEL } from "../names.ts";
+import type { MonitoringSettingsView } from "../settingsView.ts";
 import { DASHBOARD_LAYOUTS, enabledDashboards } from "./dashboards.ts";
 import { buildGrafanaDashboard, hasApplicablePanels } from "./grafana.ts";
 

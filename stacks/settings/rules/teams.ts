@@ -2,7 +2,7 @@
  * Rules for the teams that the platform's owner declares. No name or namespace may belong to two teams. The teams' own
  * requests are validated in components/teams/request/.
  */
-import { enabledComponentTopics } from "../../../components/optionalComponents.ts";
+import { enabledComponentTopics } from "../../../components/enabled.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";

@@ -6,8 +6,8 @@
 import type { Settings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
-import { selfServiceTeams } from "../../../components/teams/part.ts";
 import { TEAM_REQUEST_LABEL } from "../../../components/teams/request/serving.ts";
+import { selfServiceTeams } from "../../../components/teams/settingsView.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { ALWAYS_ERROR, appliedUsers, CHANGE_RULE_DEFAULTS, type ChangeRule } from "./rule.ts";
 

@@ -1,7 +1,7 @@
 /** A running stack goes from plaintext to TLS and logins: what each step registers for nodes, for the agent and for applications. */
 
 import assert from "node:assert/strict";
-import { OPTIONAL_COMPONENTS } from "../../../components/optionalComponents.ts";
+import { COMPONENT_TABLE } from "../../../components/index.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { reconcileCommand } from "../../../components/topics/job/index.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
@@ -85,8 +85,11 @@ describe("a stack that goes from plaintext to TLS", function () {
     assert.equal(sasl(2), undefined);
     const written = (index: number) =>
       Object.keys(inputAt(step(index).one("ConfigMap", "users-files"), "data") as object);
-    // Those of parts that are off are there to be taken away.
-    const ofParts = OPTIONAL_COMPONENTS.flatMap(({ logins = [] }) => logins.map((login) => `kafka-${login}`)).sort();
+    // The users of disabled components are listed so that the Job locks them out.
+    const allDisabled = loadTestSettings({ preset: "none" }).settings;
+    const ofParts = COMPONENT_TABLE.flatMap(({ possibleUsers }) => possibleUsers?.(allDisabled) ?? [])
+      .map((login) => `kafka-${login}`)
+      .sort();
     const users = ["app", "kafka-admin", "kafka-broker", "kafka-verify", ...ofParts].sort();
     for (const index of [1, 2, 3]) assert.deepEqual(written(index).sort(), users);
   });

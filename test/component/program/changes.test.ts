@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { generationSuffix, signingCaGeneration } from "../../../components/certificates/caRotation.ts";
+import { describePodSets } from "../../../components/podSets.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { findSaslEndpoint } from "../../../kafka/clientEndpoints.ts";
 import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
 import { usesTls } from "../../../kafka/security/modes.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
-import { describePodSets } from "../../../stacks/podSets.ts";
 import { createProviders } from "../../../stacks/provider.ts";
 import { toAppliedValues } from "../../../stacks/state/appliedSettings.ts";
 import { planPodChanges } from "../../../stacks/state/restartPlan.ts";

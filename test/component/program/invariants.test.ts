@@ -1,7 +1,7 @@
 /** What must hold for every stack file and every preset in every environment. */
 
 import assert from "node:assert/strict";
-import { enabledComponentPods } from "../../../components/optionalComponents.ts";
+import { enabledComponentPods } from "../../../components/enabled.ts";
 import { type Labels, platformPodSelector } from "../../../components/shared/labels.ts";
 import { itHoldsForEveryStack, recordedName, resourcesOfKinds } from "../../support/mocks/invariants.ts";
 import type { Recording } from "../../support/mocks/record.ts";

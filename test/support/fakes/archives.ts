@@ -1,4 +1,5 @@
 /** An archive of the topic `orders`, whose brokers and bucket are in memory. */
+
 import { archiveTopics } from "../../../components/backup/job/archive/archive.ts";
 import { restoreRecords } from "../../../components/backup/job/archive/restore.ts";
 import { type BackupStore, writeBackup } from "../../../components/backup/job/metadata/store.ts";

@@ -1,8 +1,8 @@
 /** Which ports of its pods a stack opens to whom, with network policies on: for every stack, and for namespaces and parts in odd combinations. */
 import assert from "node:assert/strict";
+import { enabledComponentPods } from "../../../components/enabled.ts";
 import { activeNetworkFlows, componentNetworkFlows } from "../../../components/networkPolicies/flows.ts";
 import { sharesNamespaceWithClients } from "../../../components/networkPolicies/policies.ts";
-import { enabledComponentPods } from "../../../components/optionalComponents.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { listKubernetesObjects, type PlatformObject } from "../../../components/shared/objects.ts";
 import { componentSpecsForSettings } from "../../../stacks/contents.ts";

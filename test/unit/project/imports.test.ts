@@ -69,11 +69,19 @@ describe("imports", () => {
     assert.equal(circleIn(imports)?.join(" → "), undefined);
   });
 
-  it("lead from what checks and describes a stack to no class of a component, which needs an engine", () => {
+  it("lead from what checks and describes a stack to no file that creates Pulumi resources, which needs an engine", () => {
     const found = new Set(["stacks/settings/load.ts", "stacks/contents.ts"]);
     for (const file of found) for (const next of imported(file)) found.add(next);
     assert.ok(found.has("components/ui/objects.ts"));
-    assert.equal(found.has("compat/classes/base.ts"), false);
+    const creating = [
+      "components/shared/register.ts",
+      "components/backup/aws.ts",
+      "components/certificates/certManager.ts",
+    ];
+    assert.deepEqual(
+      creating.filter((file) => found.has(file)),
+      [],
+    );
   });
 });
 
@@ -100,6 +108,6 @@ describe("one place alone", () => {
   it("writes what the next `up` reads, and one reads it", () => {
     assert.deepEqual(having(/\bnew pulumi\.Stash\b/), ["stacks/state/write.ts"]);
     assert.deepEqual(having(/\bawait (?:fetchStackOutputs|fetchStateResources)\(/), ["stacks/state/read.ts"]);
-    assert.deepEqual(having(/\bawait readPreviousUpdate\(/), ["index.ts"]);
+    assert.deepEqual(having(/\bawait readPreviousUpdate\(/), ["stacks/checkDeployment.ts"]);
   });
 });

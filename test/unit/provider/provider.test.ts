@@ -11,7 +11,7 @@ import * as pulumi from "@pulumi/pulumi";
 import providerRpc from "@pulumi/pulumi/proto/provider_grpc_pb.js";
 import providerPb from "@pulumi/pulumi/proto/provider_pb.js";
 import sdkState from "@pulumi/pulumi/runtime/state.js";
-import { enabledComponents } from "../../../components/optionalComponents.ts";
+import { enabledComponents } from "../../../components/enabled.ts";
 import { SETTINGS_SECTIONS } from "../../../components/schema.ts";
 import { isJsonObject } from "../../../components/shared/settings/path.ts";
 import { formatProblem, SettingsError } from "../../../components/shared/settings/problem.ts";

@@ -1,8 +1,7 @@
 /** Rules read the objects of a stack, so settings must not pass as fine when a component cannot describe its objects. */
 import assert from "node:assert/strict";
 import { mock } from "node:test";
-import { OPTIONAL_COMPONENTS } from "../../../components/optionalComponents.ts";
-import { ui } from "../../../components/ui/part.ts";
+import { ui } from "../../../components/ui/index.ts";
 import { toAppliedValues } from "../../../stacks/state/appliedSettings.ts";
 import { assertNoForeignObjects } from "../../../stacks/state/foreignObjects.ts";
 import { enforceChangeRules } from "../../../stacks/state/rules/check.ts";
@@ -12,9 +11,7 @@ import { loadTestSettings, violatedRules } from "../../support/settings/load.ts"
 describe("a component that throws", () => {
   const WITH_UI = { preset: "none", ui: { enabled: true } } as const;
   beforeEach(() => {
-    const part = OPTIONAL_COMPONENTS.find(({ title }) => title === ui.title);
-    assert.ok(part);
-    mock.method(part, "objects", () => {
+    mock.method(ui, "objects", () => {
       throw new Error("a bug in the UI");
     });
   });

@@ -1,4 +1,5 @@
 /** Writes archived records into a topic, partition by partition and in their original order. */
+
 import { createHash } from "node:crypto";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { forEachConcurrently } from "../../../../kafka/client/parallel.ts";

@@ -2,6 +2,7 @@
  * Reads the sizes and rates that plans and forecasts need, using only the brokers. Rates need neither Prometheus nor a
  * second sample, because ListOffsets returns the offset that a partition had reached an hour ago.
  */
+
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { fetchAvailableOffsetsAtTime, LATEST_TIMESTAMP } from "../../../../kafka/client/offsets.ts";
 import type { BrokerCapacity, PartitionLoad } from "../planner/model.ts";

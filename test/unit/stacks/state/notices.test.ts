@@ -1,8 +1,8 @@
 /** What a plan lists first: lost records, revoked access and safeguards that are switched off. Also after interrupted deployments. */
 import assert from "node:assert/strict";
+import { describePodSets } from "../../../../components/podSets.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import type { Settings } from "../../../../components/settings.ts";
-import { describePodSets } from "../../../../stacks/podSets.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
 import { settingsDigest, toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";

@@ -1,9 +1,11 @@
 /** How the agent empties brokers that are about to go, against an in-memory cluster. */
 import assert from "node:assert/strict";
+import { MIB } from "../../../../../kafka/values/units.ts";
 import { throttledConfigs, usePreflightRunner } from "../../../../support/agent/preflight.ts";
-import { GIB, MIB, topicLayout } from "../../../../support/agent/replicaCommands.ts";
+import { topicLayout } from "../../../../support/agent/replicaCommands.ts";
 import { countLeftoverConfigs, replicaLayout } from "../../../../support/agent/runCommand.ts";
 import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
+import { GIB } from "../../../../support/generators/unevenClusters.ts";
 
 describe("preflight", function () {
   this.timeout(240_000);

@@ -16,7 +16,6 @@ import { readClusterState } from "../../../../../components/rollout/job/reassign
 import { metadataVersionLevel } from "../../../../../kafka/features.ts";
 import {
   countReplicasOnBroker,
-  GIB,
   runBalanceCommand,
   runSettle,
   testRetryOptions,
@@ -24,6 +23,7 @@ import {
 } from "../../../../support/agent/replicaCommands.ts";
 import { type FakeBrokers, fakeBrokers, LOG_DIRECTORY } from "../../../../support/fakes/fakeBrokers.ts";
 import { arbitraryFilledClusters, countRacks } from "../../../../support/generators/placements.ts";
+import { GIB } from "../../../../support/generators/unevenClusters.ts";
 
 const KEY = "cordoned.log.dirs";
 const cordonOf = (fake: FakeBrokers, id: number) => fake.configs.get(`broker:${id}`)?.get(KEY);

@@ -11,7 +11,6 @@ import type { KafkaClusterClient } from "../../../../../kafka/client/connection.
 import { agentArgv } from "../../../../support/agent/commandInputs.ts";
 import {
   countReplicasOnBroker,
-  GIB,
   runBalanceCommand,
   runSettle,
   stopBroker,
@@ -20,6 +19,7 @@ import {
 } from "../../../../support/agent/replicaCommands.ts";
 import { replicaLayout } from "../../../../support/agent/runCommand.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
+import { GIB } from "../../../../support/generators/unevenClusters.ts";
 
 /** Three replicas of each partition, in turn on the first brokers. */
 const roundRobin = (partitions: number, brokers: number) =>

@@ -7,10 +7,9 @@ import {
 } from "../../../../../components/rollout/job/reassign/reassign.ts";
 import { findReplicationFactorBlocker } from "../../../../../components/rollout/job/reassign/replicationFactor.ts";
 import { ThrottleBudget } from "../../../../../components/rollout/job/reassign/throttledWrites.ts";
+import { MIB } from "../../../../../kafka/values/units.ts";
 import {
   countReplicasOnBroker,
-  GIB,
-  MIB,
   runBalanceCommand,
   runSettle,
   testRetryOptions,
@@ -18,6 +17,7 @@ import {
 } from "../../../../support/agent/replicaCommands.ts";
 import { countLeftoverConfigs, replicaLayout } from "../../../../support/agent/runCommand.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
+import { GIB } from "../../../../support/generators/unevenClusters.ts";
 
 const LISTS = ["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"] as const;
 const RATES = ["leader.replication.throttled.rate", "follower.replication.throttled.rate"] as const;

@@ -1,0 +1,142 @@
+/** Derives everything that depends on the security mode: endpoints, credentials, certificates and users. */
+
+import { bootstrapAddress, brokerAddresses } from "../components/brokers/nodeSets.ts";
+import { type JavaTrustStoreData } from "../components/certificates/objects.ts";
+import type { ClientConnection } from "../components/clients/files.ts";
+import type { Settings } from "../components/settings.ts";
+import type { StringInput } from "../components/shared/deferred.ts";
+import type { ReconcileUserArgs } from "../components/topics/objects.ts";
+import { kafkaUsersObjects, type UserLoginSpec } from "../components/users/objects.ts";
+import { platformLoginsObjects } from "../components/users/platformLoginsObjects.ts";
+import type { Acl } from "../kafka/access/acl.ts";
+import { componentUsername } from "../kafka/access/platformLogins.ts";
+import { componentSecretName, platformSecretNames } from "../kafka/access/secrets.ts";
+import { defaultClientEndpoint, findSaslEndpoint } from "../kafka/clientEndpoints.ts";
+import type { SecurityProtocol } from "../kafka/listeners.ts";
+import { usesTls } from "../kafka/security/modes.ts";
+import { managedPrincipalPrefixes, SERVICE_ACCOUNT_PRINCIPAL_PREFIX } from "../kafka/security/tokens.ts";
+import { clusterCertificates } from "./clusterCertificates.ts";
+import { stackLabels } from "./nodeSets.ts";
+import type { PlatformObject } from "./shared/objects.ts";
+import { selfServiceTeams } from "./teams/settingsView.ts";
+
+export interface PlatformAccess {
+  /** The connection details for applications that have no credentials. */
+  readonly connection: ClientConnection;
+  /**
+   * The Secret with which the agent authenticates to change the cluster. It is undefined if the agent needs no
+   * credentials.
+   */
+  readonly login: string | undefined;
+  /** The Secret with which the read-only verify Job authenticates. */
+  readonly verifyLogin: string | undefined;
+  /** Returns the name of the Secret with which a component's pods authenticate. */
+  readonly componentLogin: (component: string) => string | undefined;
+  /** The users that the agent reconciles. */
+  readonly users: ReconcileUserArgs | undefined;
+  /** The endpoint at which applications authenticate. It is undefined if the cluster does not use SASL. */
+  readonly saslEndpoint: { readonly brokers: string; readonly securityProtocol: SecurityProtocol } | undefined;
+  /** The certificate of the brokers' CA. It is undefined if connections are not encrypted. */
+  readonly ca: StringInput | undefined;
+  /** The CA certificate as a Java trust store. */
+  readonly truststore: JavaTrustStoreData | undefined;
+  /** The credentials of the applications' users. */
+  readonly logins: readonly UserLoginSpec[];
+  /** The objects that provide these values, by the component that contains them. */
+  readonly objects: Readonly<Record<"certificates" | "platformLogins" | "users", readonly PlatformObject[]>>;
+}
+
+/** The Kafka users of the components. */
+export interface ComponentUsers {
+  /** The ACLs of each user that is in use. */
+  readonly used: Readonly<Record<string, readonly Acl[]>>;
+  readonly unused: readonly string[];
+}
+
+/**
+ * Derives the endpoints, credentials and certificates from the settings.
+ * @param previousBrokers the number of brokers before a scale-down, because they serve clients until they are drained
+ */
+export function platformAccess(
+  settings: Settings,
+  componentUsers: ComponentUsers,
+  previousBrokers = 0,
+): PlatformAccess {
+  const endpoint = defaultClientEndpoint(settings);
+  const connection = {
+    brokers: brokerAddresses(settings, endpoint.port),
+    bootstrap: bootstrapAddress(settings, endpoint.port),
+    securityProtocol: endpoint.protocol,
+  };
+  const sasl = findSaslEndpoint(settings);
+  if (!sasl) {
+    return {
+      connection,
+      login: undefined,
+      verifyLogin: undefined,
+      componentLogin: () => undefined,
+      users: undefined,
+      saslEndpoint: undefined,
+      ca: undefined,
+      truststore: undefined,
+      logins: [],
+      objects: { certificates: [], platformLogins: [], users: [] },
+    };
+  }
+  const prefix = settings.names.brokers;
+  const labels = stackLabels(settings, "kafka");
+  const certificates = usesTls(settings) ? clusterCertificates(settings, previousBrokers) : undefined;
+  const ca = sasl.protocol === "SASL_SSL" ? certificates?.ca : undefined;
+  const truststore = ca === undefined ? undefined : certificates?.truststore;
+  const brokers = brokerAddresses(settings, sasl.port);
+  const secrets = platformSecretNames(prefix);
+  const passwords = settings.security.platformPasswords;
+  const componentAcls = componentUsers.used;
+  const platform = platformLoginsObjects({
+    prefix,
+    labels,
+    brokers,
+    protocol: sasl.protocol,
+    passwords,
+    ca,
+    truststore,
+    parts: Object.keys(componentAcls),
+  });
+  const users = kafkaUsersObjects({
+    prefix,
+    clientPrefix: settings.names.client,
+    labels: stackLabels(settings, "kafka-agent"),
+    users: settings.users.items,
+    sharesTeamKey: selfServiceTeams(settings).length > 0,
+    platform: {
+      users: platform.users,
+      passwords,
+      idle: componentUsers.unused.map(componentUsername),
+      acls: Object.fromEntries(
+        Object.entries(componentAcls).map(([component, acls]) => [componentUsername(component), acls]),
+      ),
+    },
+  });
+  return {
+    connection,
+    login: sasl.used ? secrets.admin : undefined,
+    verifyLogin: sasl.used ? secrets.verify : undefined,
+    componentLogin: (component) => (sasl.used ? componentSecretName(prefix, component) : undefined),
+    users: {
+      sources: users.sources,
+      subject: users.subject,
+      owned: settings.security.tokens && managedPrincipalPrefixes(settings.security.tokens),
+      kept: settings.security.tokens?.client
+        ? selfServiceTeams(settings).flatMap(({ namespaces }) =>
+            namespaces.map((namespace) => `${SERVICE_ACCOUNT_PRINCIPAL_PREFIX}${namespace}:`),
+          )
+        : [],
+      door: sasl.used ? undefined : { brokers, secret: secrets.admin },
+    },
+    saslEndpoint: { brokers, securityProtocol: sasl.protocol },
+    ca,
+    truststore,
+    logins: users.logins,
+    objects: { certificates: certificates?.objects ?? [], platformLogins: platform.objects, users: users.objects },
+  };
+}

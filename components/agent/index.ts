@@ -1,0 +1,32 @@
+/** The agent component, which provides the program and the ServiceAccount that the platform's Jobs run with. */
+
+import type { ComponentDefinition } from "../definition.ts";
+import { ACCESS_COMPONENT_IDS } from "../dependencies.ts";
+import { stackLabels } from "../nodeSets.ts";
+import type { Settings } from "../settings.ts";
+import { containerResources } from "../shared/pod.ts";
+import type { InClusterProgramBundles } from "../shared/programs.ts";
+import type { KafkaAgentArgs } from "./objects.ts";
+import { agentObjects } from "./objects.ts";
+
+export const agent = {
+  id: "agent",
+  type: "KafkaAgent",
+  dependsOn: ["namespace", ...ACCESS_COMPONENT_IDS],
+  objects: ({ stack, programs, adminLogin }) => agentObjects(agentArguments(stack, programs, adminLogin)),
+} satisfies ComponentDefinition;
+
+/** @param login the Secret with the credentials that the agent uses by default */
+export const agentArguments = (
+  stack: Settings,
+  programs: InClusterProgramBundles,
+  login: string | undefined,
+): Omit<KafkaAgentArgs, "namespace"> => ({
+  labels: stackLabels(stack, "kafka-agent"),
+  imagePullSecrets: stack.namespace.imagePullSecrets,
+  ...programs.agent,
+  image: stack.agent.image,
+  resources: containerResources(stack.agent.resources, stack.namespace.limitRange?.max),
+  nodes: stack.scheduling,
+  login,
+});

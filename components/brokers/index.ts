@@ -1,0 +1,124 @@
+/** The components of the Kafka nodes: the brokers, the controllers, and the files that their pods mount. */
+
+import { migrationPhaseLayout } from "../../kafka/coordination.ts";
+import { metricsConfigMapNames } from "../../kafka/metrics.ts";
+import { isDynamicQuorum } from "../../kafka/quorum.ts";
+import type { ComponentDefinition } from "../definition.ts";
+import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
+import { isNodeSetProtected, nodeSetArguments, sidecarRuntime } from "../nodeSets.ts";
+import { votersConfigMapName } from "../shared/statefulSets.ts";
+import { CLUSTER_ID_COMPONENT, clusterIdObjects } from "./clusterIdObjects.ts";
+import { nodeMetricsObjects } from "./metricsObjects.ts";
+import { brokerObjects, controllerObjects } from "./objects.ts";
+import { CONFIG_CONFLICT_RULES } from "./rules/configConflicts.ts";
+import { COORDINATION_RULES } from "./rules/coordination.ts";
+import { DISK_RULES } from "./rules/disk.ts";
+import { LISTENER_RULES } from "./rules/listeners.ts";
+import { QUORUM_RULES } from "./rules/quorum.ts";
+import { REPLICATION_RULES } from "./rules/replication.ts";
+import { SEGMENT_RULES } from "./rules/segments.ts";
+import { TIERED_STORAGE_RULES } from "./rules/tieredStorage.ts";
+import { ZONE_RULES } from "./rules/zones.ts";
+import { sidecarObjects } from "./sidecarObjects.ts";
+import { voterRecordObjects } from "./votersObjects.ts";
+import { voterPodNames } from "./votingPods.ts";
+
+const NODE_DEPENDENCIES = [
+  "namespace",
+  ...ACCESS_COMPONENT_IDS,
+  "sidecar",
+  "node-metrics",
+  "tiered-plugin",
+  ...PRE_CHANGE_COMPONENT_IDS,
+];
+
+/** The id of the Kafka cluster, which is generated once and then kept in the state. */
+export const clusterId = {
+  id: CLUSTER_ID_COMPONENT,
+  type: "KafkaClusterId",
+  objects: ({ stack }) => clusterIdObjects(stack),
+} satisfies ComponentDefinition;
+
+/** The program that reports each node's readiness and delays its shutdown until that is safe. */
+export const sidecar = {
+  id: "sidecar",
+  type: "KafkaSidecar",
+  dependsOn: ["namespace"],
+  objects: ({ stack, labels, programs }) =>
+    sidecarObjects({ labels: labels("kafka"), name: sidecarRuntime(stack).configMap, ...programs.sidecar }),
+} satisfies ComponentDefinition;
+
+/** The metrics reporter or the JMX exporter's configuration, if monitoring is enabled. */
+export const nodeMetrics = {
+  id: "node-metrics",
+  type: "KafkaNodeMetrics",
+  dependsOn: ["namespace"],
+  objects: ({ stack, labels, programs }) =>
+    nodeMetricsObjects({
+      names: metricsConfigMapNames(stack, stack.names.brokers),
+      labels: labels("kafka"),
+      reporter: programs.reporter,
+      include: stack.monitoring.nodes.include,
+    }),
+} satisfies ComponentDefinition;
+
+/** The StatefulSet of dedicated KRaft controllers. A stack with combined nodes, or with ZooKeeper alone, does not have it. */
+export const controllers = {
+  id: "controllers",
+  type: "KafkaControllers",
+  title: "Controllers and ZooKeeper",
+  rules: [...COORDINATION_RULES, ...QUORUM_RULES],
+  dependsOn: [...NODE_DEPENDENCIES, "zookeeper"],
+  objects: ({ stack, rollout, imagePullSecrets }) => {
+    const args = nodeSetArguments(stack, rollout.firstVoters).controllers;
+    const deletionProtection = isNodeSetProtected(stack, "controllers");
+    return args ? controllerObjects({ ...args, imagePullSecrets, deletionProtection }) : [];
+  },
+} satisfies ComponentDefinition;
+
+/** The StatefulSet of the brokers, with its Services. */
+export const brokers = {
+  id: "brokers",
+  type: "KafkaBrokers",
+  title: "Brokers",
+  rules: [
+    ...REPLICATION_RULES,
+    ...ZONE_RULES,
+    ...DISK_RULES,
+    ...CONFIG_CONFLICT_RULES,
+    ...SEGMENT_RULES,
+    ...LISTENER_RULES,
+    ...TIERED_STORAGE_RULES,
+  ],
+  dependsOn: ({ stack }) => {
+    const isRollingBack = migrationPhaseLayout(stack.coordination).step === "return";
+    return [...NODE_DEPENDENCIES, isRollingBack ? "migration" : metadataComponentId(stack)];
+  },
+  objects: ({ stack, rollout, imagePullSecrets }) => {
+    const args = nodeSetArguments(stack, rollout.firstVoters).brokers;
+    const deletionProtection = isNodeSetProtected(stack, "brokers");
+    return brokerObjects({ ...args, imagePullSecrets, deletionProtection }, rollout.formerBrokers);
+  },
+} satisfies ComponentDefinition;
+
+/** A ConfigMap lists the pods that have stored the metadata, so that none of them starts with an empty volume by accident. */
+export const voters = {
+  id: "voters",
+  type: "KafkaVoters",
+  dependsOn: ({ stack, rollout }) => {
+    // Don't wait for the settle Job of a resumed deployment, because it cannot finish while a voter waits for
+    // permission to start empty.
+    if (stack.coordination.emptyVoters.length > 0 && rollout.number > 1) return ["namespace"];
+    // If the quorum grows from one voter, that voter will soon not be the only one with the metadata, so update the
+    // list early. Otherwise keep the dependency fixed, because with `--target` the engine rejects a program that
+    // registers a resource before its dependency of the previous deployment.
+    return isDynamicQuorum(stack) && rollout.growsFromOne === true ? ["preflight"] : ["settle"];
+  },
+  objects: ({ stack, labels }) =>
+    voterRecordObjects({
+      labels: labels("kafka"),
+      name: votersConfigMapName(stack.names.brokers),
+      pods: voterPodNames(stack),
+      mayBeEmpty: stack.coordination.emptyVoters,
+    }),
+} satisfies ComponentDefinition;

@@ -1,0 +1,35 @@
+/** The clients component, which gives each client namespace the connection details and credentials for its applications. */
+import { teamSecretName } from "../../kafka/access/secrets.ts";
+import type { ComponentDefinition } from "../definition.ts";
+import { externalClientConfig } from "../externalAccess/clientSettings.ts";
+import { listPresentTopics } from "../rule.ts";
+import { allClientNamespaces } from "./namespaces.ts";
+import { clientConfigObjects } from "./objects.ts";
+import { CLIENT_RULES } from "./rules.ts";
+
+export const clients = {
+  id: "clients",
+  type: "KafkaClients",
+  title: "Clients",
+  rules: CLIENT_RULES,
+  dependsOn: ["topics"],
+  keepIfEmpty: true,
+  objects: ({ stack, labels, access }) =>
+    clientConfigObjects({
+      labels: labels("kafka"),
+      name: stack.names.client,
+      connection: access.connection,
+      logins: access.logins,
+      door: access.saslEndpoint,
+      external: externalClientConfig(stack.externalAccess, stack.kafka.replicas),
+      ca: access.ca,
+      truststore: access.truststore,
+      topics: listPresentTopics(stack).map(({ name }) => name),
+      producer: stack.clients.producer,
+      consumer: stack.clients.consumer,
+      namespaces: allClientNamespaces(stack),
+      teamLogins: teamSecretName(stack.names.brokers),
+      platformNamespace: stack.namespace.name,
+      deletionProtection: stack.deletionProtection,
+    }),
+} satisfies ComponentDefinition;

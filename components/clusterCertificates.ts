@@ -1,0 +1,67 @@
+/** Derives the certificates of a stack's brokers, controllers and ZooKeeper from its settings. */
+
+import { migrationPhaseLayout } from "../kafka/coordination.ts";
+import { certificateDnsNames } from "../kafka/security/tls.ts";
+import { certificateResources } from "./certificates/objects.ts";
+import { externalCertificateObjects } from "./externalAccess/certificate.ts";
+import { allExternalHosts } from "./externalAccess/listener.ts";
+import { hasControllerStatefulSet, stackLabels } from "./nodeSets.ts";
+import type { Settings } from "./settings.ts";
+import { hasZooKeeperCertificate } from "./zookeeper/ensembleTls.ts";
+
+/** @param previousBrokers the number of brokers before a scale-down, because they serve clients until they are drained */
+export function clusterCertificates(
+  settings: Settings,
+  previousBrokers: number,
+): ReturnType<typeof certificateResources> {
+  const labels = stackLabels(settings, "kafka");
+  const servingBrokers = Math.max(settings.kafka.replicas, previousBrokers);
+  const certificates = certificateResources({
+    prefix: settings.names.brokers,
+    labels,
+    // While listeners of two security modes are open, certificates that are not in use yet, or no longer, may be deleted with
+    // the extra listeners.
+    deletionProtection: settings.deletionProtection && settings.security.mode === "scram-tls",
+    ...settings.certificates,
+    sets: certificateNamesBySet(settings, servingBrokers),
+  });
+  return {
+    ...certificates,
+    objects: [...certificates.objects, ...externalCertificateObjects(settings, servingBrokers, labels)],
+  };
+}
+
+/** Returns the host names that each StatefulSet's certificate must cover, by the name of the StatefulSet. */
+function certificateNamesBySet(settings: Settings, replicas: number): Record<string, readonly string[]> {
+  const { namespace, names, externalAccess, controllers, zookeeper } = settings;
+  const pods = Array.from({ length: replicas }, (_, ordinal) => `${names.brokers}-${ordinal}`);
+  const nodeSet = (name: string, nodeCount: number) => ({ namespace, name, replicas: nodeCount });
+  return {
+    [names.brokers]: certificateDnsNames({
+      ...nodeSet(names.brokers, replicas),
+      headless: names.headless,
+      services: [names.bootstrap, ...names.aliases, ...pods],
+      external: allExternalHosts(externalAccess, replicas),
+    }),
+    ...(hasControllerStatefulSet(settings)
+      ? {
+          [names.controllers]: certificateDnsNames({
+            ...nodeSet(names.controllers, controllers.replicas),
+            headless: names.controllersHeadless,
+            services: [],
+            external: [],
+          }),
+        }
+      : {}),
+    ...(migrationPhaseLayout(settings.coordination).ensemble && hasZooKeeperCertificate(settings)
+      ? {
+          [names.zookeeper]: certificateDnsNames({
+            ...nodeSet(names.zookeeper, zookeeper.replicas),
+            headless: names.zookeeper,
+            services: [names.zookeeperClient],
+            external: [],
+          }),
+        }
+      : {}),
+  };
+}

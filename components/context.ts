@@ -1,0 +1,56 @@
+/** The context from which every component in the table builds its objects. stacks/context.ts creates it. */
+
+import type { PlatformAccess } from "./access.ts";
+import type { Settings } from "./settings.ts";
+import type { ComponentContext, ComponentPods } from "./shared/componentContext.ts";
+import type { AgentRuntime } from "./shared/jobs/agentPod.ts";
+import type { InClusterProgramBundles } from "./shared/programs.ts";
+import type { TopicsObjectsResult } from "./topics/objects.ts";
+
+/** The position of this deployment in the life of the cluster. The state stores it as part of the rollout record. */
+export interface RolloutState {
+  /** The sequence number, which starts at 1 and increases whenever the record changes. */
+  readonly number: number;
+  /** The pod sets that the newest settings lead to, one per line. */
+  readonly pods?: readonly string[];
+  /** Set if no deployment of the stack has finished yet. */
+  readonly isNew?: true;
+  /** The previous number of brokers, if the deployment scales down. */
+  readonly formerBrokers?: number;
+  /** The lowest id of the brokers that the deployment adds, or keeps after an interrupted scale-down. */
+  readonly joinedFrom?: number;
+  /** Set if a single voter had the metadata and other voters are about to join it. */
+  readonly growsFromOne?: true;
+  /**
+   * The node ids of the voters with which a dynamic quorum started. They stay the same in every record unless the
+   * cluster is lost.
+   */
+  readonly firstVoters?: readonly number[];
+}
+
+/** The safety rules that `allowUnsafe` overrides and that change what a Job does. */
+export interface RuleOverrides {
+  /** The preflight Job still checks the cluster, but a problem does not stop the deployment. */
+  readonly preflight: boolean;
+  /** The reconcile Job may reassign replicas to change a replication factor. */
+  readonly replicationChange: boolean;
+  /** The reconcile Job may switch off the compaction of a topic. */
+  readonly compactionEnd: boolean;
+}
+
+/** The settings, the inputs of the deployment, and the values that components need from each other. */
+export interface PlatformContext extends ComponentContext<Settings> {
+  readonly programs: InClusterProgramBundles;
+  readonly rollout: RolloutState;
+  readonly overrides: RuleOverrides;
+  /** Returns a digest that differs with every change to the settings. */
+  readonly settingsDigest: () => string;
+  /** The endpoints, certificates and credentials that follow from the security mode. */
+  readonly access: PlatformAccess;
+  /** The agent with the admin's credentials, for Jobs that change the cluster. */
+  readonly adminAgent: AgentRuntime;
+  /** The declared topics and the objects that reconcile them. */
+  readonly topics: TopicsObjectsResult;
+  /** The pods of all enabled components. */
+  readonly pods: readonly ComponentPods[];
+}

@@ -1,0 +1,14 @@
+/**
+ * The component for external clients. It has no ComponentResource, because its Services and routes belong to the brokers and its
+ * certificate belongs to the certificates.
+ */
+
+import type { ComponentDefinition } from "../definition.ts";
+import { EXTERNAL_CERTIFICATE_RULES } from "./certificateRules.ts";
+import { EXTERNAL_ACCESS_RULES } from "./rules.ts";
+
+export const externalAccess = {
+  id: "external-access",
+  title: "External access",
+  rules: [...EXTERNAL_ACCESS_RULES, ...EXTERNAL_CERTIFICATE_RULES],
+} satisfies ComponentDefinition;

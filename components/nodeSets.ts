@@ -1,0 +1,76 @@
+/**
+ * Builds the arguments of a stack's node sets. The program uses them to create the StatefulSets, and the plan uses them
+ * to predict which pods a change restarts.
+ */
+
+import type { SidecarRuntime } from "../components/brokers/sidecarObjects.ts";
+import type { Settings } from "../components/settings.ts";
+import { type Labels, platformLabels } from "../components/shared/labels.ts";
+import type { ResourceSettings } from "../components/shared/pod.ts";
+import { containerResources } from "../components/shared/pod.ts";
+import { migrationPhaseLayout } from "../kafka/coordination.ts";
+import { brokerNodeSetArgs, controllerNodeSetArgs } from "./brokers/nodeSets.ts";
+
+/** The settings that can affect pods. */
+export type PodRelevantSettings = Omit<Settings, "kubernetes">;
+
+/** Returns the labels for the objects of one app in a stack. */
+export function stackLabels(settings: PodRelevantSettings, app: string): Labels {
+  const { preset, environment } = settings;
+  return platformLabels(app, { system: preset === "none" ? "kafka" : preset, environment }, settings.labels);
+}
+
+/**
+ * Returns the image and resources of the sidecar that runs in each Kafka pod, and the name of the ConfigMap that
+ * contains its code.
+ */
+export const sidecarRuntime = ({ names, agent, namespace }: PodRelevantSettings): SidecarRuntime => ({
+  configMap: `${names.brokers}-sidecar`,
+  image: agent.image,
+  resources: containerResources(agent.sidecarResources, namespace.limitRange?.max),
+});
+
+/** Whether the controllers run in a dedicated StatefulSet. */
+export const hasControllerStatefulSet = ({ controllers, coordination }: PodRelevantSettings): boolean =>
+  controllers.mode === "dedicated" && migrationPhaseLayout(coordination).controllers !== "none";
+
+/** Returns the arguments of each node set, or undefined for a set that the stack does not have. */
+export function nodeSetArguments(settings: PodRelevantSettings, firstVoters?: readonly number[]) {
+  const { agent, controllers, kafka, namespace, scheduling, zookeeper } = settings;
+  // A LimitRange gives its small default to a container without a CPU limit, so nodes get the maximum that it allows
+  // instead.
+  const maxLimits = namespace.limitRange?.max;
+  const setArgs = (app: string, resources: ResourceSettings) => ({
+    cluster: settings,
+    firstVoters,
+    scheduling,
+    labels: stackLabels(settings, app),
+    resources: containerResources(resources, maxLimits),
+    zoneReader: { image: agent.image, resources: containerResources(agent.resources, maxLimits) },
+    sidecar: sidecarRuntime(settings),
+  });
+  const facts = migrationPhaseLayout(settings.coordination);
+  return {
+    ensemble: facts.ensemble ? setArgs("zookeeper", zookeeper.resources) : undefined,
+    controllers: hasControllerStatefulSet(settings) ? setArgs("kafka-controller", controllers.resources) : undefined,
+    brokers: setArgs("kafka", kafka.resources),
+  };
+}
+
+/** Returns the StatefulSets of the Kafka nodes, with the brokers first. */
+export function kafkaNodeSets(
+  settings: PodRelevantSettings,
+  firstVoters?: readonly number[],
+): ReturnType<typeof brokerNodeSetArgs>[] {
+  const { brokers, controllers } = nodeSetArguments(settings, firstVoters);
+  return [brokerNodeSetArgs(brokers), ...(controllers ? [controllerNodeSetArgs(controllers)] : [])];
+}
+
+/**
+ * Returns whether Pulumi must refuse to delete a StatefulSet. In some phases of the KRaft migration the ensemble or the controllers
+ * are expendable. They are unprotected then, so that the next step can delete them.
+ */
+export const isNodeSetProtected = (
+  settings: PodRelevantSettings,
+  set: "ensemble" | "controllers" | "brokers",
+): boolean => settings.deletionProtection && migrationPhaseLayout(settings.coordination).expendable !== set;

@@ -1,0 +1,62 @@
+/**
+ * Describes the StatefulSets that run a cluster, so that the plan can compare them before and after a change of
+ * settings.
+ */
+
+import { applyPodAdditions } from "../components/additions/objects.ts";
+import {
+  brokerProperties,
+  controllerProperties,
+  splitStaticAndDynamic,
+} from "../components/brokers/config/serverProperties.ts";
+import { brokerObjects, controllerObjects } from "../components/brokers/objects.ts";
+import { shortDigest } from "../components/shared/digest.ts";
+import { memoize } from "../components/shared/memoize.ts";
+import { listWorkloads } from "../components/shared/objects.ts";
+import { zookeeperObjects } from "../components/zookeeper/objects.ts";
+import type { PodRelevantSettings } from "./nodeSets.ts";
+import { nodeSetArguments } from "./nodeSets.ts";
+
+export interface PodSet {
+  /** The role of the pods: `zookeeper`, `controllers` or `brokers`. */
+  readonly role: string;
+  /** The name of the StatefulSet. */
+  readonly name: string;
+  readonly replicas: number;
+  readonly template: unknown;
+  /** The digest of the pod template. */
+  readonly digest: string;
+  /** The properties that Kafka can update without a restart. */
+  readonly live: ReadonlyMap<string, string>;
+}
+
+export const describePodSets = memoize((settings: PodRelevantSettings): readonly PodSet[] => {
+  const { ensemble, controllers, brokers } = nodeSetArguments(settings);
+  const unprotected = { deletionProtection: false };
+  const dynamicConfig = (properties: typeof brokerProperties) =>
+    new Map(splitStaticAndDynamic(properties(settings), settings.kafka.version).dynamic);
+  const sets = [
+    ...(ensemble
+      ? [{ role: "zookeeper", objects: zookeeperObjects({ ...ensemble, ...unprotected }), live: new Map() }]
+      : []),
+    ...(controllers
+      ? [
+          {
+            role: "controllers",
+            objects: controllerObjects({ ...controllers, ...unprotected }),
+            live: dynamicConfig(controllerProperties),
+          },
+        ]
+      : []),
+    { role: "brokers", objects: brokerObjects({ ...brokers, ...unprotected }), live: dynamicConfig(brokerProperties) },
+  ];
+  return sets.flatMap(({ objects, ...set }) =>
+    listWorkloads(applyPodAdditions(objects, settings), "StatefulSet").map(({ name, replicas, template }) => ({
+      ...set,
+      name,
+      replicas,
+      template,
+      digest: shortDigest(template),
+    })),
+  );
+});

@@ -1,0 +1,130 @@
+/** The components whose Jobs make a change to the Kafka nodes safe, from the check before it to the rebalance after it. */
+
+import { migrationPhaseLayout } from "../../kafka/coordination.ts";
+import { isDynamicQuorum } from "../../kafka/quorum.ts";
+import { formatVoterEndpoints } from "../brokers/config/voterEndpoints.ts";
+import type { PlatformContext } from "../context.ts";
+import type { ComponentDefinition } from "../definition.ts";
+import { brokersReadyComponentId } from "../dependencies.ts";
+import { kafkaNodeSets, nodeSetArguments } from "../nodeSets.ts";
+import { describePodSets } from "../podSets.ts";
+import type { Settings } from "../settings.ts";
+import { shortDigest } from "../shared/digest.ts";
+import { zookeeperSetArgs } from "../zookeeper/ensembleSet.ts";
+import { certificateRestartCronJobName, setsRestartedOnRenewal } from "./job/renewals/restarts.ts";
+import type { NodeSetTemplate } from "./nodeCheckObjects.ts";
+import { preflightObjects } from "./preflightObjects.ts";
+import { rebalanceOptions } from "./rebalanceOptions.ts";
+import { certificateRestartObjects } from "./renewalsObjects.ts";
+import { settleObjects } from "./settleObjects.ts";
+import { volumeExpansionObjects } from "./volumesObjects.ts";
+
+/** A Job checks that the cluster is healthy enough for the change, and drains the brokers that the change removes. */
+export const preflight = {
+  id: "preflight",
+  type: "KafkaPreflight",
+  dependsOn: ["namespace", "agent", "network-policies"],
+  objects: (context) => {
+    const { stack, rollout, overrides } = context;
+    return preflightObjects({
+      ...rollingRestartJobArgs(context),
+      name: stack.names.preflightJob,
+      cluster: stack,
+      checks: !overrides.preflight,
+      isNew: rollout.isNew,
+      formerBrokers: rollout.formerBrokers,
+      sets: plannedNodeSets(stack),
+    });
+  },
+} satisfies ComponentDefinition;
+
+/** A Job expands the nodes' volumes, because a StatefulSet cannot change the size of its claims. */
+export const volumeExpansion = {
+  id: "volumes",
+  type: "KafkaVolumes",
+  dependsOn: ["namespace", "agent", "preflight"],
+  objects: (context) => {
+    const { stack, rollout, brokers } = context;
+    const hasEnsemble = migrationPhaseLayout(stack.coordination).ensemble;
+    const ensemble = hasEnsemble ? [{ ...stack.zookeeper, name: stack.names.zookeeper }] : [];
+    return volumeExpansionObjects({
+      ...jobArgs(context),
+      name: stack.names.volumesJob,
+      brokers,
+      sets: [...kafkaNodeSets(stack, rollout.firstVoters), ...ensemble],
+      // An interrupted first deployment may have left StatefulSets whose claims have a different size.
+      isNew: rollout.number === 1 && rollout.isNew,
+    });
+  },
+} satisfies ComponentDefinition;
+
+/** A CronJob restarts the nodes that cannot reload a renewed certificate while they run. */
+export const certificateRestarts = {
+  id: "renewals",
+  type: "KafkaRenewals",
+  dependsOn: ["brokers", "agent"],
+  objects: (context) => {
+    const { stack, rollout, brokers } = context;
+    const { ensemble } = nodeSetArguments(stack, rollout.firstVoters);
+    // The order is that of a rolling restart, in which servers come before the nodes that connect to them.
+    const sets = setsRestartedOnRenewal(stack, [
+      ...(ensemble ? [zookeeperSetArgs(ensemble)] : []),
+      ...kafkaNodeSets(stack, rollout.firstVoters).toReversed(),
+    ]);
+    if (sets.length === 0) return [];
+    return certificateRestartObjects({
+      ...jobArgs(context),
+      name: certificateRestartCronJobName(stack.names.brokers),
+      sets,
+      brokers,
+      renewBefore: stack.certificates.renewBefore,
+    });
+  },
+} satisfies ComponentDefinition;
+
+/** A Job waits until all replicas are in sync, spreads the partitions over new brokers and elects the preferred leaders. */
+export const settle = {
+  id: "settle",
+  type: "KafkaSettle",
+  dependsOn: ({ stack }) => [brokersReadyComponentId(stack), "agent"],
+  objects: (context) => {
+    const { stack, rollout, brokers } = context;
+    return settleObjects({
+      ...rollingRestartJobArgs(context),
+      name: stack.names.settleJob,
+      replicas: stack.kafka.replicas,
+      brokers,
+      joinedFrom: rollout.joinedFrom,
+      prepareQuorum: stack.coordination.quorum === "prepared",
+      voters: isDynamicQuorum(stack) ? formatVoterEndpoints(stack) : undefined,
+    });
+  },
+} satisfies ComponentDefinition;
+
+const jobArgs = ({ labels, adminAgent, imagePullSecrets }: PlatformContext) => ({
+  labels: labels("kafka-agent"),
+  agent: adminAgent,
+  imagePullSecrets,
+});
+
+/** Returns the arguments of the Jobs that surround a rolling restart. These Jobs run again whenever the arguments change. */
+const rollingRestartJobArgs = (context: PlatformContext) => ({
+  ...jobArgs(context),
+  roll: shortDigest(context.rollout.pods ?? []),
+  rebalance: rebalanceOptions(context.stack),
+});
+
+/**
+ * Returns the StatefulSets of the nodes with their final templates, in the order in which a deployment updates them.
+ */
+function plannedNodeSets(settings: Settings): NodeSetTemplate[] {
+  const sets = describePodSets(settings);
+  return sets.map(({ role, name, replicas, template }) => ({
+    name,
+    role: role as NodeSetTemplate["role"],
+    replicas,
+    // Brokers are the voters if the stack has neither dedicated controllers nor ZooKeeper.
+    votes: role !== "brokers" || sets.length === 1,
+    template: template as NodeSetTemplate["template"],
+  }));
+}

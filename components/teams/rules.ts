@@ -1,0 +1,72 @@
+/** The rules for teams that request topics and users in their own namespaces. */
+
+import { findSaslEndpoint } from "../../kafka/clientEndpoints.ts";
+import { formatSettingPath } from "../../kafka/values/settingPath.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
+import { ALWAYS_ERROR } from "../shared/rule.ts";
+import type { TeamRequestsSettingsView, TeamSettingsView } from "./settingsView.ts";
+import { selfServiceTeams } from "./settingsView.ts";
+
+const requestsPath = ({ name }: TeamSettingsView): string => formatSettingPath(["teams", "items", name, "requests"]);
+
+export const SELF_SERVICE_RULES: readonly ComponentRule<TeamRequestsSettingsView>[] = [
+  {
+    id: "team-requests-without-login",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary: "`teams.*.requests` needs a security mode with authentication.",
+    check: (stack) =>
+      findSaslEndpoint(stack)?.used === true
+        ? []
+        : selfServiceTeams(stack).map((team) => ({
+            path: requestsPath(team),
+            found: "true, while applications connect without a login",
+            expected: "a security mode with logins",
+            remedy: "set security.mode=scram, or leave requests out and give the team a file",
+          })),
+  },
+  {
+    id: "team-in-two-places",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary: "A team declares its topics and users in its namespaces or in a file, not in both.",
+    check: (stack) =>
+      selfServiceTeams(stack)
+        .filter(
+          ({ name, topics }) =>
+            Object.keys(topics).length > 0 || Object.values(stack.users.items).some(({ team }) => team === name),
+        )
+        .map((team) => ({
+          path: requestsPath(team),
+          found: `true, beside a file of team ${team.name}`,
+          expected: "one of them",
+          remedy: `move the file's text into a ConfigMap of the team, or take ${requestsPath(team)} out`,
+        })),
+  },
+  {
+    id: "service-account-of-team",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary: "In the namespace of a team with `requests`, only the team maps ServiceAccounts to users.",
+    check: (stack) => {
+      const teamByNamespace = new Map(
+        selfServiceTeams(stack).flatMap((team) => team.namespaces.map((namespace) => [namespace, team] as const)),
+      );
+      return Object.entries(stack.users.items).flatMap(([name, { serviceAccounts = [] }]) =>
+        serviceAccounts.flatMap((account) => {
+          const team = teamByNamespace.get(account.split("/")[0] ?? "");
+          return team === undefined
+            ? []
+            : [
+                {
+                  path: formatSettingPath(["users", "items", name, "serviceAccounts"]),
+                  found: `${account}, in a namespace of team ${team.name}`,
+                  expected: "an account of another namespace",
+                  remedy: `have team ${team.name} ask for the user, with its account`,
+                },
+              ];
+        }),
+      );
+    },
+  },
+];

@@ -1,0 +1,46 @@
+/** The alerts for failing copies to, reads from and deletions in the remote store. */
+import { parseQuantityBytes } from "../../kafka/values/units.ts";
+import type { AlertDefinition, AlertQueryContext } from "../shared/alert.ts";
+import type { BaseSettings } from "../shared/componentContext.ts";
+import { type TieredStorageSettings } from "./settings.ts";
+
+export type TieredAlertSettingsView = BaseSettings & {
+  readonly tieredStorage: TieredStorageSettings;
+  readonly kafka: { readonly storage: { readonly data: string } };
+};
+
+const RUNBOOK = "../tiered-storage.md#when-the-store-fails";
+
+/** Selects the per-topic series, because brokers also report a total across all topics. */
+const perTopicMetric = ({ of }: AlertQueryContext, name: string): string =>
+  of(`kafka_server_brokertopicmetrics_remote${name}`, 'topic!=""');
+
+function errorRateAlert(what: string, action: "copy" | "fetch" | "delete") {
+  return {
+    summary: `{{ $labels.pod }} fails to ${what} of {{ $labels.topic }}`,
+    runbook: RUNBOOK,
+    threshold: 0,
+    unit: "errors a second",
+    expr: (query: AlertQueryContext, threshold: number) =>
+      `sum by (pod, topic) (rate(${perTopicMetric(query, `${action}errorspersec_total`)}[${query.range}s])) > ${threshold}`,
+  };
+}
+
+export const TIERED_STORAGE_ALERTS = {
+  KafkaTieredCopyFailing: { ...errorRateAlert("copy segments", "copy"), for: "15m", severity: "warning" },
+  KafkaTieredCopyLagHigh: {
+    summary: "Segments that {{ $labels.pod }} has yet to copy take {{ $value | humanize }} % of its volume",
+    runbook: RUNBOOK,
+    threshold: 10,
+    unit: "percent",
+    for: "15m",
+    severity: "critical",
+    expr: (query, threshold) => {
+      const volume = Math.floor(parseQuantityBytes(query.stack.kafka.storage.data) ?? 0);
+      return `100 * sum by (pod) (${perTopicMetric(query, "copylagbytes")}) / ${volume} > ${threshold}`;
+    },
+  },
+  // This is critical, because consumers hang instead of getting an error.
+  KafkaTieredReadsFailing: { ...errorRateAlert("read remote segments", "fetch"), for: "5m", severity: "critical" },
+  KafkaTieredDeletesFailing: { ...errorRateAlert("delete remote segments", "delete"), for: "1h", severity: "warning" },
+} satisfies Readonly<Record<string, AlertDefinition<TieredAlertSettingsView>>>;

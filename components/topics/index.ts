@@ -1,0 +1,58 @@
+/** The topics component, whose reconcile Job applies the declared topics, users, ACLs, quotas and dynamic broker config. */
+
+import { migrationPhaseLayout } from "../../kafka/coordination.ts";
+import type { TopicSpec } from "../../kafka/topicFile.ts";
+import { effectiveReplication } from "../brokers/config/propertyGroups.ts";
+import { clusterWideBrokerConfig } from "../brokers/config/serverProperties.ts";
+import { configuredMetadataTopicFactor } from "../brokers/config/tieredStorage.ts";
+import type { PlatformContext } from "../context.ts";
+import type { ComponentDefinition } from "../definition.ts";
+import { brokersReadyComponentId } from "../dependencies.ts";
+import { rebalanceOptions } from "../rollout/rebalanceOptions.ts";
+import type { TopicsObjectsResult } from "./objects.ts";
+import { topicsObjects } from "./objects.ts";
+import { TOPIC_RULES } from "./rules.ts";
+
+/** The objects come through the context, because other components mount the ConfigMaps with the declared topics. */
+export const topics = {
+  id: "topics",
+  type: "KafkaTopics",
+  title: "Topics",
+  rules: TOPIC_RULES,
+  dependsOn: ({ stack, rollout, overrides }) => {
+    const isNew =
+      rollout.number === 1 && !overrides.replicationChange && !migrationPhaseLayout(stack.coordination).ensemble;
+    // Wait for the settle Job, because both Jobs may move replicas. Also, if a topic grows while its first partition is
+    // being moved, the new partitions inherit that partition's temporary replica count.
+    return [brokersReadyComponentId(stack), "agent", ...(isNew ? [] : ["settle"])];
+  },
+  objects: (context) => context.topics.objects,
+} satisfies ComponentDefinition;
+
+/** @param componentTopics the topics that components need in addition to the topics in the stack file */
+export function describeTopics(
+  { stack, labels, brokers, adminAgent, access, overrides }: Omit<PlatformContext, "topics" | "declared">,
+  componentTopics: readonly TopicSpec[],
+): TopicsObjectsResult {
+  const { kafka } = stack;
+  return topicsObjects({
+    labels: labels("kafka-agent"),
+    name: stack.names.topicsJob,
+    brokers,
+    agent: adminAgent,
+    users: access.users,
+    topics: [...stack.topics.items, ...componentTopics],
+    brokerConfig: clusterWideBrokerConfig(stack),
+    metadataVersion: stack.coordination.mode === "kraft" ? kafka.metadataVersion : null,
+    copies: overrides.replicationChange
+      ? {
+          internal: effectiveReplication(kafka).factor,
+          remoteLogMetadata: configuredMetadataTopicFactor(kafka.config),
+          rebalance: rebalanceOptions(stack),
+          checks: !overrides.preflight,
+        }
+      : undefined,
+    endsCompaction: overrides.compactionEnd,
+    drift: stack.topics.drift,
+  });
+}

@@ -1,0 +1,71 @@
+/** Derives the expectations of the verify Job from the same settings as the rest of the platform. */
+
+import { VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
+import { migrationPhaseLayout } from "../../kafka/coordination.ts";
+import { serviceHostname } from "../../kafka/listeners.ts";
+import { listQuorumVoters } from "../../kafka/quorum.ts";
+import type { Settings } from "../settings.ts";
+import { SHARED_SERVICES, serviceUrl } from "../shared/services.ts";
+import type { HealthCheckExpectations } from "./health.ts";
+import type { KafkaVerifyArgs } from "./objects.ts";
+
+export function verifyJobExpectations(settings: Settings): Pick<KafkaVerifyArgs, "spec" | "health" | "subject"> {
+  const { connect, coordination, kafka, controllers, zookeeper, names, listeners } = settings;
+  const { namespace, schemaRegistry, topics } = settings;
+  // Brokers can describe the quorum only once they run in KRaft mode themselves.
+  const facts = migrationPhaseLayout(coordination);
+  const usesKraft = facts.brokers === "kraft";
+  const addresses = [names.bootstrap, ...names.aliases];
+  return {
+    spec: {
+      mode: usesKraft ? "kraft" : "zookeeper",
+      brokers: kafka.replicas,
+      controllers: usesKraft ? listQuorumVoters(settings).map(({ id }) => id) : [],
+      services: [
+        ...addresses.map((name) => [name, listeners.client.port] as const),
+        ...(connect.enabled ? [[SHARED_SERVICES.connect.app, SHARED_SERVICES.connect.port] as const] : []),
+      ].map(([name, port]) => ({ name, host: serviceHostname(name, namespace), port })),
+      criticalTopics: topics.items
+        .filter(({ critical, state }) => critical && state === "present")
+        .map(({ name, replicationFactor, minInSyncReplicas }) => ({ name, replicationFactor, minInSyncReplicas })),
+      ...(schemaRegistry.enabled
+        ? {
+            schemaRegistry: {
+              url: serviceUrl("schemaRegistry", namespace),
+              compatibility: schemaRegistry.compatibility,
+              subjects: Object.keys(schemaRegistry.schemas),
+            },
+          }
+        : {}),
+      roundTripTopic: VERIFY_TOPIC,
+    },
+    health: healthExpectations(settings),
+    subject: { ...(facts.ensemble ? { coordination, zookeeper } : {}), kafka, controllers, names, listeners, topics },
+  };
+}
+
+/** A disk counts as nearly full at 10 % free space, before the default disk guard throttles producers at 5 %. */
+const NEARLY_FULL_PERCENT = 10;
+/** Kafka creates the index of tiered storage with this many replicas, even if other topics have more. */
+const REMOTE_METADATA_REPLICAS = 3;
+
+function healthExpectations({ kafka, names }: Settings): HealthCheckExpectations {
+  const pods = Array.from({ length: kafka.replicas }, (_, ordinal) => `${names.brokers}-${ordinal}`);
+  // A stack may give an internal topic fewer replicas on purpose, with a broker property that ends in this name.
+  const factor = (property: string, defaultFactor: number = kafka.replicationFactor): number => {
+    const configured = Object.entries(kafka.config).find(([key]) => key.endsWith(property));
+    return Math.min(kafka.replicationFactor, Number(configured?.[1]) || defaultFactor);
+  };
+  return {
+    minFreePercent: Math.max(NEARLY_FULL_PERCENT, kafka.diskGuard?.free ?? 0),
+    internalTopics: {
+      __consumer_offsets: factor("offsets.topic.replication.factor"),
+      __transaction_state: factor("transaction.state.log.replication.factor"),
+      __share_group_state: factor("share.coordinator.state.topic.replication.factor"),
+      __remote_log_metadata: factor("remote.log.metadata.topic.replication.factor", REMOTE_METADATA_REPLICAS),
+    },
+    services: [names.headless, ...pods],
+    dataClaims: pods.map((pod) => `data-${pod}`),
+    dataSize: kafka.storage.data,
+  };
+}

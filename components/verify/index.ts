@@ -1,0 +1,26 @@
+/** The verify component, whose Job checks the cluster at the end of a deployment and writes and reads back some records. */
+
+import type { ComponentDefinition } from "../definition.ts";
+import { hasSchemasJob } from "../schemaRegistry/resolve.ts";
+import { verifyJobExpectations } from "./expectations.ts";
+import { verifyObjects } from "./objects.ts";
+
+export const verify = {
+  id: "verify",
+  type: "KafkaVerify",
+  isEnabled: (stack) => stack.verify.enabled,
+  dependsOn: ({ stack }) => {
+    const registry = hasSchemasJob(stack) ? "schema-registry/schemas/register" : "schema-registry/pods";
+    // The reconcile Job of the topics also creates the verify Job's user and its ACLs.
+    return ["topics", "settle", "volumes", ...(stack.schemaRegistry.enabled ? [registry] : []), "connect"];
+  },
+  objects: ({ stack, labels, declared, brokers, agent, access }) =>
+    verifyObjects({
+      labels: labels("kafka-agent"),
+      name: stack.names.verifyJob,
+      ...verifyJobExpectations(stack),
+      topicFiles: declared.topics,
+      brokers,
+      agent: { ...agent, login: access.verifyLogin },
+    }),
+} satisfies ComponentDefinition;

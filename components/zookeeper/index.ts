@@ -1,0 +1,64 @@
+/** The components for ZooKeeper: the ensemble, and the Jobs that migrate its metadata to KRaft and back. */
+
+import { migrationPhaseLayout } from "../../kafka/coordination.ts";
+import { listQuorumVoters } from "../../kafka/quorum.ts";
+import type { PlatformContext } from "../context.ts";
+import type { ComponentDefinition } from "../definition.ts";
+import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
+import { isNodeSetProtected, kafkaNodeSets, nodeSetArguments } from "../nodeSets.ts";
+import type { PlatformObject } from "../shared/objects.ts";
+import { usesZooKeeperTls } from "./ensembleTls.ts";
+import { kraftMigrationObjects } from "./migrationObjects.ts";
+import { migrationJobName } from "./migrationScripts.ts";
+import { zookeeperObjects } from "./objects.ts";
+import { zookeeperConnection } from "./zookeeperConnection.ts";
+
+/** The StatefulSet of the ensemble. A stack has it until the migration to KRaft is complete. */
+export const zookeeper = {
+  id: "zookeeper",
+  type: "ZooKeeperEnsemble",
+  dependsOn: ["namespace", ...ACCESS_COMPONENT_IDS, "network-policies", ...PRE_CHANGE_COMPONENT_IDS],
+  objects: ({ stack, rollout, imagePullSecrets }) => {
+    const args = nodeSetArguments(stack, rollout.firstVoters).ensemble;
+    const deletionProtection = isNodeSetProtected(stack, "ensemble");
+    return args ? zookeeperObjects({ ...args, imagePullSecrets, deletionProtection }) : [];
+  },
+} satisfies ComponentDefinition;
+
+/** A Job waits until the controllers have copied the metadata from ZooKeeper. It runs after the brokers are updated. */
+export const migration = {
+  id: "migration",
+  type: "KafkaMigrationStep",
+  isEnabled: ({ coordination }) => migrationPhaseLayout(coordination).step === "copied",
+  dependsOn: ["namespace", "brokers"],
+  objects: (context) => migrationJobObjects(context, "copied"),
+} satisfies ComponentDefinition;
+
+/**
+ * A Job hands the cluster back to ZooKeeper. It runs before the brokers are updated. It shares its id with {@link migration},
+ * because no phase has both.
+ */
+export const migrationRollback = {
+  id: migration.id,
+  type: migration.type,
+  isEnabled: ({ coordination }) => migrationPhaseLayout(coordination).step === "return",
+  dependsOn: ({ stack }) => ["namespace", metadataComponentId(stack)],
+  objects: (context) => migrationJobObjects(context, "return"),
+} satisfies ComponentDefinition;
+
+function migrationJobObjects(context: PlatformContext, step: "copied" | "return"): PlatformObject[] {
+  const { stack, rollout, labels, imagePullSecrets, adminAgent } = context;
+  const { kafka, names, scheduling } = stack;
+  const controllers = listQuorumVoters(stack).map(({ host }) => host);
+  return kraftMigrationObjects({
+    labels: labels("kafka-agent"),
+    imagePullSecrets,
+    name: migrationJobName(names.brokers),
+    step,
+    image: kafka.image,
+    script: { distribution: kafka.distribution, access: zookeeperConnection(stack), controllers },
+    resources: adminAgent.resources,
+    nodes: scheduling,
+    certificate: usesZooKeeperTls(stack) ? kafkaNodeSets(stack, rollout.firstVoters)[0]?.certificate : undefined,
+  });
+}

@@ -1,0 +1,123 @@
+/** Runs every check that can refuse a deployment, before anything in the cluster is changed. */
+
+import * as pulumi from "@pulumi/pulumi";
+import type { Settings } from "../components/settings.ts";
+import { formatProblem, SettingsError } from "../components/shared/settings/problem.ts";
+import { loadDeploymentSettings } from "./deploymentSettings.ts";
+import type { PlatformInput } from "./embedding/inputs.ts";
+import { resolveSettingInputs } from "./embedding/inputs.ts";
+import type { LookupOverrides } from "./embedding/lookups.ts";
+import { createClusterLookups } from "./embedding/lookups.ts";
+import { assertPlatformNotMoved } from "./embedding/moved.ts";
+import type { ResolvedOptions } from "./embedding/options.ts";
+import { assertOptionsMatchSettings } from "./embedding/options.ts";
+import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/siblingPlatforms.ts";
+import { mayOverwriteFields } from "./provider.ts";
+import { readPulumiConfig } from "./settings/files/source.ts";
+import { assertNoForeignObjects } from "./state/foreignObjects.ts";
+import type { PlatformIdentity } from "./state/identity.ts";
+import { chooseInitialVoters } from "./state/identity.ts";
+import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
+import { readRolledOutTemplates } from "./state/interruptedPods.ts";
+import { findManualChanges } from "./state/manualChanges.ts";
+import { findLossNotices } from "./state/notices.ts";
+import { formatLossNotices } from "./state/noticeText.ts";
+import type { PreviousUpdate, RolloutRecord } from "./state/read.ts";
+import { readPreviousUpdate, readStackState } from "./state/read.ts";
+import { assertSafeChange } from "./state/rules/check.ts";
+import { assertGatewayApiInstalled } from "./state/rules/gatewayApi.ts";
+import { beginPlatformState } from "./state/runningPlatform.ts";
+
+/** A deployment that has passed all checks. */
+export interface CheckedDeployment {
+  readonly previous: PreviousUpdate;
+  readonly settings: Settings;
+  readonly identity: PlatformIdentity;
+  /** The record that the next deployment reads if this one is interrupted. */
+  readonly rollout: RolloutRecord;
+  /** The Stash that marks the state as the owner of the platform in the namespace. */
+  readonly stash: Awaited<ReturnType<typeof beginPlatformState>>;
+  /** Whether the provider may overwrite fields that somebody changed by hand. */
+  readonly overwrite: boolean;
+  /** The pod templates that the state shows as rolled out. */
+  readonly rolledOut: ReturnType<typeof readRolledOutTemplates>;
+}
+
+/**
+ * Checks one platform, and waits until the other platforms of the program have passed their checks too.
+ * @throws RunError that lists the problems, if a check refuses the deployment
+ */
+export async function checkDeployment(
+  input: PlatformInput,
+  options: ResolvedOptions,
+  lookups: LookupOverrides = {},
+): Promise<CheckedDeployment> {
+  const pendingInput = Promise.resolve(typeof input === "function" ? input : resolveSettingInputs(input));
+  // Resolve the settings before joining the shared checks. A setting may be an output of another platform, which would
+  // otherwise wait for this one.
+  await Promise.allSettled([pendingInput]);
+  const pendingChecks = pendingInput
+    .then((plainInput) => runChecks(plainInput, options, lookups))
+    .catch(rethrowAsRunError(options.location.name));
+  return awaitAllPlatformChecks(pendingChecks);
+}
+
+async function runChecks(
+  input: Parameters<typeof loadDeploymentSettings>[1],
+  options: ResolvedOptions,
+  overrides: LookupOverrides,
+): Promise<CheckedDeployment> {
+  const { location, scope } = options;
+  const lookups = createClusterLookups(options.kubernetes, overrides);
+  // A custom volume lookup stands in for the whole cluster, so the real cluster is not queried.
+  const queriesCluster = overrides.findVolumes === undefined;
+
+  const state = await readStackState(input === readPulumiConfig);
+  const previous = await readPreviousUpdate(state, location);
+  const { settings, identity, warnings } = await loadDeploymentSettings(previous, input, lookups.findVolumes);
+
+  assertOptionsMatchSettings(settings, options);
+  const platform = { name: location.name, settings, cluster: options.kubernetes ?? settings.kubernetes };
+  await assertPlatformNotMoved(state, location, platform);
+  const changeWarnings = assertSafeChange(previous, settings, identity);
+  await assertNoPlatformCollision(platform);
+
+  const claims = queriesCluster ? identity.claims : undefined;
+  const ownerWarnings = await assertNoForeignObjects(previous, settings, lookups.findOwners, claims !== undefined);
+  if (queriesCluster) await assertGatewayApiInstalled(previous, settings, lookups.findResources);
+  const manualChanges = await findManualChanges(previous, settings, lookups.listLiveObjects);
+  const hasClaims = (claims?.length ?? 0) > 0;
+  const stash = await beginPlatformState(previous, settings, identity.former, lookups.findBrokers, scope, hasClaims);
+
+  const notices = formatLossNotices(findLossNotices(previous, settings, identity.claims?.length !== 0));
+  const problems = [...warnings, ...changeWarnings, ...ownerWarnings, ...manualChanges.warnings];
+  for (const warning of [...notices, ...problems.map(formatProblem)])
+    await pulumi.log.warn(warning, scope.options.parent);
+
+  // Nodes that were added by hand must be drained, as after an interrupted scale-up.
+  const rolloutBase = manualChanges.hasExtraNodes ? markAsUnfinished(previous) : previous;
+  return {
+    previous,
+    settings,
+    identity,
+    rollout: createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
+    stash,
+    overwrite: mayOverwriteFields(problems),
+    rolledOut: readRolledOutTemplates(state, location),
+  };
+}
+
+/** Returns an error handler that turns a SettingsError into a RunError, which Pulumi prints without a stack trace. */
+const rethrowAsRunError =
+  (name: string | undefined) =>
+  (error: unknown): never => {
+    if (!(error instanceof SettingsError)) throw error;
+    process.off("rejectionHandled", doNothing).on("rejectionHandled", doNothing);
+    throw new pulumi.RunError(name === undefined ? error.message : `Platform "${name}" is refused:\n${error.message}`);
+  };
+
+/**
+ * A refusal also rejects promises inside the SDK, and the SDK awaits some of them only later. Without this listener,
+ * Node.js warns about each of them.
+ */
+const doNothing = (): void => undefined;

@@ -1,0 +1,49 @@
+/**
+ * Checks the ids by which components and objects depend on each other. A misspelt id would otherwise drop the dependency
+ * silently, and the resources would be created in a random order.
+ */
+
+import type { PlatformContext } from "../components/context.ts";
+import type { ComponentDefinition } from "../components/definition.ts";
+import { ROLLOUT_RECORD_ID } from "../components/dependencies.ts";
+import { COMPONENT_TABLE } from "../components/index.ts";
+import type { PlatformObject } from "../components/shared/objects.ts";
+
+/** Returns the id of the component or object at the start of a path such as `schema-registry/pods`. */
+const firstId = (path: string): string => path.split("/")[0] ?? "";
+
+/**
+ * Returns a component's dependencies, including the components that the stack does not have.
+ * @throws Error if a dependency is not an earlier row of the table of components
+ */
+export function resolveDependencies(component: ComponentDefinition, context: PlatformContext): readonly string[] {
+  const { id, dependsOn = [] } = component;
+  const dependencies = typeof dependsOn === "function" ? dependsOn(context) : dependsOn;
+  const earlier = [
+    ROLLOUT_RECORD_ID,
+    ...COMPONENT_TABLE.slice(0, COMPONENT_TABLE.indexOf(component)).map((row) => row.id),
+  ];
+  const unknown = dependencies.find((path) => !earlier.includes(firstId(path)));
+  if (unknown !== undefined)
+    throw new Error(
+      `The component "${id}" has "${unknown}" in dependsOn, but no earlier row of components/index.ts has that id. Use one of: ${earlier.join(", ")}.`,
+    );
+  return dependencies;
+}
+
+/**
+ * @param path the id of the component that contains the objects
+ * @throws Error if an object's `after` has an id that no earlier object of the same component has
+ */
+export function assertKnownObjectIds(path: string, objects: readonly PlatformObject[]): void {
+  const earlier = new Set<string>();
+  for (const object of objects) {
+    const unknown = "after" in object ? object.after?.find((id) => !earlier.has(id)) : undefined;
+    if (unknown !== undefined)
+      throw new Error(
+        `The object "${path}/${object.id}" has "${unknown}" in after, but no earlier object of its component has that id. Use one of: ${[...earlier].join(", ")}.`,
+      );
+    if (object.kind === "Group") assertKnownObjectIds(`${path}/${object.id}`, object.objects);
+    earlier.add(object.id);
+  }
+}
