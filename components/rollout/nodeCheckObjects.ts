@@ -9,7 +9,13 @@ import { shortDigest } from "../shared/digest.ts";
 import { type AgentRuntime, agentPodSpec } from "../shared/jobs/agentPod.ts";
 import { apiOnlyAgentRuntime, rbacRoleObjects, serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject, oneShotJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
-import { appSelector, IMAGE_CHECK_APP, type Labels, SERVICE_MESH_OPT_OUT } from "../shared/labels.ts";
+import {
+  appSelector,
+  IMAGE_CHECK_APP,
+  IMAGE_CHECK_LABEL,
+  type Labels,
+  SERVICE_MESH_OPT_OUT,
+} from "../shared/labels.ts";
 import { objectIds, type PlatformObject } from "../shared/objects.ts";
 import {
   containerResources,
@@ -19,7 +25,6 @@ import {
 } from "../shared/pod.ts";
 import { repairPodsCommand } from "./job/index.ts";
 import { imageSettingPath } from "./job/preflight/containerState.ts";
-import { IMAGE_CHECK_LABEL } from "./job/preflight/images.ts";
 import type { NodeCheckPlan } from "./job/preflight/nodeChecks.ts";
 import type { PlannedStatefulSet } from "./job/preflight/nodePods.ts";
 import {

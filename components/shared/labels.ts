@@ -15,6 +15,9 @@ export const AGENT_SERVICE_ACCOUNT = "kafka-agent";
 /** The name and `app` label of the Deployment that the preflight uses to check images. */
 export const IMAGE_CHECK_APP = "kafka-image-check";
 
+/** A label of that Deployment's pods. The value is a digest, so that the pod of an earlier check is never mistaken for the current one. */
+export const IMAGE_CHECK_LABEL = "kafka-platform/image-check";
+
 export type Labels = Readonly<Record<string, string>>;
 
 const PART_OF_LABEL = { "app.kubernetes.io/part-of": "kafka-platform" } as const;

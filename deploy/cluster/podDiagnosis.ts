@@ -4,8 +4,7 @@
  * errors, and treats these states as neither.
  */
 import type { CoreV1Api, V1ContainerStatus } from "@kubernetes/client-node";
-import { IMAGE_CHECK_LABEL } from "../../components/rollout/job/preflight/images.ts";
-import { platformPodSelector } from "../../components/shared/labels.ts";
+import { IMAGE_CHECK_LABEL, platformPodSelector } from "../../components/shared/labels.ts";
 import { reconcileCommand } from "../../components/topics/job/index.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";

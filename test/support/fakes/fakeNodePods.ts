@@ -1,8 +1,8 @@
 /** An in-memory API server with the StatefulSets of the nodes and the Deployment of the image check. */
 import type { ContainerStatus } from "../../../components/rollout/job/preflight/containerState.ts";
-import { IMAGE_CHECK_LABEL } from "../../../components/rollout/job/preflight/images.ts";
 import type { PlannedStatefulSet } from "../../../components/rollout/job/preflight/nodePods.ts";
 import { type NodePodTemplate, podTemplateFingerprint } from "../../../components/rollout/job/preflight/podTemplate.ts";
+import { IMAGE_CHECK_LABEL } from "../../../components/shared/labels.ts";
 import type { ApiObjectRef, ApiServerClient, ApiServerResponse } from "../../../components/shared/runtime/apiServer.ts";
 
 const template = (memory: string): NodePodTemplate => ({

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { V1Deployment } from "@kubernetes/client-node";
 import { describeError, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
-import { IMAGE_CHECK_APP } from "../../../shared/labels.ts";
+import { IMAGE_CHECK_APP, IMAGE_CHECK_LABEL } from "../../../shared/labels.ts";
 import type { RawObject } from "../../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, bodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
@@ -22,9 +22,6 @@ import {
   type PodApiResponse,
 } from "./containerState.ts";
 import { APPS_API_PATH, type ObservedStatefulSet } from "./nodePods.ts";
-
-/** A label of the Deployment's pods. The value is a digest, so that the pod of an earlier check is never mistaken for the current one. */
-export const IMAGE_CHECK_LABEL = "kafka-platform/image-check";
 
 export interface CheckedImage {
   readonly container: string;
