@@ -1,7 +1,7 @@
 /** Derives everything that depends on the security mode: endpoints, credentials, certificates and users. */
 
 import { bootstrapAddress, brokerAddresses } from "../components/brokers/nodeSets.ts";
-import { type JavaTrustStoreData } from "../components/certificates/objects.ts";
+import type { JavaTrustStoreData } from "../components/certificates/objects.ts";
 import type { ClientConnection } from "../components/clients/files.ts";
 import type { Settings } from "../components/settings.ts";
 import type { StringInput } from "../components/shared/deferred.ts";

@@ -4,7 +4,7 @@ import { SHARED_SERVICES } from "../shared/services.ts";
 import type { ConnectorSpec } from "./config/connector.ts";
 import { buildConnectorSpec } from "./config/declared.ts";
 import { hasPluginSource } from "./config/plugins.ts";
-import { type ClusterConnection } from "./config/workers.ts";
+import type { ClusterConnection } from "./config/workers.ts";
 import type { DeclaredConnector } from "./settings.ts";
 import type { ConnectSettingsView } from "./settingsView.ts";
 

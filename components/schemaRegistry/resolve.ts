@@ -3,7 +3,7 @@
 import { findMissingBackupSetting } from "../backup/location.ts";
 import { SHARED_SERVICES } from "../shared/services.ts";
 import { REGISTRY_DISTRIBUTIONS } from "./distributions.ts";
-import { type SchemaRegistrySettingsView } from "./settings.ts";
+import type { SchemaRegistrySettingsView } from "./settings.ts";
 
 /** The full name of the Kafka user is `kafka-platform-schema-registry`. */
 export const SCHEMA_REGISTRY_USER = "platform-schema-registry";

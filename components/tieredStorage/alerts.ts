@@ -2,7 +2,7 @@
 import { parseQuantityBytes } from "../../kafka/values/units.ts";
 import type { AlertDefinition, AlertQueryContext } from "../shared/alert.ts";
 import type { BaseSettings } from "../shared/componentContext.ts";
-import { type TieredStorageSettings } from "./settings.ts";
+import type { TieredStorageSettings } from "./settings.ts";
 
 export type TieredAlertSettingsView = BaseSettings & {
   readonly tieredStorage: TieredStorageSettings;

@@ -1,5 +1,5 @@
 import { serviceUrl } from "../shared/services.ts";
-import { type UiSettingsView } from "./settings.ts";
+import type { UiSettingsView } from "./settings.ts";
 
 /** The full name of the Kafka user is `kafka-platform-ui`. */
 export const UI_USER = "platform-ui";

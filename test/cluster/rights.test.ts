@@ -10,7 +10,7 @@ import { verifyJobExpectations } from "../../components/verify/expectations.ts";
 import type { VerifyCheck } from "../../components/verify/job/checks.ts";
 import { createHealthChecks } from "../../components/verify/job/healthChecks.ts";
 import { runVerifyChecks } from "../../components/verify/job/verify.ts";
-import { type VerifySpec } from "../../components/verify/spec.ts";
+import type { VerifySpec } from "../../components/verify/spec.ts";
 import { type Acl, formatAcl } from "../../kafka/access/acl.ts";
 import { PLATFORM_USERS, VERIFY_CONSUMER_GROUP, VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
 import type { RoleGrant } from "../../kafka/access/roles.ts";

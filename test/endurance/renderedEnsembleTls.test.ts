@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ConnectionOptions } from "node:tls";
-import { type ZooKeeperTlsStage } from "../../components/zookeeper/ensembleTls.ts";
+import type { ZooKeeperTlsStage } from "../../components/zookeeper/ensembleTls.ts";
 import { renderZooCfg } from "../../components/zookeeper/zookeeper.ts";
 import { NODE_CERTIFICATE_COMMON_NAME, TLS_FILES } from "../../kafka/security/tls.ts";
 import { untilBrokersKnown, withAdmin } from "../support/clients/kafkaAdmin.ts";

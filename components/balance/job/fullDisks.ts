@@ -3,7 +3,7 @@
  * cannot move files that do not belong to Kafka.
  */
 import { formatBytes } from "../../../kafka/values/units.ts";
-import { type BrokerCapacity, type PartitionMove } from "../../rollout/job/planner/model.ts";
+import type { BrokerCapacity, PartitionMove } from "../../rollout/job/planner/model.ts";
 import { formatTopicPartition } from "../../rollout/job/reassign/state.ts";
 import { type BrokerVolume, totalReplicaBytes } from "../../rollout/job/reassign/volumes.ts";
 

@@ -1,7 +1,7 @@
 /**
  * The properties of the workers that run a stack's declared connectors, applied on top of those that all workers share.
  */
-import { type NamespaceDnsSettings } from "../../../kafka/listeners.ts";
+import type { NamespaceDnsSettings } from "../../../kafka/listeners.ts";
 import { type GroupedProperties, overrideProperties } from "../../../kafka/properties.ts";
 import { parseSecretFileReference } from "../../../kafka/security/secretFiles.ts";
 import { workerConverterProperties } from "./converters.ts";

@@ -8,7 +8,7 @@ import { describeError } from "../../../kafka/client/retry.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import { isAuthenticationFailure } from "../../users/job/changes.ts";
-import { type MirrorClusterPair, type PartitionLogsByTopic } from "./catchUp.ts";
+import type { MirrorClusterPair, PartitionLogsByTopic } from "./catchUp.ts";
 import { openPartitionLogs } from "./partition.ts";
 import { readLastRecord } from "./recordSearch.ts";
 import { type EndOffsetsSnapshot, readEndOffsetsSnapshot } from "./sourceEndOffsets.ts";

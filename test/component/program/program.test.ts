@@ -7,7 +7,7 @@ import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
 import { readPulumiConfig } from "../../../stacks/settings/files/source.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
-import { type StateResources } from "../../../stacks/state/engineCalls.ts";
+import type { StateResources } from "../../../stacks/state/engineCalls.ts";
 import type { RolloutRecord } from "../../../stacks/state/read.ts";
 import { workloadsWithPods } from "../../support/mocks/invariants.ts";
 import { GOLDEN_STACKS, recordedStack, STUB_PROGRAMS } from "../../support/mocks/stacks.ts";

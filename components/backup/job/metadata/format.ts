@@ -4,7 +4,7 @@
  */
 
 import { createHash, randomBytes } from "node:crypto";
-import { type ConsumerGroupOffsets } from "../../../../kafka/client/groupOffsets.ts";
+import type { ConsumerGroupOffsets } from "../../../../kafka/client/groupOffsets.ts";
 
 /** Increase this when an older reader would misread what is written. Adding fields does not require an increase. */
 export const BACKUP_FORMAT_VERSION = 1;

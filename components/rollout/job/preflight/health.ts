@@ -5,7 +5,7 @@
  * after a change that keeps nodes from starting.
  */
 import { UnsupportedApiError } from "@platformatic/kafka";
-import { type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../../../kafka/client/quorum.ts";
 import { describeErrorCode } from "../../../../kafka/client/retry.ts";
 import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";

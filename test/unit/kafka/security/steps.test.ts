@@ -9,7 +9,7 @@ import { parseLocalKafkaNode } from "../../../../components/brokers/job/sidecar/
 import { findSaslEndpoint } from "../../../../kafka/clientEndpoints.ts";
 import { POD_CONFIG_PLACEHOLDERS } from "../../../../kafka/listeners.ts";
 import { flattenProperties, type GroupedProperties, renderProperties } from "../../../../kafka/properties.ts";
-import { type SecurityMode } from "../../../../kafka/security/modes.ts";
+import type { SecurityMode } from "../../../../kafka/security/modes.ts";
 import {
   isSingleSecurityStep,
   type ListenerModeState,

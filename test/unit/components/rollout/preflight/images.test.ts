@@ -1,6 +1,6 @@
 /** The check that the images of the nodes can be pulled, and what `deploy up` prints about containers that fail. */
 import assert from "node:assert/strict";
-import { type PreflightInput } from "../../../../../components/rollout/job/index.ts";
+import type { PreflightInput } from "../../../../../components/rollout/job/index.ts";
 import { findImagePullProblems, type ImageCheckSpec } from "../../../../../components/rollout/job/preflight/images.ts";
 import { readStatefulSets } from "../../../../../components/rollout/job/preflight/nodePods.ts";
 import { EMPTY_REPAIR_PLAN } from "../../../../../components/rollout/job/preflight/repairPlan.ts";
