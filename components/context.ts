@@ -2,9 +2,8 @@
 
 import type { PlatformAccess } from "./access.ts";
 import type { Settings } from "./settings.ts";
-import type { ComponentContext, ComponentPods } from "./shared/componentContext.ts";
+import type { ComponentContext, ComponentPods, InClusterProgramBundles } from "./shared/componentContext.ts";
 import type { AgentRuntime } from "./shared/jobs/agentPod.ts";
-import type { InClusterProgramBundles } from "./shared/programs.ts";
 import type { TopicsObjectsResult } from "./topics/objects.ts";
 
 /** The position of this deployment in the life of the cluster. The state stores it as part of the rollout record. */

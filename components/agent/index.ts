@@ -4,8 +4,8 @@ import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS } from "../dependencies.ts";
 import { stackLabels } from "../nodeSets.ts";
 import type { Settings } from "../settings.ts";
+import type { InClusterProgramBundles } from "../shared/componentContext.ts";
 import { containerResources } from "../shared/pod.ts";
-import type { InClusterProgramBundles } from "../shared/programs.ts";
 import type { KafkaAgentArgs } from "./objects.ts";
 import { agentObjects } from "./objects.ts";
 

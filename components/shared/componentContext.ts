@@ -99,3 +99,12 @@ export interface ComponentClassArgs<View extends BaseSettings = BaseSettings> ex
   /** The provider, and the topics, users and ACLs that must exist before the component's pods start. */
   readonly options: pulumi.ComponentResourceOptions;
 }
+
+/** The bundled code of the programs that run in the cluster, and the hex digest of the agent. */
+export interface InClusterProgramBundles {
+  readonly agent: { readonly code: string; readonly digest: string };
+  readonly sidecar: { readonly code: string };
+  readonly fetcher: { readonly code: string };
+  /** The base64-encoded JAR with which Kafka nodes report their metrics. */
+  readonly reporter: string;
+}
