@@ -79,12 +79,15 @@ describe("an unknown dependency", () => {
     mock.restoreAll();
   });
 
-  it("of a component is an error, and so is a dependency on a later row", () => {
-    for (const id of ["topcs", "verify"]) {
+  for (const [id, what] of [
+    ["topcs", "a misspelt id"],
+    ["verify", "a later row"],
+  ] as const) {
+    it(`of a component is an error: ${what}`, () => {
       mock.method(ui, "dependsOn", () => ["namespace", id]);
       assert.throws(loadWithUi, new RegExp(`"ui" has "${id}" in dependsOn.*Use one of: steps, namespace`));
-    }
-  });
+    });
+  }
 
   it("of an object is an error, also in a nested component", () => {
     const objects = [account, { ...account, id: "other", name: "other", after: ["acount"] }];
