@@ -6,8 +6,7 @@
 import type { SidecarRuntime } from "../components/brokers/sidecarObjects.ts";
 import type { Settings } from "../components/settings.ts";
 import { type Labels, platformLabels } from "../components/shared/labels.ts";
-import type { ResourceSettings } from "../components/shared/pod.ts";
-import { containerResources } from "../components/shared/pod.ts";
+import { containerResources, type ResourceSettings } from "../components/shared/pod.ts";
 import { migrationPhaseLayout } from "../kafka/coordination.ts";
 import { brokerNodeSetArgs, controllerNodeSetArgs } from "./brokers/nodeSets.ts";
 

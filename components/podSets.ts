@@ -14,8 +14,7 @@ import { shortDigest } from "../components/shared/digest.ts";
 import { memoize } from "../components/shared/memoize.ts";
 import { listWorkloads } from "../components/shared/objects.ts";
 import { zookeeperObjects } from "../components/zookeeper/objects.ts";
-import type { PodRelevantSettings } from "./nodeSets.ts";
-import { nodeSetArguments } from "./nodeSets.ts";
+import { nodeSetArguments, type PodRelevantSettings } from "./nodeSets.ts";
 
 export interface PodSet {
   /** The role of the pods: `zookeeper`, `controllers` or `brokers`. */

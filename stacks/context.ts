@@ -14,8 +14,7 @@ import {
 import { stackLabels } from "../components/nodeSets.ts";
 import type { Settings } from "../components/settings.ts";
 import type { InClusterProgramBundles } from "../components/shared/componentContext.ts";
-import type { ResourceSettings } from "../components/shared/pod.ts";
-import { containerResources } from "../components/shared/pod.ts";
+import { containerResources, type ResourceSettings } from "../components/shared/pod.ts";
 import { describeTopics } from "../components/topics/index.ts";
 import { PREFLIGHT_RULE } from "./settings/rules/inCluster.ts";
 import { settingsDigest } from "./state/appliedSettings.ts";

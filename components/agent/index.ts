@@ -6,8 +6,7 @@ import { stackLabels } from "../nodeSets.ts";
 import type { Settings } from "../settings.ts";
 import type { InClusterProgramBundles } from "../shared/componentContext.ts";
 import { containerResources } from "../shared/pod.ts";
-import type { KafkaAgentArgs } from "./objects.ts";
-import { agentObjects } from "./objects.ts";
+import { agentObjects, type KafkaAgentArgs } from "./objects.ts";
 
 export const agent = {
   id: "agent",

@@ -4,8 +4,7 @@ import { findSaslEndpoint } from "../../kafka/clientEndpoints.ts";
 import { formatSettingPath } from "../../kafka/values/settingPath.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR } from "../shared/rule.ts";
-import type { TeamRequestsSettingsView, TeamSettingsView } from "./settingsView.ts";
-import { selfServiceTeams } from "./settingsView.ts";
+import { selfServiceTeams, type TeamRequestsSettingsView, type TeamSettingsView } from "./settingsView.ts";
 
 const requestsPath = ({ name }: TeamSettingsView): string => formatSettingPath(["teams", "items", name, "requests"]);
 

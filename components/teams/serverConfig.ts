@@ -4,8 +4,7 @@ import { tokenPrincipals } from "../../kafka/security/tokens.ts";
 import { pickTeamFields } from "./request/owner.ts";
 import type { SharedTopic } from "./request/rule.ts";
 import type { RequestServerConfig } from "./request/serving.ts";
-import type { TeamRequestsSettingsView } from "./settingsView.ts";
-import { selfServiceTeams } from "./settingsView.ts";
+import { selfServiceTeams, type TeamRequestsSettingsView } from "./settingsView.ts";
 
 /** The broker config keys that affect the defaults of topics. */
 const TOPIC_DEFAULT_KEYS = ["log.roll.ms", "log.roll.hours"];

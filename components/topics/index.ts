@@ -9,8 +9,7 @@ import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId } from "../dependencies.ts";
 import { rebalanceOptions } from "../rollout/rebalanceOptions.ts";
-import type { TopicsObjectsResult } from "./objects.ts";
-import { topicsObjects } from "./objects.ts";
+import { type TopicsObjectsResult, topicsObjects } from "./objects.ts";
 import { TOPIC_RULES } from "./rules.ts";
 
 /** The objects come through the context, because other components mount the ConfigMaps with the declared topics. */

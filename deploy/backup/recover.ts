@@ -60,8 +60,8 @@ export async function recoverPlatform(
   const keys = secretRef && (await findMissingBucketKeys(access, secretRef, env));
 
   const steps = planRecoverySteps(settings);
-  const note = initialRecoveryState(savedState, backup);
-  const remainingSteps = steps.filter((step) => !note.done.includes(describeRecoveryStep(step)));
+  const state = initialRecoveryState(savedState, backup);
+  const remainingSteps = steps.filter((step) => !state.done.includes(describeRecoveryStep(step)));
   if (keys) say(`+ Secret ${secretRef.secret} in namespace ${namespace}, with the keys of the environment`);
   for (const step of steps) say(`${remainingSteps.includes(step) ? "+" : "  done:"} ${describeRecoveryStep(step)}`);
   if (!yes) {
@@ -72,10 +72,10 @@ export async function recoverPlatform(
   const begin = Date.now();
   await ensureNamespace(access, namespace);
   if (keys) await createBucketSecret(access, secretRef, keys);
-  await writeRecoveryState(access, namespace, note);
-  const done = [...note.done];
-  const warnings = [...(note.warnings ?? [])];
-  let backupId = note.backup;
+  await writeRecoveryState(access, namespace, state);
+  const done = [...state.done];
+  const warnings = [...(state.warnings ?? [])];
+  let backupId = state.backup;
   for (const step of remainingSteps) {
     const since = Date.now();
     const result = await runRecoveryStep(step, {
@@ -83,7 +83,7 @@ export async function recoverPlatform(
       engine,
       access,
       namespace,
-      state: note,
+      state,
       say,
       backup: backupId,
       up,
@@ -91,7 +91,7 @@ export async function recoverPlatform(
     backupId = result.backup;
     warnings.push(...result.warnings);
     done.push(describeRecoveryStep(step));
-    await writeRecoveryState(access, namespace, { ...note, done, backup: backupId, warnings });
+    await writeRecoveryState(access, namespace, { ...state, done, backup: backupId, warnings });
     say(`done in ${formatElapsed(since)}: ${describeRecoveryStep(step)}`);
   }
   await deleteRecoveryState(access, namespace);

@@ -95,18 +95,18 @@ async function streamBalanceJob(
   run: (watch: { heard: (log: string) => void; say: typeof say; tailLines: number }) => Promise<PodRunResult>,
 ): Promise<BalanceReport> {
   let printedLines = 0;
-  const heard = (log: string) => {
+  const printNewLines = (log: string) => {
     const { lines } = splitJobLog(log);
     for (const line of lines.slice(printedLines)) say(line);
     printedLines = Math.max(printedLines, lines.length);
   };
-  const result = await run({ heard, say, tailLines: FULL_LOG_LINES }).catch((error: unknown) => {
+  const result = await run({ heard: printNewLines, say, tailLines: FULL_LOG_LINES }).catch((error: unknown) => {
     const { cause } = error as Error;
     if (cause instanceof ApiException && cause.code === 404) return undefined;
     throw error;
   });
   if (!result) return { outcome: "paused", reason: "its Job was deleted" };
-  heard(result.log);
+  printNewLines(result.log);
   const report = splitJobLog(result.log).report as BalanceReport | { outcome: "failed" } | undefined;
   if (report === undefined || report.outcome === "failed")
     throw new Error("The balance did not get to its end. Nothing is lost: the same command goes on from here.");

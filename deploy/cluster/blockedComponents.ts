@@ -52,7 +52,11 @@ const PROBE_TIMEOUT_ARGS = ["--timeout", "30s"];
 
 /** The cluster operations that the probes use. Tests replace them. */
 export interface ComponentProbeClient {
-  readonly findPodSpec: (access: KubeconfigSource, namespace: string, host: string) => Promise<V1PodSpec | undefined>;
+  readonly findPodSpec: (
+    access: KubeconfigSource,
+    namespace: string,
+    cronJobCommand: string,
+  ) => Promise<V1PodSpec | undefined>;
   readonly run: (...args: Parameters<typeof runOneOffJob>) => Promise<PodRunResult>;
   readonly hasKey: typeof hasSecretKey;
 }
@@ -73,7 +77,7 @@ async function checkAlertReceiverSecrets(
 ): Promise<string[]> {
   const { enabled, operator, notify } = settings.monitoring;
   const namespace = settings.namespace.name;
-  const what = "Nobody hears of alerts";
+  const failure = "Nobody hears of alerts";
   try {
     const wanted = enabled && operator ? alertReceiverSecrets(notify) : [];
     const found = await Promise.all(wanted.map((secretKey) => hasKey(access, { namespace, ...secretKey })));
@@ -81,15 +85,15 @@ async function checkAlertReceiverSecrets(
       .filter((_, index) => !found[index])
       .map(
         ({ secret, key }) =>
-          `${what}: namespace ${namespace} has no Secret ${secret} with the key ${key}, so Prometheus Operator leaves out all of monitoring.notify`,
+          `${failure}: namespace ${namespace} has no Secret ${secret} with the key ${key}, so Prometheus Operator leaves out all of monitoring.notify`,
       );
   } catch (error) {
-    return [describeFailedProbe(what, error)];
+    return [describeFailedProbe(failure, error)];
   }
 }
 
-const describeFailedProbe = (what: string, error: unknown): string =>
-  `${what}, or it could not be seen: ${getErrorMessage(error)}`;
+const describeFailedProbe = (failure: string, error: unknown): string =>
+  `${failure}, or it could not be seen: ${getErrorMessage(error)}`;
 
 /** Probes each enabled component, and returns the reasons for any that do not work. */
 export async function findFailingComponents(
@@ -100,11 +104,11 @@ export async function findFailingComponents(
   const { access, settings } = resolveStackAccess(stack, options);
   const namespace = settings.namespace.name;
   const probes = PROBES.filter(({ isEnabled: isOn }) => isOn(settings)).map(
-    async ({ failure: what, cronJobCommand: host, role, consequences: harm }) => {
+    async ({ failure, cronJobCommand, role, consequences }) => {
       try {
-        const pod = await podOf(access, namespace, host);
+        const pod = await podOf(access, namespace, cronJobCommand);
         const [container] = pod?.containers ?? [];
-        if (!pod || !container) return [`${what}: namespace ${namespace} has no CronJob for them`];
+        if (!pod || !container) return [`${failure}: namespace ${namespace} has no CronJob for them`];
         container.command = replaceAgentCommand(container.command ?? [], role, PROBE_TIMEOUT_ARGS);
         const { succeeded, log } = await run(access, {
           namespace,
@@ -113,9 +117,9 @@ export async function findFailingComponents(
           seconds: PROBE_DEADLINE_SECONDS,
           remove: true,
         });
-        return succeeded ? [] : [[`${what}: ${lastLine(log)}`, harm?.(settings) ?? []].flat().join(". ")];
+        return succeeded ? [] : [[`${failure}: ${lastLine(log)}`, consequences?.(settings) ?? []].flat().join(". ")];
       } catch (error) {
-        return [describeFailedProbe(what, error)];
+        return [describeFailedProbe(failure, error)];
       }
     },
   );

@@ -58,13 +58,13 @@ async function runDrCommand(role: DrCommand, args: readonly string[], flags: Fla
   const sharedHostArgs = flags.sharedHost === false ? ["--no-shared-host"] : [];
   const command = [node, program, role, ...baseArgs, ...selectionArgs, ...sharedHostArgs, ...args];
   if (container) container.command = command;
-  const heard = createLogPrinter();
+  const printLog = createLogPrinter();
   const watchOptions = {
     namespace,
     seconds: DEADLINE_SECONDS[role],
     tailLines: FULL_LOG_LINES,
     say: printStderr,
-    heard,
+    heard: printLog,
   };
   const name = `kafka-${role}`;
   // Only one switch may run at a time, because one Job would remove the DENY ACLs that the other relies on.
@@ -76,7 +76,7 @@ async function runDrCommand(role: DrCommand, args: readonly string[], flags: Fla
   const result = await (job === undefined
     ? runOneOffJob(access, { ...watchOptions, name, pod })
     : waitForJobResult(access, { ...watchOptions, job }));
-  heard(result.log);
+  printLog(result.log);
   process.exitCode = result.succeeded ? 0 : (result.exitCode ?? 1);
 }
 

@@ -65,12 +65,15 @@ function qualifyEnvironmentName(name: string, stack: string): string {
   return `${stack.slice(0, stack.indexOf("/"))}/${name.includes("/") ? name : `default/${name}`}`;
 }
 
-async function openEnvironment(name: string, { workDir = PROJECT_ROOT, env: own }: EngineOptions): Promise<unknown> {
-  const env = { ...process.env, ...own };
+async function openEnvironment(
+  name: string,
+  { workDir = PROJECT_ROOT, env: extraEnv }: EngineOptions,
+): Promise<unknown> {
+  const env = { ...process.env, ...extraEnv };
   try {
     const cli = (await getPulumiCli(env["PATH"] ?? "")) as unknown as PulumiCliRunner;
     const args = ["env", "open", name, "--format", "json"];
-    const { stdout, stderr } = await cli.run(args, workDir, { ...defaultEngineEnvironment(env), ...own });
+    const { stdout, stderr } = await cli.run(args, workDir, { ...defaultEngineEnvironment(env), ...extraEnv });
     // The CLI reports an invalid environment on standard error, and exits with 0.
     if (stdout.trim() === "") throw new Error(stderr);
     return JSON.parse(stdout);

@@ -175,7 +175,7 @@ async function runOperation<T>(
     opened = true;
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
-    const { signal, onEvent: heard } = forwardStopOnce(options.signal);
+    const { signal, onEvent: observeEvent } = forwardStopOnce(options.signal);
     const isPreview = operation === "preview";
     const planned = createPlanRecorder();
     const target = isPreview
@@ -184,7 +184,7 @@ async function runOperation<T>(
         )
       : undefined;
     const onEvent = (event: EngineEvent) => {
-      heard(event);
+      observeEvent(event);
       if (isPreview) planned.onEvent(event);
       events.onEvent(event);
     };

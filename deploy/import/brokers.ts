@@ -124,7 +124,7 @@ export async function readSourceUsers(cluster: KafkaClusterClient): Promise<Pick
   const users = names
     .filter((name) => USER_NAME_PATTERN.test(name))
     .map((name): SourceUser => ({ name, acls: acls.get(name) ?? [], quotas: quotas.get(name) ?? {} }));
-  const usersWithoutAcls = users.filter(({ acls: own }) => own.length === 0).map(({ name }) => name);
+  const usersWithoutAcls = users.filter(({ acls: userAcls }) => userAcls.length === 0).map(({ name }) => name);
   const invalidPrincipals = names
     .filter((name) => !USER_NAME_PATTERN.test(name))
     .map((name) => `${USER_PRINCIPAL_PREFIX}${name}`);

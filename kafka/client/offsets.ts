@@ -71,8 +71,9 @@ export async function fetchOffsetsAtTime<P extends PartitionWithLeader>(
 ): Promise<Map<P, number>> {
   for (const partition of partitions) requirePartitionLeader(partition);
   const results = await listOffsets(cluster, partitions, time, isolation);
-  for (const { asked, errorCode } of results) assertNoKafkaError(errorCode, `offsets of ${formatPartition(asked)}`);
-  const offsets = new Map(results.map(({ asked, offset }) => [asked, offset]));
+  for (const { asked: requested, errorCode } of results)
+    assertNoKafkaError(errorCode, `offsets of ${formatPartition(requested)}`);
+  const offsets = new Map(results.map(({ asked: requested, offset }) => [requested, offset]));
   const missing = partitions.find((partition) => !offsets.has(partition));
   if (missing) throw new TransientError(`offsets of ${formatPartition(missing)}: its leader gave none`);
   return offsets;
@@ -88,7 +89,7 @@ export async function fetchAvailableOffsetsAtTime<P extends PartitionWithLeader>
 ): Promise<Map<P, number>> {
   const results = await listOffsets(cluster, partitions, time, "uncommitted");
   const known = results.filter(({ errorCode, offset }) => errorCode === 0 && offset >= 0);
-  return new Map(known.map(({ asked, offset }) => [asked, offset]));
+  return new Map(known.map(({ asked: requested, offset }) => [requested, offset]));
 }
 
 async function listOffsets<P extends PartitionWithLeader>(
@@ -111,8 +112,8 @@ async function listOffsets<P extends PartitionWithLeader>(
       const byName = new Map(batch.map((entry) => [formatPartition(entry), entry]));
       for (const { name, partitions: responses } of topics)
         for (const { partitionIndex, errorCode, offset } of responses) {
-          const asked = byName.get(formatPartition({ topic: name, partition: partitionIndex, leader }));
-          if (asked) results.push({ asked, errorCode, offset: Number(offset) });
+          const requested = byName.get(formatPartition({ topic: name, partition: partitionIndex, leader }));
+          if (requested) results.push({ asked: requested, errorCode, offset: Number(offset) });
         }
     }
   };

@@ -5,8 +5,7 @@
 
 import * as pulumi from "@pulumi/pulumi";
 import type { SettingsInput } from "../../components/schema.ts";
-import type { JsonObject } from "../../components/shared/settings/path.ts";
-import { formatSettingPath, isJsonObject } from "../../components/shared/settings/path.ts";
+import { formatSettingPath, isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
 import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { isOutputKnown } from "../state/engineCalls.ts";
 

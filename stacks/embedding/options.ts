@@ -39,14 +39,14 @@ export async function resolvePlatformOptions(
   source: pulumi.ComponentResource | PlatformOptions,
 ): Promise<ResolvedOptions> {
   const component = pulumi.ComponentResource.isInstance(source) ? source : undefined;
-  const place = platformLocation(component && (await awaitUrn(component)));
+  const location = platformLocation(component && (await awaitUrn(component)));
   const [kubernetes, aws] = await Promise.all(["kubernetes", "aws"].map((name) => findProvider(source, name)));
   return {
-    location: place,
+    location,
     // Children must not inherit `protect`, because a protected Job would block every change. The setting
     // `deletionProtection` protects the resources that hold data.
     scope: component
-      ? { prefix: resourceNamePrefix(place.name), options: { parent: component, protect: false } }
+      ? { prefix: resourceNamePrefix(location.name), options: { parent: component, protect: false } }
       : ROOT_RESOURCE_SCOPE,
     protect: component !== undefined && isProtectedResource(component),
     kubernetes: kubernetes && (await readProviderConfig(kubernetes)),

@@ -1,7 +1,6 @@
 /** Corrects the restart plan for what interrupted deployments may have done to the pods. */
 
-import type { PodSet } from "../../components/podSets.ts";
-import { describePodSets } from "../../components/podSets.ts";
+import { describePodSets, type PodSet } from "../../components/podSets.ts";
 import { getAtPath, isJsonObject } from "../../components/shared/settings/path.ts";
 import {
   type AppliedSettings,

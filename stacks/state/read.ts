@@ -195,11 +195,13 @@ export async function readPreviousUpdate(state: StackState, location: PlatformLo
   const begun = parseRolloutRecord(
     readStashInput(resources, location, ROLLOUT_STASH_NAME) as RolloutRecord | undefined,
   );
-  const former = (readStashInput(resources, location, REUSED_VALUES_STASH_NAME) ?? {}) as GeneratedValues;
+  const storedValues = (readStashInput(resources, location, REUSED_VALUES_STASH_NAME) ?? {}) as GeneratedValues;
   const clusterIdResource =
     resources[resourceUrn(location, RANDOM_ID_TYPE, clusterIdResourceName(CLUSTER_ID_COMPONENT))];
   const clusterId =
-    others.clusterId ?? former[clusterIdResourceName(CLUSTER_ID_COMPONENT)] ?? clusterIdResource?.outputs?.["b64Url"];
+    others.clusterId ??
+    storedValues[clusterIdResourceName(CLUSTER_ID_COMPONENT)] ??
+    clusterIdResource?.outputs?.["b64Url"];
   return {
     ...others,
     name: location.name,
@@ -209,7 +211,7 @@ export async function readPreviousUpdate(state: StackState, location: PlatformLo
     drawn: {
       hasClusterId: clusterIdResource !== undefined,
       hasSecret: resources[resourceUrn(location, SECRET_PATCH_TYPE, IDENTITY_RESOURCE_NAME)] !== undefined,
-      storedValues: former,
+      storedValues,
     },
     ...resolveProgress(begun, finished?.number, stepsFinished),
   };

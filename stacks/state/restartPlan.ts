@@ -3,8 +3,7 @@
  * sets are untouched.
  */
 
-import type { PodSet } from "../../components/podSets.ts";
-import { describePodSets } from "../../components/podSets.ts";
+import { describePodSets, type PodSet } from "../../components/podSets.ts";
 import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import {
   type AppliedSettings,
@@ -69,7 +68,7 @@ export function planPodChanges(
     if (!oldSet || !newSet) return { role, name, replicas, restart: false, reasons: [], live: [] };
     const running = templates?.[name] ?? oldSet.digest;
     const restart = running !== newSet.digest;
-    const because = restart
+    const reasons = restart
       ? [
           ...(oldSet.digest === newSet.digest ? [] : findRestartCauses(previous, toAppliedValues(next), role)),
           ...releaseCauses(running, oldSet),
@@ -80,7 +79,7 @@ export function planPodChanges(
       name,
       replicas,
       restart,
-      reasons: because,
+      reasons,
       live: restart ? [] : changedProperties(oldSet.live, newSet.live),
     };
   });

@@ -72,13 +72,13 @@ export const metadataBackupCommand = defineCliCommand<
     };
     const { aheadOfChange: discovery } = flags;
     if (discovery === undefined) return runBackup();
-    const look = async () =>
+    const inspect = async () =>
       listBackupIds(
         await openWithDeadline(flags, { deadline: Date.now() + BUCKET_CHECK_TIMEOUT_MS, say: out.progress }, env),
       );
     const makesBucket = flags.endpoint === undefined;
     return backUpBeforeChange(
-      { discovery, api: () => createInClusterApiClient(env), makesBucket, look },
+      { discovery, api: () => createInClusterApiClient(env), makesBucket, look: inspect },
       runBackup,
       out,
     );

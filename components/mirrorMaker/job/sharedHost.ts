@@ -117,8 +117,8 @@ export async function checkExternalClientReadiness({
     await readExternalListeners(to, names.to, retry()),
   ];
   const sharedAddresses = source
-    .map((one) => one.advertised)
-    .filter((one) => target.some(({ advertised }) => advertised === one));
+    .map((listener) => listener.advertised)
+    .filter((address) => target.some(({ advertised }) => advertised === address));
   const clash = `${names.from} and ${names.to} both advertise ${summarizeList(sharedAddresses)}; expected broker names of each cluster's own, as clients would take one cluster's broker for the other's and records would fail: change externalAccess.hostTemplate of one stack`;
   const lockedOut = `MirrorMaker uses the listener of ${names.from}'s clients, which a switchover closes; expected another: set externalAccess.mirrorPort there, and that port in mirrorMaker.clusters.${names.from}.brokers`;
   return {

@@ -100,7 +100,7 @@ export class RequestReader {
       .digest("hex")
       .slice(0, 8);
     const id = `${namespace}/${name}`;
-    const asked = {
+    const submitted = {
       ...(text === undefined ? missingKeyRequest(Object.keys(data)) : withValueProblems(parseTeamRequest(text))),
       id,
       namespace,
@@ -109,9 +109,9 @@ export class RequestReader {
       digest,
       created: creationTimestamp,
     };
-    this.#parsedByUid.set(uid, { version, asked });
+    this.#parsedByUid.set(uid, { version, asked: submitted });
     this.#log(`request ${id}, resourceVersion ${version}: text ${digest}`);
-    return [asked];
+    return [submitted];
   }
 }
 

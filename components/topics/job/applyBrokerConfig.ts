@@ -55,11 +55,16 @@ async function describeBroker(
     configs.map(({ name, value, configSource, synonyms }) => {
       const synonymFrom = (source: number) =>
         synonyms.find((synonym) => synonym.source === source && synonym.name === name);
-      const own = configSource === ConfigSources.DYNAMIC_BROKER_CONFIG;
+      const isPerBroker = configSource === ConfigSources.DYNAMIC_BROKER_CONFIG;
       const inFile = synonymFrom(ConfigSources.STATIC_BROKER_CONFIG) !== undefined;
       return [
         name,
-        { value: value ?? null, own, inFile, fallback: synonymFrom(ConfigSources.DEFAULT_CONFIG)?.value ?? null },
+        {
+          value: value ?? null,
+          own: isPerBroker,
+          inFile,
+          fallback: synonymFrom(ConfigSources.DEFAULT_CONFIG)?.value ?? null,
+        },
       ];
     }),
   );

@@ -57,8 +57,8 @@ function tryReadStackFile(root: string): ParsedStackFile | undefined {
  * Whether the engine's configuration came from this file. The cluster is not compared, because command-line flags may
  * override it.
  */
-function isSourceOf({ input, duplicateKeys: doubled }: ParsedStackFile, engineConfig: JsonObject): boolean {
-  const ignoredKeys = new Set(["kubernetes", ...doubled]);
+function isSourceOf({ input, duplicateKeys }: ParsedStackFile, engineConfig: JsonObject): boolean {
+  const ignoredKeys = new Set(["kubernetes", ...duplicateKeys]);
   const comparable = (tree: JsonObject) =>
     Object.fromEntries(Object.entries(tree).filter(([key, value]) => value !== undefined && !ignoredKeys.has(key)));
   return isDeepStrictEqual(comparable(input), comparable(engineConfig));

@@ -45,12 +45,12 @@ function findNarrowedAccess(
           },
         ]
       : [];
-  const labels = Object.entries(next.clients.namespaces).flatMap(([name, { create, labels: own }]) => {
+  const labels = Object.entries(next.clients.namespaces).flatMap(([name, { create, labels: namespaceLabels }]) => {
     const previousClient = previous.clients.namespaces[name];
     if (
       previousClient === undefined ||
       create !== true ||
-      own?.["name"] !== name ||
+      namespaceLabels?.["name"] !== name ||
       previousClient.labels?.["name"] === name
     )
       return [];

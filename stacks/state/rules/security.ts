@@ -174,14 +174,10 @@ interface RotationStep {
   readonly after: RotationState<string>;
   readonly allowed: readonly RotationState<string>[];
 }
-function rotationOrderFindings(
-  path: string,
-  remedy: string,
-  { before, after, allowed: legal }: RotationStep,
-): RuleFinding[] {
-  if ([before, ...legal].some((state) => formatRotationState(state) === formatRotationState(after))) return [];
+function rotationOrderFindings(path: string, remedy: string, { before, after, allowed }: RotationStep): RuleFinding[] {
+  if ([before, ...allowed].some((state) => formatRotationState(state) === formatRotationState(after))) return [];
   const found = formatNewAndAppliedValue(formatRotationState(after), formatRotationState(before));
-  return [{ path, found, expected: legal.map(formatRotationState).join(" or "), remedy }];
+  return [{ path, found, expected: allowed.map(formatRotationState).join(" or "), remedy }];
 }
 
 const MISMATCH_REASON = "brokers that have restarted and brokers that haven't would reject each other";
