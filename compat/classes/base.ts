@@ -18,11 +18,12 @@ interface ComponentDescription<Outputs extends object> {
   readonly state?: (outputs: Outputs, registered: RegisteredResources) => object;
 }
 
-type ComponentClass<Args, Outputs> = new (
-  name: string,
-  args: Args,
-  opts?: pulumi.ComponentResourceOptions,
-) => pulumi.ComponentResource & Readonly<Outputs>;
+type ComponentClass<Args, Outputs> = Pick<typeof pulumi.ComponentResource, "isInstance"> &
+  (new (
+    name: string,
+    args: Args,
+    opts?: pulumi.ComponentResourceOptions,
+  ) => pulumi.ComponentResource & Readonly<Outputs>);
 
 /**
  * Returns the base class that a component class extends.

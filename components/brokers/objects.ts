@@ -65,9 +65,9 @@ export const controllerObjects = (args: PreDeploymentNodeArgs<KafkaControllersAr
   nodeSetObjects(controllerNodeSetArgs(args), args);
 
 /** @param extraObjects other objects that must exist before the first pod starts */
-function nodeSetObjects(
+export function nodeSetObjects(
   args: KafkaNodeSetArgs,
-  { imagePullSecrets, deletionProtection }: PreDeploymentNodeArgs<KafkaControllersArgs>,
+  { imagePullSecrets, deletionProtection }: Pick<KafkaControllersArgs, "imagePullSecrets" | "deletionProtection">,
   extraObjects: readonly PlatformObject[] = [],
 ): PlatformObject[] {
   const { name, labels } = args;

@@ -1,0 +1,14 @@
+/** Creates the Alertmanager receivers as a child of a caller's resource. */
+import type * as pulumi from "@pulumi/pulumi";
+import type { AlertSettingsView } from "../../components/monitoring/alerts/alert.ts";
+import { alertReceiverObjects } from "../../components/monitoring/alerts/notify.ts";
+import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import { registerObjects } from "../../components/shared/register.ts";
+
+export function makeReceivers(
+  name: string,
+  context: ComponentClassArgs<AlertSettingsView>,
+  parent: pulumi.Resource,
+): void {
+  registerObjects(parent, name, context.namespace, alertReceiverObjects(context));
+}

@@ -1,0 +1,10 @@
+/** Creates the Prometheus rules as a child of a caller's resource. */
+import type * as pulumi from "@pulumi/pulumi";
+import type { AlertSettingsView } from "../../components/monitoring/alerts/alert.ts";
+import { prometheusRulesObject } from "../../components/monitoring/alerts/objects.ts";
+import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import { registerObjects } from "../../components/shared/register.ts";
+
+export function makeRules(name: string, context: ComponentClassArgs<AlertSettingsView>, parent: pulumi.Resource): void {
+  registerObjects(parent, name, context.namespace, [prometheusRulesObject(context)]);
+}

@@ -1,0 +1,19 @@
+/** Creates the Services for external clients as children of a caller's resource. */
+import type * as pulumi from "@pulumi/pulumi";
+import {
+  type ExternalAccessConfig,
+  type ExternalServiceArgs,
+  externalAccessObjects,
+} from "../../components/externalAccess/objects.ts";
+import { registerObjects } from "../../components/shared/register.ts";
+
+export interface ExternalPlace extends ExternalServiceArgs {
+  readonly parent: pulumi.Resource;
+  readonly namespace: pulumi.Input<string>;
+}
+
+export function externalServices(name: string, access: ExternalAccessConfig, place: ExternalPlace): pulumi.Resource[] {
+  const objects = externalAccessObjects(access, place);
+  const { resource } = registerObjects(place.parent, name, place.namespace, objects);
+  return objects.map(({ id }) => resource(id));
+}

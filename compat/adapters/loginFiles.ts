@@ -1,0 +1,29 @@
+/** Returns the entries of credential Secrets as Outputs, so that a caller can pass them to a Pulumi resource. */
+import * as pulumi from "@pulumi/pulumi";
+import type { StringInput } from "../../components/shared/deferred.ts";
+import {
+  type CredentialFilesArgs,
+  credentialSecretFiles,
+  type KafkaClientEndpoint,
+  tokenClientProperties,
+  trustStoreSecretFiles,
+} from "../../components/users/credentialFiles.ts";
+import { withOutputs } from "./outputs.ts";
+
+export const loginFiles = (args: CredentialFilesArgs): Record<string, StringInput> =>
+  withOutputs(credentialSecretFiles(args));
+
+/** If `ca` is a deferred value, so is the result, because only `registerObjects` can resolve it. */
+export function tokenProperties(endpoint: KafkaClientEndpoint): pulumi.Output<string> {
+  const properties = withOutputs(tokenClientProperties(endpoint));
+  return (typeof properties === "string" ? pulumi.output(properties) : properties) as pulumi.Output<string>;
+}
+
+type TrustStoreFiles<Value> =
+  | { text: { "truststore.password"?: never }; binary: { data?: never } }
+  | { text: { "truststore.password": Value }; binary: { data: { "truststore.jks": Value } } };
+
+/** The values are passed through, so they keep the caller's type. */
+export const trustStoreFiles = trustStoreSecretFiles as <Value extends StringInput>(
+  truststore: { readonly jks: Value; readonly password: Value } | undefined,
+) => TrustStoreFiles<Value>;

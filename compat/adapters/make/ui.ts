@@ -1,0 +1,8 @@
+/** Creates KafkaUi under the resource name that it has in a stack. */
+import { KafkaUi } from "../../classes/ui.ts";
+import type { PartOutputs } from "../partTypes.ts";
+
+export function make(context: ConstructorParameters<typeof KafkaUi>[1]): PartOutputs {
+  const { url } = new KafkaUi("ui", context, context.options);
+  return { outputs: { ui: url } };
+}

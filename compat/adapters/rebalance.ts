@@ -1,0 +1,9 @@
+/** Formats the rebalance settings as command-line flags. */
+import { type RebalanceSettings, reassignmentTimeoutMs } from "../../components/shared/jobs/rebalance.ts";
+
+export const movingOptions = (settings: RebalanceSettings): string[] => [
+  "--throttle",
+  settings.throttle,
+  "--timeout",
+  `${reassignmentTimeoutMs(settings)}ms`,
+];
