@@ -2,7 +2,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { AlertSettingsView } from "../../components/monitoring/alerts/alert.ts";
 import { alertReceiverObjects } from "../../components/monitoring/alerts/notify.ts";
-import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 
 export function makeReceivers(

@@ -1,8 +1,8 @@
 /** Creates the dashboards' ConfigMaps as children of a caller's resource. */
 import type * as pulumi from "@pulumi/pulumi";
 import { dashboardObjects } from "../../components/monitoring/dashboards/objects.ts";
-import type { MonitoringSettingsView } from "../../components/monitoring/part.ts";
-import type { ComponentClassArgs } from "../../components/shared/part.ts";
+import type { MonitoringSettingsView } from "../../components/monitoring/settingsView.ts";
+import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 
 export function makeDashboards(

@@ -2,7 +2,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type BackupArgs, backupAgentInvocation } from "../../components/backup/agentRun.ts";
 import { restoreDrillObjects } from "../../components/backup/drillObjects.ts";
-import { BACKUP_APP, backupObjectNames } from "../../components/backup/part.ts";
+import { backupObjectNames } from "../../components/backup/location.ts";
+import { BACKUP_APP } from "../../components/backup/names.ts";
 import type { AgentInvocation } from "../../components/shared/jobs/agentPod.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 

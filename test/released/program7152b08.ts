@@ -58,7 +58,7 @@ export function program(): Record<string, unknown> {
     ui: { ...part.resource, key: part.settings?.key, isOn: isOn(part, stack), logins: part.logins },
     components: COMPONENTS.map(({ resource }) => resource.id),
     parts: PARTS.map(({ title }) => title).length,
-    pods: podsOf([...COMPONENTS, greeter], stack).map(({ app }) => app),
+    pods: podsOf([...PARTS, greeter], stack).map(({ app }) => app),
     monitoring: idsOf(monitoringObjects(context)),
     orders: [greetRole.order({ name: "$you" }, 1000), verifyRole.order({ spec: "spec.json" }).role],
   };

@@ -1,16 +1,13 @@
 /** Creates the backup components under the resource names that they have in a stack. */
 import * as pulumi from "@pulumi/pulumi";
 import type { BackupArgs } from "../../../components/backup/agentRun.ts";
-import { createBackupAwsResources } from "../../../components/backup/aws.ts";
-import {
-  backupKeyPrefix,
-  findMissingBackupSetting,
-} from "../../../components/backup/location.ts";
+import { backupKeyPrefix, findMissingBackupSetting } from "../../../components/backup/location.ts";
 import { OIDC_PROVIDER_ARN_PATTERN } from "../../../components/backup/values.ts";
 import { KafkaBackup, KafkaBackupAhead } from "../../classes/backup.ts";
+import { backupInAws } from "../backupAws.ts";
 import { bucketOf, ownName } from "../backupBucket.ts";
 import { withOutputs } from "../outputs.ts";
-import type { PartOutputs } from "../partTypes.ts";
+import type { PartOutputs } from "../parts/types.ts";
 
 /** @param change differs for each change of the stack, so that each change gets a backup */
 export function beforeChange(context: BackupArgs["context"], change: string): pulumi.Resource[] {
@@ -28,7 +25,7 @@ export function make(context: BackupArgs["context"]): PartOutputs {
   if (findMissingBackupSetting(backup)) return { outputs: {} };
   const bucket = bucketOf(context);
   new KafkaBackup("backup", { context, bucket }, options);
-  createBackupAwsResources(stack, context.labels("kafka"), {
+  backupInAws(stack, context.labels("kafka"), {
     scope: { prefix: "", options: {} },
     provider: undefined,
     text: (text) => pulumi.output(withOutputs(text, clusterId)),

@@ -1,6 +1,6 @@
 /** Creates KafkaConnect under the resource name that it has in a stack. */
 import { KafkaConnect } from "../../classes/connect.ts";
-import type { PartOutputs } from "../partTypes.ts";
+import type { PartOutputs } from "../parts/types.ts";
 
 export function make(context: ConstructorParameters<typeof KafkaConnect>[1]): PartOutputs {
   const connect = new KafkaConnect("connect", context, context.options);

@@ -1,6 +1,6 @@
 /** Creates KafkaKsqldb under the resource name that it has in a stack. */
 import { KafkaKsqldb } from "../../classes/ksqldb.ts";
-import type { PartOutputs } from "../partTypes.ts";
+import type { PartOutputs } from "../parts/types.ts";
 
 export function make(context: ConstructorParameters<typeof KafkaKsqldb>[1]): PartOutputs {
   const { url } = new KafkaKsqldb("ksqldb", context, context.options);

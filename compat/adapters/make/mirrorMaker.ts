@@ -1,6 +1,6 @@
 /** Creates KafkaMirrorMaker under the resource name that it has in a stack. */
 import { KafkaMirrorMaker } from "../../classes/mirrorMaker.ts";
-import type { PartOutputs } from "../partTypes.ts";
+import type { PartOutputs } from "../parts/types.ts";
 
 export function make(context: ConstructorParameters<typeof KafkaMirrorMaker>[1]): PartOutputs {
   const { url } = new KafkaMirrorMaker("mirror-maker", context, context.options);

@@ -1,6 +1,6 @@
 /** Creates KafkaMonitoring under the resource name that it has in a stack. */
 import { KafkaMonitoring } from "../../classes/monitoring.ts";
-import type { PartOutputs } from "../partTypes.ts";
+import type { PartOutputs } from "../parts/types.ts";
 
 export function make(context: ConstructorParameters<typeof KafkaMonitoring>[1]): PartOutputs {
   const { exporter } = new KafkaMonitoring("monitoring", context, context.options);

@@ -1,6 +1,6 @@
 /** Creates KafkaSchemaRegistry under the resource name that it has in a stack. */
 import { KafkaSchemaRegistry } from "../../classes/schemaRegistry.ts";
-import type { PartOutputs } from "../partTypes.ts";
+import type { PartOutputs } from "../parts/types.ts";
 
 export function make(context: ConstructorParameters<typeof KafkaSchemaRegistry>[1]): PartOutputs {
   const { url, ready } = new KafkaSchemaRegistry("schema-registry", context, context.options);

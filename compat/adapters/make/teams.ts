@@ -1,6 +1,6 @@
 /** Creates KafkaTeamRequests under the resource name that it has in a stack. */
 import { KafkaTeamRequests } from "../../classes/teams.ts";
-import type { PartOutputs } from "../partTypes.ts";
+import type { PartOutputs } from "../parts/types.ts";
 
 export function make(context: ConstructorParameters<typeof KafkaTeamRequests>[1]): PartOutputs {
   new KafkaTeamRequests("team-requests", context, context.options);

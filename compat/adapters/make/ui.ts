@@ -1,6 +1,6 @@
 /** Creates KafkaUi under the resource name that it has in a stack. */
 import { KafkaUi } from "../../classes/ui.ts";
-import type { PartOutputs } from "../partTypes.ts";
+import type { PartOutputs } from "../parts/types.ts";
 
 export function make(context: ConstructorParameters<typeof KafkaUi>[1]): PartOutputs {
   const { url } = new KafkaUi("ui", context, context.options);

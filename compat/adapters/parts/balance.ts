@@ -1,0 +1,8 @@
+/** The released shapes of the component `balance`. */
+
+import { BALANCE_ALERTS } from "../../../components/balance/alerts.ts";
+import { balance as row } from "../../../components/balance/index.ts";
+import { hasBalanceSettings } from "../../../components/balance/settingsView.ts";
+import { toPart } from "./part.ts";
+
+export const balance = { ...toPart(row, hasBalanceSettings), alerts: BALANCE_ALERTS };
