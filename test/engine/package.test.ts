@@ -16,7 +16,10 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { GENERATED_FOLDER } from "../../compat/modules.ts";
+import { groupBy } from "../../kafka/values/lists.ts";
 import { INLINED_LIBRARIES } from "../../tools/release/inline.ts";
+import { RELEASED_PREFIX, readReleasedExports } from "../support/releasedModules.ts";
 
 const run = promisify(execFile);
 const ROOT = join(import.meta.dirname, "../..");
@@ -43,6 +46,7 @@ describe("the package", function () {
     home = mkdtempSync(join(tmpdir(), "package-"));
     await run("npm", ["run", "--silent", "pack"], { cwd: ROOT });
     assert.equal(existsSync(join(ROOT, "index.js")), false, "nothing is left in the checkout");
+    assert.equal(existsSync(join(ROOT, GENERATED_FOLDER)), false, "no generated module is left in the checkout");
   });
   after(() => {
     rmSync(home, { recursive: true, force: true });
@@ -87,10 +91,42 @@ describe("the package", function () {
     cpSync(join(ROOT, "test", "released"), folder, { recursive: true });
     writeFileSync(join(folder, "package.json"), JSON.stringify({ type: "module" }));
     for (const module of ["node16", "esnext --moduleResolution bundler"]) {
-      await checkTypes(folder, "--module", ...module.split(" "), "--allowImportingTsExtensions", "main.ts");
+      await checkTypes(folder, "--module", ...module.split(" "), "--allowImportingTsExtensions", "main.ts", "run.ts");
     }
     const made = await run(process.execPath, ["main.ts"], { cwd: folder });
     assert.match(made.stdout, /^36 components/);
+    const results = await run(process.execPath, ["run.ts"], { cwd: folder });
+    assert.deepEqual(Object.keys(JSON.parse(results.stdout) as object), ["functions", "parts", "program"]);
+  });
+
+  it("has every released path, value and type, and no others", async () => {
+    const folder = join(home, "components");
+    const released = groupBy(readReleasedExports(), ({ path }) => path);
+    const expected = Object.fromEntries(
+      [...released].map(([path, names]) => {
+        const values = names.filter(({ isValue }) => isValue).map(({ name }) => name);
+        return [path, [...new Set(values)].sort()];
+      }),
+    );
+    const script = `
+      const found = {};
+      for (const path of ${JSON.stringify([...released.keys()])}) {
+        const module = await import("${RELEASED_PREFIX}" + path);
+        found[path] = Object.keys(module).filter((name) => module[name] !== undefined).sort();
+      }
+      console.log(JSON.stringify(found));`;
+    writeFileSync(join(folder, "values.mjs"), script);
+    assert.deepEqual(JSON.parse((await run(process.execPath, ["values.mjs"], { cwd: folder })).stdout), expected);
+
+    const generated = globSync("**/*.js", { cwd: join(folder, "node_modules", "kafka-platform", GENERATED_FOLDER) });
+    assert.deepEqual(generated.sort(), [...released.keys()].map((path) => `${path}.js`).sort());
+
+    const imports = [...released].map(([path, names], index) => {
+      const bindings = new Set(names.map(({ name }) => `${name} as ${name}_${index}`));
+      return `import type { ${[...bindings].join(", ")} } from "${RELEASED_PREFIX}${path}";`;
+    });
+    writeFileSync(join(folder, "types.ts"), imports.join("\n"));
+    await checkTypes(folder, "--module", "nodenext", "types.ts");
   });
 
   it("renders from its archive what a checkout does, without the large libraries and the bundler", async () => {
