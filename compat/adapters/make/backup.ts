@@ -16,6 +16,7 @@ export function beforeChange(context: BackupArgs["context"], change: string): pu
   const [, partition = "", account = ""] = OIDC_PROVIDER_ARN_PATTERN.exec(backup.oidcProvider ?? "") ?? [];
   const role =
     backup.secret === null ? pulumi.interpolate`arn:${partition}:iam::${account}:role/${ownName(context)}` : undefined;
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- defineComponentClass extends ComponentResource.
   return [new KafkaBackupAhead("backup-ahead", { context, bucket: bucketOf(context), role, change }, context.options)];
 }
 

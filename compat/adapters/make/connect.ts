@@ -4,5 +4,6 @@ import type { PartOutputs } from "../parts/types.ts";
 
 export function make(context: ConstructorParameters<typeof KafkaConnect>[1]): PartOutputs {
   const connect = new KafkaConnect("connect", context, context.options);
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- defineComponentClass extends ComponentResource.
   return { outputs: { connect: connect.url }, ready: [connect] };
 }

@@ -22,7 +22,7 @@ import { isOn, podsOf } from "./part.ts";
 import { schemaRegistry } from "./schemaRegistry.ts";
 import { teamRequests } from "./teams.ts";
 import { tieredStorage } from "./tieredStorage.ts";
-import type { Part, PartResources, PartWithObjects, PartWorkload, WorkloadPart } from "./types.ts";
+import type { PartResources, PartWithObjects, PartWorkload, WorkloadPart } from "./types.ts";
 import { ui } from "./ui.ts";
 
 export const COMPONENTS = [
@@ -52,7 +52,7 @@ export const PARTS = ENTRIES.map((part) => ({
   ...WITHOUT_WORKLOADS,
   ...part,
   // The settings of a program for 12e4443 lack the sections that were added later.
-  isOn: (stack: BaseSettings) => isOn(part as Part<never>, stack),
+  isOn: (stack: BaseSettings) => isOn(part, stack),
 })) as readonly PartWithObjects<Settings>[] as readonly ReleasedPart[];
 
 export const partsOf = (stack: BaseSettings): ReleasedPart[] => PARTS.filter((part) => part.isOn(stack));
