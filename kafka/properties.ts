@@ -42,6 +42,8 @@ export function renderProperties(properties: GroupedProperties): string {
 export const formatPropertyLine = ([key, value]: KafkaProperty): string =>
   `${escapePropertyText(key, true)}=${escapePropertyText(value, false)}`;
 
+const ESCAPED_IN_KEY = /[^ -~]|[\\ :=#!]/g;
+const ESCAPED_IN_VALUE = /[^ -~]|\\|^ /g;
 const NAMED_ESCAPES: Readonly<Record<string, string>> = {
   "\\": "\\\\",
   "\n": "\\n",
@@ -54,14 +56,9 @@ const NAMED_ESCAPES: Readonly<Record<string, string>> = {
  * Escapes each UTF-16 code unit as Java does, so a character outside the Basic Multilingual Plane becomes two escapes.
  */
 function escapePropertyText(text: string, isKey: boolean): string {
-  return text
-    .split("")
-    .map((unit, index) => {
-      const named = NAMED_ESCAPES[unit];
-      if (named !== undefined) return named;
-      if (unit < " " || unit > "~") return `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
-      const special = isKey ? /[ :=#!]/.test(unit) : unit === " " && index === 0;
-      return special ? `\\${unit}` : unit;
-    })
-    .join("");
+  return text.replace(isKey ? ESCAPED_IN_KEY : ESCAPED_IN_VALUE, (unit) => {
+    const named = NAMED_ESCAPES[unit];
+    if (named !== undefined) return named;
+    return unit < " " || unit > "~" ? `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}` : `\\${unit}`;
+  });
 }

@@ -3,13 +3,17 @@ import { createHash } from "node:crypto";
 
 /** Returns the first 8 hex digits of the SHA-256 of `value` as canonical JSON, so the order of keys does not matter. */
 export function shortDigest(value: unknown): string {
-  return createHash("sha256").update(canonicalJson(value)).digest("hex").slice(0, 8);
+  return createHash("sha256").update(JSON.stringify(withSortedKeys(value))).digest("hex").slice(0, 8);
 }
 
-function canonicalJson(value: unknown): string {
-  return JSON.stringify(value, (_, item: unknown) =>
-    typeof item === "object" && item !== null && !Array.isArray(item)
-      ? Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : item,
-  );
+/** Copies the value in advance, because a replacer function makes JSON.stringify several times slower. */
+function withSortedKeys(value: unknown): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(withSortedKeys);
+  const fields = value as Record<string, unknown>;
+  if (typeof fields["toJSON"] === "function") return withSortedKeys(JSON.parse(JSON.stringify(value)));
+  // Without a prototype, `__proto__` is an ordinary key.
+  const sorted = Object.create(null) as Record<string, unknown>;
+  for (const key of Object.keys(fields).sort()) sorted[key] = withSortedKeys(fields[key]);
+  return sorted;
 }

@@ -28,6 +28,15 @@ const PLACEHOLDER = /__([A-Z]+(?:_[A-Z]+)*)__/g;
 /** Matches one argument of a command, including a preceding `-e`. */
 const OPTION = /(?: -e)? (?:"[^"]*"|[^ "]+)/g;
 
+interface TemplateLine {
+  readonly text: string;
+  readonly hasPlaceholder: boolean;
+  readonly sourceCommand: RegExpExecArray | null;
+}
+
+/** The parsed templates by path. One check of the settings renders the same files many times. */
+const templates = new Map<string, readonly TemplateLine[]>();
+
 /**
  * Returns the rendered script, without its final newline.
  * @param folder the folder that contains the file and the files that it sources
@@ -38,13 +47,9 @@ export function renderShellTemplate(
   includes: ShellTemplateIncludes,
   folder: string,
 ): string {
-  const lines = readFileSync(join(folder, `${file}.sh`), "utf8")
-    .trimEnd()
-    .split("\n")
-    .filter((line) => !SOURCE_ONLY_LINE.test(line));
-  const output = lines.flatMap((line) => {
-    const [source, path = "", includeName = ""] = SOURCE_COMMAND.exec(line) ?? [];
-    const rendered = fillPlaceholders(line, values);
+  const output = readTemplate(join(folder, `${file}.sh`)).flatMap((line) => {
+    const [source, path = "", includeName = ""] = line.sourceCommand ?? [];
+    const rendered = line.hasPlaceholder ? fillPlaceholders(line.text, values) : [line.text];
     if (source === undefined) return rendered;
     const uses = includes[includeName] ?? true;
     const each = typeof uses === "boolean" ? (uses ? [{}] : []) : uses;
@@ -57,11 +62,22 @@ export function renderShellTemplate(
   return output.join("\n");
 }
 
+function readTemplate(path: string): readonly TemplateLine[] {
+  const cached = templates.get(path);
+  if (cached) return cached;
+  const lines = readFileSync(path, "utf8")
+    .trimEnd()
+    .split("\n")
+    .filter((text) => !SOURCE_ONLY_LINE.test(text))
+    .map((text) => ({ text, hasPlaceholder: text.search(PLACEHOLDER) >= 0, sourceCommand: SOURCE_COMMAND.exec(text) }));
+  templates.set(path, lines);
+  return lines;
+}
+
 function fillPlaceholders(line: string, values: ShellTemplateValues): string[] {
   const valuesIn = (text: string) =>
     [...text.matchAll(PLACEHOLDER)].map(([, name = ""]) => placeholderValue(name, values));
   const used = valuesIn(line);
-  if (used.length === 0) return [line];
   const text = line.replace(OPTION, (option) => (valuesIn(option).includes(undefined) ? "" : option));
   const list = used.find((value) => typeof value === "object") ?? [""];
   return list.map((_, index) =>
