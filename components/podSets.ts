@@ -11,7 +11,7 @@ import {
 } from "../components/brokers/config/serverProperties.ts";
 import { brokerObjects, controllerObjects } from "../components/brokers/objects.ts";
 import { shortDigest } from "../components/shared/digest.ts";
-import { memoize } from "../components/shared/memoize.ts";
+import { memoizeByValue } from "../components/shared/memoize.ts";
 import { listWorkloads } from "../components/shared/objects.ts";
 import { zookeeperObjects } from "../components/zookeeper/objects.ts";
 import { nodeSetArguments, type PodRelevantSettings } from "./nodeSets.ts";
@@ -29,7 +29,7 @@ export interface PodSet {
   readonly live: ReadonlyMap<string, string>;
 }
 
-export const describePodSets = memoize((settings: PodRelevantSettings): readonly PodSet[] => {
+export const describePodSets = memoizeByValue((settings: PodRelevantSettings): readonly PodSet[] => {
   const { ensemble, controllers, brokers } = nodeSetArguments(settings);
   const unprotected = { deletionProtection: false };
   const dynamicConfig = (properties: typeof brokerProperties) =>

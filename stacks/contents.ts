@@ -5,7 +5,7 @@ import type { PlatformContext } from "../components/context.ts";
 import { enabledComponents } from "../components/enabled.ts";
 import type { Settings } from "../components/settings.ts";
 import type { InClusterProgramBundles } from "../components/shared/componentContext.ts";
-import { memoize } from "../components/shared/memoize.ts";
+import { memoizeByValue } from "../components/shared/memoize.ts";
 import { type ComponentSpec, componentSpec } from "../components/shared/objects.ts";
 import { getErrorMessage } from "../kafka/values/messageText.ts";
 import { createPlatformContext } from "./context.ts";
@@ -45,7 +45,7 @@ export class ObjectGenerationError extends Error {
 }
 
 /** The failure is cached too, because many rules request the objects of the same settings. */
-const specsOrError = memoize((settings: Settings): ComponentSpec[] | ObjectGenerationError => {
+const specsOrError = memoizeByValue((settings: Settings): ComponentSpec[] | ObjectGenerationError => {
   try {
     return platformComponentSpecs(createPlatformContext(settings, EMPTY_PROGRAMS, FIRST_ROLLOUT_RECORD));
   } catch (error) {

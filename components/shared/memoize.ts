@@ -10,3 +10,20 @@ export function memoize<Key extends object, Result>(compute: (key: Key) => Resul
     return entry.value;
   };
 }
+
+/** The number of results that {@link memoizeByValue} keeps. A deployment compares only a few versions of the settings. */
+const RECENT_RESULTS = 8;
+
+/**
+ * Works like {@link memoize}, but also reuses a recent result for another object with the same JSON text. The same
+ * settings are often loaded or restored from the state several times, each time as a new object.
+ */
+export function memoizeByValue<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
+  let recent: readonly { readonly json: string; readonly value: Result }[] = [];
+  return memoize((key) => {
+    const json = JSON.stringify(key);
+    const entry = recent.find((candidate) => candidate.json === json) ?? { json, value: compute(key) };
+    recent = [entry, ...recent.filter((other) => other !== entry)].slice(0, RECENT_RESULTS);
+    return entry.value;
+  });
+}

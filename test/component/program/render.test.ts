@@ -15,6 +15,7 @@ import { recordedManifests } from "../../support/mocks/recordedManifests.ts";
 import { GOLDEN_STACKS, renderedManifests } from "../../support/mocks/stacks.ts";
 import { runWithMocks } from "../../support/mocks/world.ts";
 import { nodePathsUnder } from "../../support/nodes/nodePaths.ts";
+import { runCommandInProcess } from "../../support/processes/inProcessCommand.ts";
 
 const run = promisify(execFile);
 const made: string[] = [];
@@ -230,11 +231,11 @@ spec:
 
   describe("command", function () {
     this.timeout(240_000);
-    const command = (...args: string[]) => run(process.execPath, ["deploy/commands/render.ts", ...args]);
+    const command = (...args: string[]) => runCommandInProcess("render", args);
 
     it("writes a stack with the real agent, and a placeholder where the cluster id belongs", async () => {
       const path = join(folder(), "out");
-      const { stdout } = await command("--stack", "dev", "--out", path);
+      const { stdout } = await run(process.execPath, ["deploy/command.mjs", "render", "--stack", "dev", "--out", path]);
       assert.match(stdout, /^\d+ files in /);
       assert.match(stdout, /^The quorum is static.*coordination\.quorum=dynamic/m);
       assert.match(stdout, /^Once all nodes are Ready: kubectl apply .*\/configmap-kafka-kafka-voters\.yaml$/m);
@@ -251,7 +252,17 @@ spec:
     it("takes settings and a cluster id on the command line", async () => {
       const path = join(folder(), "out");
       const id = "MkU3OEVBNTcwNTJENDM2Qk";
-      await command("--stack", "dev", "--set", "namespace.name=other", "--cluster-id", id, "--out", path);
+      const { status } = await command(
+        "--stack",
+        "dev",
+        "--set",
+        "namespace.name=other",
+        "--cluster-id",
+        id,
+        "--out",
+        path,
+      );
+      assert.equal(status, 0);
       assert.match(readFileSync(join(path, "statefulset-other-kafka.yaml"), "utf8"), new RegExp(`value: ${id}`));
       assert.doesNotMatch(readFileSync(join(path, "kustomization.yaml"), "utf8"), /cluster id/);
       assert.doesNotMatch(readFileSync(join(path, "configmap-other-kafka-config.yaml"), "utf8"), /is a placeholder/);
@@ -260,11 +271,9 @@ spec:
     it("refuses wrong settings by rule, and to guess which stack is meant", async () => {
       const path = join(folder(), "out");
       const fails = async (expected: RegExp, ...args: string[]) => {
-        await assert.rejects(command(...args, "--out", path), (error: { code: number; stderr: string }) => {
-          assert.equal(error.code, 1);
-          assert.match(error.stderr, expected);
-          return true;
-        });
+        const { status, stderr } = await command(...args, "--out", path);
+        assert.equal(status, 1);
+        assert.match(stderr, expected);
       };
       // The placeholder is an id for a cluster that has begun under it.
       const id = ["--cluster-id", "REPLACE-WITH-CLUSTER-ID"];

@@ -68,15 +68,23 @@ function readHelp(): Record<string, Record<string, string>> {
 
 describe("commands on pages", () => {
   const all = pages.flatMap(typedOn);
+  let helps: ReturnType<typeof readHelp>;
+  before(function () {
+    this.timeout(300_000);
+    helps = readHelp();
+  });
 
   it("are ones that there are, with options that they know", () => {
     assert.ok(all.length > 60, String(all.length));
-    const helps = readHelp();
     for (const one of all) {
       const help = helps[FILES[one.command] ?? ""]?.[one.verb];
       assert.ok(help, `npm run ${one.command} ${one.verb}: there is no such command`);
       for (const option of one.options)
         assert.match(help, new RegExp(`${option}\\b`), `${one.page}: ${one.text}: there is no ${option}`);
     }
-  }).timeout(300_000);
+  });
+
+  it("R-DOC-06 explain themselves", () => {
+    for (const file of Object.values(FILES)) assert.match(helps[file]?.[""] ?? "", /^Usage: .*Options:.*--help/s, file);
+  });
 });

@@ -12,6 +12,7 @@ import { MIN_PULUMI_VERSION, TESTED_PULUMI_VERSION } from "../../../stacks/state
 import { GENERATED_DOC_PAGES } from "../../../tools/docs/pages.ts";
 import { readRecipes } from "../../support/pages/recipes.ts";
 import { projectPath } from "../../support/paths.ts";
+import { runCommandInProcess } from "../../support/processes/inProcessCommand.ts";
 
 const text = (...path: string[]): string => readFileSync(projectPath(...path), "utf8");
 
@@ -90,20 +91,6 @@ describe("commands", () => {
     const { bin } = JSON.parse(text("package.json")) as { readonly bin: Readonly<Record<string, string>> };
     for (const file of Object.values(bin)) accessSync(projectPath(file), constants.X_OK);
   });
-
-  it("R-DOC-06 explain themselves", () => {
-    for (const file of [
-      "deploy/commands/start.ts",
-      "deploy/commands/deploy.ts",
-      "deploy/commands/render.ts",
-      "local/cli.ts",
-      "deploy/commands/config.ts",
-    ]) {
-      const { status, stdout } = spawnSync(process.execPath, [file, "--help"], { cwd: PROJECT_ROOT, encoding: "utf8" });
-      assert.equal(status, 0, file);
-      assert.match(stdout, /^Usage: .*Options:.*--help/s, file);
-    }
-  }).timeout(240_000);
 
   it("are all that README and CONTRIBUTING speak of", () => {
     for (const page of ["README.md", "CONTRIBUTING.md", "docs/runbooks/kafka-operations.md"]) {
@@ -205,7 +192,7 @@ describe("pages", () => {
     }
   });
 
-  it("show stack files that are taken, and a finding as it is printed", () => {
+  it("show stack files that are taken, and a finding as it is printed", async () => {
     const today = new Date().toISOString().slice(0, 10);
     for (const page of ["README.md", "docs/stack-files.md"]) {
       const [, example = ""] = /```yaml\n(config:\n[\s\S]*?)```/.exec(text(page)) ?? [];
@@ -215,14 +202,7 @@ describe("pages", () => {
       );
       assert.doesNotThrow(() => loadSettings(input, { today }), page);
     }
-    const { stdout } = spawnSync(
-      process.execPath,
-      ["deploy/commands/config.ts", "check", "prod", "--set", "kafka.replicas=2"],
-      {
-        cwd: PROJECT_ROOT,
-        encoding: "utf8",
-      },
-    );
+    const { stdout } = await runCommandInProcess("config", ["check", "prod", "--set", "kafka.replicas=2"]);
     const [, finding = ""] = /kafka\.replicas=2\n([\s\S]*?)```/.exec(text("README.md")) ?? [];
     assert.ok(finding !== "" && stdout.includes(finding), stdout);
   }).timeout(120_000);

@@ -9,7 +9,8 @@ import { uncheckedSettings } from "../../support/settings/changes.ts";
 import { loadTestSettings, violatedRules } from "../../support/settings/load.ts";
 
 describe("a component that throws", () => {
-  const WITH_UI = { preset: "none", ui: { enabled: true } } as const;
+  // The label keeps these settings apart from those of other tests, whose objects may be cached.
+  const WITH_UI = { preset: "none", labels: { test: "failing-component" }, ui: { enabled: true } } as const;
   beforeEach(() => {
     mock.method(ui, "objects", () => {
       throw new Error("a bug in the UI");

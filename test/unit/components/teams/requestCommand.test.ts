@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildTeamRulesFile } from "../../../../components/teams/request/rulesFile.ts";
 import { projectPath } from "../../../support/paths.ts";
+import { runCommandInProcess } from "../../../support/processes/inProcessCommand.ts";
 import { around, request, team } from "./support.ts";
 
 const COMMAND = projectPath("deploy/command.mjs");
@@ -19,26 +20,31 @@ describe("request check", () => {
     rmSync(dir, { recursive: true });
   });
 
-  const run = (...args: string[]) =>
-    spawnSync(process.execPath, [COMMAND, "request", "check", ...args], { cwd: dir, encoding: "utf8" });
-  function check(text: string | Uint8Array, ...args: string[]) {
+  const run = (...args: string[]) => runCommandInProcess("request", ["check", ...args], dir);
+  async function check(text: string | Uint8Array, ...args: string[]) {
     writeFileSync(join(dir, "kafka.yaml"), text);
-    const { status, stdout } = run("kafka.yaml", ...args);
+    const { status, stdout } = await run("kafka.yaml", ...args);
     return { status, lines: stdout.trim().split("\n") };
   }
 
-  it("reads what editors on Windows write, and names a file that isn't there", () => {
+  it("reads what editors on Windows write, and names a file that isn't there", async () => {
     const text = Buffer.from("\ufefftopics: { shop.a: {} }\r\n", "utf16le");
-    assert.deepEqual(check(text), { status: 0, lines: ["the text is fine"] });
-    assert.match(check(Buffer.from([0x23, 0xff])).lines.join(), /kafka\.yaml:1: found bytes that are not UTF-8/);
-    const { status, stderr } = run("none.yaml");
+    assert.deepEqual(await check(text), { status: 0, lines: ["the text is fine"] });
+    assert.match(
+      (await check(Buffer.from([0x23, 0xff]))).lines.join(),
+      /kafka\.yaml:1: found bytes that are not UTF-8/,
+    );
+    const { status, stderr } = spawnSync(process.execPath, [COMMAND, "request", "check", "none.yaml"], {
+      cwd: dir,
+      encoding: "utf8",
+    });
     assert.equal(status, 1);
     assert.match(stderr, /^error: none\.yaml can't be read: [^\n]*\n$/);
   });
 
-  it("says what the text has wrong, with its line, and ends with 1", () => {
-    assert.deepEqual(check("topics: { shop.a: {} }\n"), { status: 0, lines: ["the text is fine"] });
-    const { status, lines } = check("topics:\n  shop.a: { partitons: 3 }\n");
+  it("says what the text has wrong, with its line, and ends with 1", async () => {
+    assert.deepEqual(await check("topics: { shop.a: {} }\n"), { status: 0, lines: ["the text is fine"] });
+    const { status, lines } = await check("topics:\n  shop.a: { partitons: 3 }\n");
     assert.equal(status, 1);
     assert.match(
       lines[0] ?? "",
@@ -46,12 +52,12 @@ describe("request check", () => {
     );
   });
 
-  it("reads what a ConfigMap has below data, with the lines of the file", () => {
+  it("reads what a ConfigMap has below data, with the lines of the file", async () => {
     const object = (name: string, data: string) =>
       `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n  kafka.yaml: ${data}\n`;
     const block = "|\n    topics:\n      shop.orders: { partitions: 12, retention: 1m }";
-    assert.deepEqual(check(object("a", block.replace("1m", "7d"))), { status: 0, lines: ["the text is fine"] });
-    const { status, lines } = check(
+    assert.deepEqual(await check(object("a", block.replace("1m", "7d"))), { status: 0, lines: ["the text is fine"] });
+    const { status, lines } = await check(
       `${object("a", block)}---\n${object("b", '"topics: { shop.b: { partitions: no } }"')}`,
     );
     assert.equal(status, 1);
@@ -62,7 +68,7 @@ describe("request check", () => {
     assert.match(lines[1] ?? "", /^error {2}\[invalid-value\] kafka\.yaml:13 topics\["shop\.b"\]\.partitions: /);
   });
 
-  it("judges by the rules of the team, which tell nothing of what others keep to themselves", () => {
+  it("judges by the rules of the team, which tell nothing of what others keep to themselves", async () => {
     const teams = [team("shop", { limits: { partitions: 4 } }), team("billing", { limits: { partitions: 9 } })];
     const billing = request("topics: { billing.invoices: { purpose: I, readers: [shop] }, billing.secret: {} }");
     const defaults = { partitions: 3, retention: 1000, retentionBytes: "unlimited", contact: "#kafka" };
@@ -71,11 +77,11 @@ describe("request check", () => {
     assert.doesNotMatch(text, /billing\.secret/);
     writeFileSync(join(dir, "rules.yaml"), text);
     const users = "users: { app: { reads: [billing.invoices] } }\n";
-    assert.deepEqual(check(`topics: { shop.a: {} }\n${users}`, "--rules", "rules.yaml"), {
+    assert.deepEqual(await check(`topics: { shop.a: {} }\n${users}`, "--rules", "rules.yaml"), {
       status: 0,
       lines: ["the request is fine"],
     });
-    const { status, lines } = check(
+    const { status, lines } = await check(
       `topics: { orders: {}, shop.a: {}, shop.b: {} }\n${users}`,
       "--rules",
       "rules.yaml",
@@ -87,7 +93,7 @@ describe("request check", () => {
     );
   });
 
-  it("has its rules from the stack", () => {
+  it("has its rules from the stack", async () => {
     writeFileSync(join(dir, "Pulumi.yaml"), "name: kafka-platform\nruntime: nodejs\n");
     const teams = "{ defaults: { limits: { partitions: 4 } }, items: { shop: {}, billing: {} } }";
     writeFileSync(join(dir, "Pulumi.prod.yaml"), `config:\n  kafka-platform:teams: ${teams}\n`);
@@ -96,25 +102,21 @@ describe("request check", () => {
       join(dir, "teams", "billing.yaml"),
       "topics: { billing.a: { purpose: A, readers: [shop] }, billing.b: {} }",
     );
-    const run = (team: string) =>
-      spawnSync(process.execPath, [COMMAND, "request", "rules", team, "--stack", "prod"], {
-        cwd: dir,
-        encoding: "utf8",
-      });
-    writeFileSync(join(dir, "rules.yaml"), run("shop").stdout);
+    const run = (team: string) => runCommandInProcess("request", ["rules", team, "--stack", "prod"], dir);
+    writeFileSync(join(dir, "rules.yaml"), (await run("shop")).stdout);
     const text = "topics: { shop.a: { partitions: 5 } }\nusers: { app: { reads: [billing.a, billing.b] } }\n";
-    const rules = check(text, "--rules", "rules.yaml").lines.map((line) => /\[([a-z-]+)\]/.exec(line)?.[1]);
+    const rules = (await check(text, "--rules", "rules.yaml")).lines.map((line) => /\[([a-z-]+)\]/.exec(line)?.[1]);
     assert.deepEqual(rules, ["user-topic-unknown", "team-over-limit"]);
     // What billing keeps to itself may be there: it is no error.
-    assert.equal(check(text.replace("5", "3"), "--rules", "rules.yaml").status, 0);
-    assert.match(run("shpo").stderr, /found no team shpo, expected one of shop, billing/);
+    assert.equal((await check(text.replace("5", "3"), "--rules", "rules.yaml")).status, 0);
+    assert.match((await run("shpo")).stderr, /found no team shpo, expected one of shop, billing/);
 
-    const whole = run("shop").stdout;
+    const whole = (await run("shop")).stdout;
     appendFileSync(join(dir, "teams", "billing.yaml"), "\nusers: { app: { reads: 7 } }");
-    const beside = run("shop");
+    const beside = await run("shop");
     assert.deepEqual([beside.status, beside.stdout], [0, whole], "another team's file is wrong");
     assert.match(beside.stderr, /^warning {2}the rules may lack this: .*teams\/billing\.yaml:2 users\.app\.reads/);
     appendFileSync(join(dir, "Pulumi.prod.yaml"), "  kafka-platform:kafka: { replicationFactor: 9 }\n");
-    assert.equal(run("shop").status, 1, "the stack file is wrong");
+    assert.equal((await run("shop")).status, 1, "the stack file is wrong");
   });
 });

@@ -82,7 +82,7 @@ describe("a pod that a command runs", () => {
   describe("by `npm run backup`", function () {
     this.timeout(180_000);
     const backup = async (...args: readonly string[]) => {
-      const command = ["deploy/commands/backup.ts", ...args, "--kubeconfig", api.kubeconfig];
+      const command = ["deploy/command.mjs", "backup", ...args, "--kubeconfig", api.kubeconfig];
       const child = spawn(process.execPath, command, { stdio: ["ignore", "pipe", "pipe"] });
       const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
       return { code: child.exitCode, stdout, stderr };

@@ -14,6 +14,7 @@ import { loadStackSettings } from "../../../../deploy/stackSettings.ts";
 import { PROJECT_ROOT } from "../../../../stacks/projectFolder.ts";
 import { SettingsError } from "../../../../stacks/settings/load.ts";
 import { startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
+import { runCommandInProcess } from "../../../support/processes/inProcessCommand.ts";
 
 describe("commands", function () {
   this.timeout(240_000);
@@ -24,10 +25,10 @@ describe("commands", function () {
   afterEach(() => {
     rmSync(folder, { recursive: true });
   });
-  const run = async (words: string, cwd = folder) => {
+  const run = async (words: string) => {
     const env = { ...process.env, KUBECONFIG: join(folder, "none") };
     const child = spawn(process.execPath, [join(PROJECT_ROOT, "deploy/command.mjs"), ...words.split(" ")], {
-      cwd,
+      cwd: folder,
       env,
     });
     const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
@@ -37,7 +38,7 @@ describe("commands", function () {
   describe("init", () => {
     it("writes a stack without warnings in each environment, whose user's Secret reaches an application", async () => {
       for (const stack of ["My_shop", "prod"]) {
-        const { stdout } = await run(`init --stack ${stack}`);
+        const { stdout } = await runCommandInProcess("init", ["--stack", stack], folder);
         assert.match(
           stdout,
           new RegExp(`pulumi login.*\n  pulumi stack init ${stack}\n  npx kafka-platform deploy up ${stack}\n`),
@@ -53,7 +54,7 @@ describe("commands", function () {
 
     it("overwrites nothing, and in a checkout writes no project", async () => {
       const before = readFileSync(join(PROJECT_ROOT, "Pulumi.dev.yaml"), "utf8");
-      const { stdout } = await run("init", PROJECT_ROOT);
+      const { stdout } = await runCommandInProcess("init", []);
       assert.match(stdout, /^kept {2}Pulumi\.dev\.yaml\n\n.*\n {2}npm start -- --stack dev\n/);
       assert.equal(readFileSync(join(PROJECT_ROOT, "Pulumi.dev.yaml"), "utf8"), before);
     });
@@ -67,7 +68,7 @@ describe("commands", function () {
 
   it("config check ends with what the stack requests", async () => {
     const sizes = "--set kafka.resources.requests.cpu=1 --set kafka.storage.data=100Gi --set kafka.replicas=3";
-    const { stdout } = await run(`config check --preset none --env dev ${sizes}`, PROJECT_ROOT);
+    const { stdout } = await runCommandInProcess("config", `check --preset none --env dev ${sizes}`.split(" "));
     const rows =
       stdout
         .trimEnd()

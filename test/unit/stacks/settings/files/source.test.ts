@@ -1,6 +1,5 @@
 /** Where settings come from: stack files, the engine's configuration and command lines. */
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -9,6 +8,7 @@ import { loadSettingsFromFlags, parseSetOverrides } from "../../../../../deploy/
 import { readPulumiConfig } from "../../../../../stacks/settings/files/source.ts";
 import { readStackFileSettings } from "../../../../../stacks/settings/files/stackFile.ts";
 import { SettingsError, type SettingsProblem } from "../../../../../stacks/settings/load.ts";
+import { runCommandInProcess } from "../../../../support/processes/inProcessCommand.ts";
 
 function refusal(action: () => unknown): readonly SettingsProblem[] {
   try {
@@ -251,15 +251,14 @@ describe("settings from command lines", function () {
     assert.throws(() => loadSettingsFromFlags({ ...preset, set: ["kafka.replicas=0"] }), SettingsError);
   });
 
-  const cli = (...args: string[]) =>
-    spawnSync(process.execPath, ["deploy/commands/config.ts", ...args], { encoding: "utf8", timeout: 120_000 });
+  const cli = (...args: string[]) => runCommandInProcess("config", args);
 
-  it("check exits 0 with warnings, 1 with errors, and prints them for people or as JSON", () => {
-    const fine = cli("check", "prod");
+  it("check exits 0 with warnings, 1 with errors, and prints them for people or as JSON", async () => {
+    const fine = await cli("check", "prod");
     assert.equal(fine.status, 0, fine.stderr);
-    assert.match(fine.stdout, /^warning {2}rackAwareness\.enabled {2}\[prod-without-zones\]\n {2}found {5}false\n/);
+    assert.match(fine.stdout, /^warning {2}rackAwareness\.enabled {2}\[prod-without-zones\]\n {2}found {5}false\n/m);
     assert.match(fine.stdout, /settings are fine, 3 warnings\n/);
-    const bad = cli(
+    const bad = await cli(
       "check",
       "dev",
       "--set",
@@ -276,8 +275,8 @@ describe("settings from command lines", function () {
     );
   });
 
-  it("explain prints path, value and layer below a prefix", () => {
-    const { stdout } = cli("explain", "dev", "kafka.storage");
+  it("explain prints path, value and layer below a prefix", async () => {
+    const { stdout } = await cli("explain", "dev", "kafka.storage");
     assert.equal(
       stdout,
       [
@@ -288,17 +287,14 @@ describe("settings from command lines", function () {
         "",
       ].join("\n"),
     );
-    const bad = cli("explain", "dev", "--set", "kafka.replicas=0");
+    const bad = await cli("explain", "dev", "--set", "kafka.replicas=0");
     assert.equal(bad.status, 1);
     assert.match(bad.stdout, /[1-9] errors?,/);
   });
 
-  it("says how to call it", () => {
-    assert.match(
-      execFileSync(process.execPath, ["deploy/commands/config.ts", "--help"], { encoding: "utf8" }),
-      /check.*explain/s,
-    );
-    const nothing = cli("check");
+  it("says how to call it", async () => {
+    assert.match((await cli("--help")).stdout, /check.*explain/s);
+    const nothing = await cli("check");
     assert.notEqual(nothing.status, 0);
     assert.match(nothing.stderr, /name a stack, or --preset/);
   });
