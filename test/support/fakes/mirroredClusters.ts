@@ -210,8 +210,10 @@ export class MemoryKafka {
 
 const sorted = (entry: object) => Object.entries(entry).toSorted(([a], [b]) => (a < b ? -1 : 1));
 
+/** All batches share one writer, because each writer allocates the buffer of a full batch. */
+const writer = new RecordBatchWriter();
+
 function batchOf({ offset, time, value }: Kept, appendTime: boolean): Buffer {
-  const writer = new RecordBatchWriter();
   const content = Buffer.concat([Buffer.from([1, 2 * value.length]), Buffer.from(value), Buffer.from([0])]);
   writer.add({ offset, time, content }, 0);
   const batch = writer.take({ producer: -1n, epoch: -1 }, -1);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { globSync } from "node:fs";
+import { randomUUID } from "node:crypto";
 import { mock } from "node:test";
 import { podsOfPresentSections } from "../../../compat/classes/monitoring.ts";
 import { COMPONENT_TABLE } from "../../../components/index.ts";
@@ -73,7 +74,8 @@ describe("the table of components", () => {
 });
 
 describe("an unknown dependency", () => {
-  const loadWithUi = () => loadTestSettings({ preset: "none", ui: { enabled: true } });
+  // Each load has its own label, because the objects of equal settings are cached and these tests change the row.
+  const loadWithUi = () => loadTestSettings({ preset: "none", ui: { enabled: true }, labels: { load: randomUUID() } });
   const account = { kind: "ServiceAccount", id: "account", name: "ui", labels: {}, body: {} };
   afterEach(() => {
     mock.restoreAll();

@@ -77,21 +77,22 @@ function attempt(input: JsonObject): LoadedSettings | readonly SettingsProblem[]
 }
 
 const before = loadTestSettings({}).settings;
+const old = toAppliedValues(before);
 
 /** As a preview tells of settings, from the engine's events. */
-function settingsPlan(old: object, next: object): string[] {
+function settingsPlan(previous: object, next: object): string[] {
   const [type, name] = ["pulumi:index:Stash", "applied"];
   const urn = `urn:pulumi:prod::kafka-platform::${type}::${name}`;
   const state = (settings: object) => ({ urn, type, inputs: { input: { format: 2, settings } }, outputs: {} });
   const seen = createPlanRecorder();
-  const metadata = { op: "update", urn, type, old: state(old), new: state(next) };
+  const metadata = { op: "update", urn, type, old: state(previous), new: state(next) };
   seen.onEvent({ resourcePreEvent: { metadata } } as unknown as EngineEvent);
   return seen.settingsPlan();
 }
 
 function shownOf({ settings, warnings, ...loaded }: LoadedSettings): string[] {
   const explanations = explainSettings({ settings, warnings, ...loaded });
-  const [old, next] = [toAppliedValues(before), toAppliedValues(settings)];
+  const next = toAppliedValues(settings);
   return [
     ...problemTexts(warnings),
     formatExplainedSettings(explanations),
