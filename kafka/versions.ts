@@ -163,14 +163,17 @@ function versionLineInfo(line: KafkaVersionLine): KafkaVersionInfo {
   return { ...info, line, metadataVersion: Object.keys(info.metadataLevels).at(-1) ?? "" };
 }
 
+const VERSION_INFO_BY_LINE = new Map<string, KafkaVersionInfo>(
+  KAFKA_VERSION_LINES.map((line) => [line, versionLineInfo(line)]),
+);
+
 /**
  * Looks up a release such as `4.3.2`, accepting any patch of a known line. Returns `undefined` for an unknown line or a
  * malformed version.
  */
 export function findKafkaVersionInfo(version: string): KafkaVersionInfo | undefined {
   const named = /^(\d+\.\d+)\.\d+$/.exec(version)?.[1];
-  const line = KAFKA_VERSION_LINES.find((known) => known === named);
-  return line && versionLineInfo(line);
+  return VERSION_INFO_BY_LINE.get(named ?? "");
 }
 
 /**

@@ -1,64 +1,96 @@
 #!/usr/bin/env node
 /**
- * `npm test`: types, lint and format beside the unit, component and golden tests. Tests speak as they come, a check when it ends.
- * Ends with `N passed, N failed` alone on a line, where a failed check counts too.
+ * `npm test`: checks types, lint and format while the unit, component and golden tests run. The last line is
+ * `N passed, N failed`, in which a failed check counts as one failed test.
  */
 import { spawn } from "node:child_process";
-import { readdirSync } from "node:fs";
-import { availableParallelism, setPriority } from "node:os";
+import { globSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { clearTestResults, loadTestResults } from "./support/reporting/results.ts";
 
 const TIERS = ["component", "golden", "unit"];
-/** The checks follow one another, which takes longest where there are cores enough: tests stand back for them. */
-const NICE = 10;
+
+/**
+ * These files start first, so that no worker is left alone with one of them at the end. Those that start processes lead
+ * the list, because starting a process costs more once a worker's heap has grown.
+ */
+const SLOW_FILES = [
+  "examples/deployService",
+  "deploy/release/release",
+  "deploy/commands/commands",
+  "deploy/cluster/podExec",
+  "deploy/cluster/kafkaTool",
+  "deploy/program",
+  "components/zookeeper/ensemble",
+  "components/mirrorMaker/switch",
+  "stacks/settings/plainSecrets",
+  "stacks/settings/rules/rules",
+  "stacks/settings/remedies",
+].map((name) => join("test", "unit", `${name}.test.ts`));
+
+/**
+ * Some tests wait, so there is one worker more than there are cores. The number is capped, because each worker loads and
+ * compiles the whole program again.
+ */
+const WORKERS = Math.min(availableParallelism() + 1, 6);
+
+/**
+ * The type checker repeats part of its work in each thread, and it ends long before the tests do even with one thread.
+ * It also collects garbage less often here, up to a soft memory limit.
+ */
+const LINTER_ENVIRONMENT = { GOMAXPROCS: "1", GOGC: "400", GOMEMLIMIT: "3GiB" };
 
 const root = join(import.meta.dirname, "..");
 const packages = join(root, "node_modules");
 
-/** By turns one of each tier: most component tests work, while the agent's unit tests, the longest ones, wait. */
 function testFiles(): string[] {
-  const tiers = TIERS.map((tier) =>
-    readdirSync(join(root, "test", tier), { recursive: true, encoding: "utf8" })
-      .filter((file) => file.endsWith(".test.ts"))
-      .sort()
-      .map((file) => join("test", tier, file)),
-  );
-  const most = Math.max(...tiers.map(({ length }) => length));
-  return Array.from({ length: most }, (_, turn) => tiers.flatMap((files) => files.slice(turn, turn + 1))).flat();
+  const files = TIERS.flatMap((tier) => globSync(`test/${tier}/**/*.test.ts`, { cwd: root }).sort());
+  return [...new Set([...SLOW_FILES, ...files])];
 }
 
-/** Runs a script of Node to its end. @param live whether its words come at once, and others go first */
-async function succeeds(title: string, [script = "", ...args]: readonly string[], live = false): Promise<boolean> {
+interface RunOptions {
+  /** Whether the output is shown while the script runs. By default it is shown when the script has ended. */
+  readonly live?: boolean;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+/** Runs a Node script and returns whether it succeeded. */
+async function succeeds(title: string, args: readonly string[], { live, env }: RunOptions = {}): Promise<boolean> {
   const begin = Date.now();
   const stream = live ? "inherit" : "pipe";
-  const child = spawn(process.execPath, [script, ...args], { cwd: root, stdio: ["ignore", stream, stream] });
-  if (live && child.pid !== undefined) setPriority(child.pid, NICE);
+  const child = spawn(process.execPath, args, {
+    cwd: root,
+    env: { ...process.env, ...env },
+    stdio: ["ignore", stream, stream],
+  });
   const code = new Promise<number | null>((resolve) => child.once("close", resolve));
   const pipes = [child.stdout, child.stderr].filter((pipe) => pipe !== null);
-  const said = await Promise.all(pipes.map((pipe) => text(pipe)));
+  const output = await Promise.all(pipes.map((pipe) => text(pipe)));
   const passed = (await code) === 0;
   const seconds = Math.round((Date.now() - begin) / 1000);
-  console.log([`\n${title}: ${passed ? "passed" : "failed"}, ${seconds} s`, ...said].join("\n").trimEnd());
+  console.log([`\n${title}: ${passed ? "passed" : "failed"}, ${seconds} s`, ...output].join("\n").trimEnd());
   return passed;
 }
 
 async function checks(): Promise<number> {
-  const typed = await succeeds("types and lint", [join(packages, "oxlint", "bin", "oxlint"), "--deny-warnings"]);
+  // oxlint also reports the errors of the TypeScript compiler: see .oxlintrc.jsonc.
+  const typed = await succeeds("types and lint", [join(packages, "oxlint", "bin", "oxlint"), "--deny-warnings"], {
+    env: LINTER_ENVIRONMENT,
+  });
   const formatted = await succeeds("format", [join(packages, "@biomejs", "biome", "bin", "biome"), "check", "."]);
   return [typed, formatted].filter((passed) => !passed).length;
 }
 
 async function tests(): Promise<readonly [passed: number, failed: number]> {
   clearTestResults(TIERS);
-  // More than there are cores: some tests wait.
-  const jobs = ["--parallel", "--jobs", String(availableParallelism() + 2)];
+  const jobs = ["--parallel", "--jobs", String(WORKERS)];
   const mocha = [join(packages, "mocha", "bin", "mocha.js"), ...jobs, "--reporter-option", "record", ...testFiles()];
-  const passed = await succeeds("tests", mocha, true);
+  const passed = await succeeds("tests", mocha, { live: true });
   const results = loadTestResults().filter(({ file }) => TIERS.some((tier) => file.startsWith(`test/${tier}/`)));
   const failed = results.filter(({ state }) => state === "failed").length;
-  // A run that breaks off has no failed test to show for it.
+  // If mocha itself fails, there may be no failed test to count.
   return [results.length - failed, passed ? failed : Math.max(1, failed)];
 }
 

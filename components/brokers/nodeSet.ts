@@ -10,6 +10,7 @@ import { NODE_CONFIG_FILES } from "../../kafka/paths.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { nodeLoggingConfig } from "../shared/logging.ts";
+import { memoize } from "../shared/memoize.ts";
 import { ROLLING_UPDATE_STRATEGY } from "../shared/pod.ts";
 import { volumeClaimTemplates } from "../shared/statefulSets.ts";
 import { splitStaticAndDynamic } from "./config/serverProperties.ts";
@@ -108,7 +109,7 @@ const meshAnnotations = ({ metrics }: KafkaNodeSetArgs) => ({
  * properties, ignoring order and comments. It excludes the init script, which has already run, and the files for admin
  * tools, which are read on every use.
  */
-function restartDigest(args: KafkaNodeSetArgs): string {
+const restartDigest = memoize((args: KafkaNodeSetArgs): string => {
   return shortDigest({
     properties: Object.fromEntries(splitStaticAndDynamic(args.properties, args.version).restart),
     logging: nodeLoggingConfig(nodeLoggingOptions(args)).text,
@@ -116,4 +117,4 @@ function restartDigest(args: KafkaNodeSetArgs): string {
     ...(args.externalHosts === undefined ? {} : { externalHosts: args.externalHosts }),
     ...(args.externalPortBase === undefined ? {} : { externalPortBase: args.externalPortBase }),
   });
-}
+});

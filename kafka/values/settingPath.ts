@@ -8,9 +8,12 @@ export type SettingPathSegment = string | number;
 const PLAIN_KEY = /^[A-Za-z_][\w-]*$/;
 
 export function formatSettingPath(path: readonly SettingPathSegment[]): string {
-  const text = path.map((segment) => {
-    if (typeof segment === "number") return `[${segment}]`;
-    return PLAIN_KEY.test(segment) ? `.${segment}` : `[${JSON.stringify(segment)}]`;
-  });
-  return text.join("").replace(/^\./, "");
+  return path.reduce<string>(appendToSettingPath, "");
+}
+
+/** Returns a formatted path with one more segment. */
+export function appendToSettingPath(path: string, segment: SettingPathSegment): string {
+  if (typeof segment === "number") return `${path}[${segment}]`;
+  if (!PLAIN_KEY.test(segment)) return `${path}[${JSON.stringify(segment)}]`;
+  return path === "" ? segment : `${path}.${segment}`;
 }

@@ -90,12 +90,13 @@ export function splitStaticAndDynamic(
   properties: GroupedProperties,
   version: string,
 ): { restart: KafkaProperty[]; dynamic: KafkaProperty[] } {
-  const dynamic = ([key, value]: KafkaProperty) =>
+  const isDynamic = ([key, value]: KafkaProperty) =>
     findBrokerConfigKey(version, key)?.dynamic === "cluster-wide" &&
     !STARTUP_ONLY_KEYS.has(key) &&
     !referencesReporterClass(value);
   const all = flattenProperties(properties);
-  return { restart: all.filter((property) => !dynamic(property)), dynamic: all.filter(dynamic) };
+  const dynamic = all.filter(isDynamic);
+  return { restart: all.filter((property) => !dynamic.includes(property)), dynamic };
 }
 
 /** Returns the cluster-wide dynamic configuration that a running cluster should have, sorted by key. */

@@ -17,6 +17,7 @@ import {
 import type { QuorumVoter } from "../../../kafka/quorum.ts";
 import { TOKEN_KEY_FILES, type TokenKeySources, tokenKeysFilePath } from "../../../kafka/security/tokens.ts";
 import { type KafkaDistribution, kafkaImagePaths } from "../../../kafka/versions.ts";
+import { memoizeByValue } from "../../shared/memoize.ts";
 import { renderShellTemplate, type ShellTemplateValues } from "../../shared/shellTemplate.ts";
 import { type ZooKeeperConnection, zookeeperScriptValues } from "../../zookeeper/zookeeperConnection.ts";
 import { SIDECAR_CONTRACT } from "../sidecarContract.ts";
@@ -83,7 +84,7 @@ export const CLUSTER_ID_CHECK_SCRIPT = renderShellTemplate("clusterId", {}, {}, 
  * without changing it, storage that belongs to another cluster or node, storage that has data but no identity, and an
  * empty volume of a previous voter. If the volume is full, it waits for free space.
  */
-export function kafkaInitScript(input: InitScriptInput): string {
+export const kafkaInitScript = memoizeByValue((input: InitScriptInput): string => {
   const { node = "kraft", zookeeper, zones, initialScramUsers, firstVoters } = input;
   const imageDefaults = kafkaImagePaths(input.distribution);
   const classArchive = input.classArchive ?? imageDefaults.classArchive;
@@ -136,7 +137,7 @@ export function kafkaInitScript(input: InitScriptInput): string {
     SHELL_DIR,
   );
   return `${script}\n`;
-}
+});
 
 function pathValues(paths: KafkaNodePaths): ShellTemplateValues {
   const { log, metadata } = dataDirectories(paths);

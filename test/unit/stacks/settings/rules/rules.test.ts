@@ -1,12 +1,14 @@
 /** Each rule: a bad input is refused by exactly that rule, and the nearest good one passes. */
 
 import assert from "node:assert/strict";
+import { serialize } from "node:v8";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { TEAM_LIMIT_RULES } from "../../../../../components/teams/request/limits.ts";
 import { TEAM_REQUEST_RULES } from "../../../../../components/teams/request/rules.ts";
 import { PARSE_PROBLEM_SUMMARIES, SETTINGS_RULES } from "../../../../../stacks/settings/rules/index.ts";
 import { COMPONENT_CASES } from "../../../../support/settings/componentCases.ts";
 import { problemRuleNames, settingsProblems, violatedRules } from "../../../../support/settings/load.ts";
+import type { RuleCase } from "../../../../support/settings/ruleCases.ts";
 import { BENCHMARK } from "./cases/benchmark.ts";
 import { CAPACITY } from "./cases/capacity.ts";
 import { type CasesByRule, production } from "./cases/case.ts";
@@ -59,11 +61,21 @@ const ELSEWHERE = [
   ...Object.keys(TEAM_REQUEST_RULES).filter((id) => !Object.hasOwn(CASES, id)),
 ];
 
+const goodResults = new Map<string, string[]>();
+
+/** Many cases have the same good neighbour, which is loaded only once. */
+function rulesViolatedByGood(good: RuleCase["good"]): string[] {
+  const key = serialize(good).toString("base64");
+  const rules = goodResults.get(key) ?? violatedRules(good);
+  goodResults.set(key, rules);
+  return rules;
+}
+
 describe("settings rules", () => {
   for (const [rule, cases] of Object.entries(CASES)) {
     for (const { what, bad, good, at, says, rows } of cases) {
       it(`${rows ? `${rows} ` : ""}${rule} refuses ${what}`, () => {
-        const others = violatedRules(good);
+        const others = rulesViolatedByGood(good);
         assert.ok(!others.includes(rule), `the good neighbour breaks ${rule} too`);
         const problems = settingsProblems(bad);
         assert.deepEqual(problemRuleNames(problems), [...others, rule].sort());
