@@ -2,7 +2,6 @@
  * Implements `npm run backup -- recover`, which rebuilds a platform from its stack file and backup bucket after the
  * cluster is lost.
  */
-import "../engine/lightSdk.ts";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";

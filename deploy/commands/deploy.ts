@@ -3,7 +3,6 @@
  * Implements `npm run deploy`, the CLI for the deploy library. It handles prompts, output and exit codes, and the
  * library does the work.
  */
-import "../engine/lightSdk.ts";
 import { resolve } from "node:path";
 import { Command, Option } from "commander";
 import type { SecurityMode } from "../../kafka/security/modes.ts";

@@ -1,15 +1,14 @@
 #!/usr/bin/env node
+import { resolve } from "node:path";
+import { Command } from "commander";
+import { Listr, type ListrTask } from "listr2";
+import { VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
 /**
  * Implements `npm start`, which sets up a running Kafka from scratch. It starts a local Kubernetes cluster or uses
  * --kubeconfig, then finds, downloads or builds a Pulumi engine. It deploys the dev stack, writes and reads back
  * records, and prints how to connect. Anything that is already running is reused, so a second start is fast.
  */
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
-import "../engine/lightSdk.ts";
-import { resolve } from "node:path";
-import { Command } from "commander";
-import { Listr, type ListrTask } from "listr2";
-import { VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
 import { ensureLocalCluster, type LocalCluster, type PulumiEngine, startLocalCluster } from "../../local/index.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { describeUnreadyPods } from "../cluster/cluster.ts";

@@ -1,6 +1,5 @@
 /**
- * Wraps each use of the Pulumi engine that goes beyond the documented API, so that a new Pulumi release can break only
- * this file.
+ * Wraps the undocumented calls that the program makes to the Pulumi engine and SDK. Check them when you upgrade Pulumi.
  *
  * | call | purpose |
  * |---|---|
@@ -10,6 +9,15 @@
  * | `__protect` of a resource | shows whether a platform inherits `protect` from its parent |
  * | `rpcKeepAlive` | keeps a program running until a component has registered its children |
  * | `isKnown` of an Output | shows whether a deployment skipped a resource (stacks/state/write.ts) |
+ *
+ * The code that starts the program also relies on the SDK's internals:
+ *
+ * | file | use |
+ * |---|---|
+ * | deploy/engine/lightSdk.ts | patches the SDK to disable its promise tracking |
+ * | deploy/engine/programServer.ts, programRun.ts | serve the program with the SDK's gRPC service and `LanguageServer` |
+ * | deploy/engine/programProcess.ts, esc.ts | call `PulumiCommand.run` with arguments that the Automation API lacks |
+ * | provider/organization.ts | calls `_setOrganization` if the engine passes no organization to the plugin |
  */
 import * as pulumi from "@pulumi/pulumi";
 import resourcePb from "@pulumi/pulumi/proto/resource_pb.js";
