@@ -1,13 +1,5 @@
 /** Derives everything that depends on the security mode: endpoints, credentials, certificates and users. */
 
-import { bootstrapAddress, brokerAddresses } from "../components/brokers/nodeSets.ts";
-import type { JavaTrustStoreData } from "../components/certificates/objects.ts";
-import type { ClientConnection } from "../components/clients/files.ts";
-import type { Settings } from "../components/settings.ts";
-import type { StringInput } from "../components/shared/deferred.ts";
-import type { ReconcileUserArgs } from "../components/topics/objects.ts";
-import { kafkaUsersObjects, type UserLoginSpec } from "../components/users/objects.ts";
-import { platformLoginsObjects } from "../components/users/platformLoginsObjects.ts";
 import type { Acl } from "../kafka/access/acl.ts";
 import { componentUsername } from "../kafka/access/platformLogins.ts";
 import { componentSecretName, platformSecretNames } from "../kafka/access/secrets.ts";
@@ -15,10 +7,18 @@ import { defaultClientEndpoint, findSaslEndpoint } from "../kafka/clientEndpoint
 import type { SecurityProtocol } from "../kafka/listeners.ts";
 import { usesTls } from "../kafka/security/modes.ts";
 import { managedPrincipalPrefixes, SERVICE_ACCOUNT_PRINCIPAL_PREFIX } from "../kafka/security/tokens.ts";
+import { bootstrapAddress, brokerAddresses } from "./brokers/nodeSets.ts";
+import type { JavaTrustStoreData } from "./certificates/objects.ts";
+import type { ClientConnection } from "./clients/files.ts";
 import { clusterCertificates } from "./clusterCertificates.ts";
 import { stackLabels } from "./nodeSets.ts";
+import type { Settings } from "./settings.ts";
+import type { StringInput } from "./shared/deferred.ts";
 import type { PlatformObject } from "./shared/objects.ts";
 import { selfServiceTeams } from "./teams/settingsView.ts";
+import type { ReconcileUserArgs } from "./topics/objects.ts";
+import { kafkaUsersObjects, type UserLoginSpec } from "./users/objects.ts";
+import { platformLoginsObjects } from "./users/platformLoginsObjects.ts";
 
 export interface PlatformAccess {
   /** The connection details for applications that have no credentials. */

@@ -51,11 +51,12 @@ export interface ComponentDefinition {
   readonly dependsOn?: readonly string[] | ((context: PlatformContext) => readonly string[]);
   /** Describes the component's Kubernetes objects. If there are none, the stack gets no ComponentResource either. */
   readonly objects?: (context: PlatformContext) => readonly PlatformObject[];
-  /** Keeps the ComponentResource even without objects, because released states contain it. */
+  /** Keeps the ComponentResource even without objects, because the end of a deployment waits for it. */
   readonly keepIfEmpty?: true;
   /**
    * Replaces `type` and `objects` for resources that are not Kubernetes objects, such as an S3 bucket. The function is loaded
-   * on demand, because a provider's SDK is slow to load and the commands that only check settings do not need it. A component that depends on this one waits for the first resource that it returns.
+   * on demand, because a provider's SDK is slow to load and the commands that only check settings do not need it.
+   * A component that depends on this one waits for the first resource that it returns.
    */
   readonly loadResources?: () => Promise<(context: PlatformContext, resources: ResourceContext) => pulumi.Resource[]>;
 }

@@ -6,7 +6,7 @@ import { hasControllerStatefulSet } from "./nodeSets.ts";
 import type { Settings } from "./settings.ts";
 import { selfServiceTeams } from "./teams/settingsView.ts";
 
-/** The id of the rollout record, which every deployment writes before it changes anything in the cluster. */
+/** The id of the rollout record, which every deployment writes before it changes anything in the namespace. */
 export const ROLLOUT_RECORD_ID = "steps";
 
 /** The components that must exist before any pod sends or verifies credentials. */

@@ -3,12 +3,12 @@
  * to predict which pods a change restarts.
  */
 
-import type { SidecarRuntime } from "../components/brokers/sidecarObjects.ts";
-import type { Settings } from "../components/settings.ts";
-import { type Labels, platformLabels } from "../components/shared/labels.ts";
-import { containerResources, type ResourceSettings } from "../components/shared/pod.ts";
 import { migrationPhaseLayout } from "../kafka/coordination.ts";
 import { brokerNodeSetArgs, controllerNodeSetArgs } from "./brokers/nodeSets.ts";
+import type { SidecarRuntime } from "./brokers/sidecarObjects.ts";
+import type { Settings } from "./settings.ts";
+import { type Labels, platformLabels } from "./shared/labels.ts";
+import { containerResources, type ResourceSettings } from "./shared/pod.ts";
 
 /** The settings that can affect pods. */
 export type PodRelevantSettings = Omit<Settings, "kubernetes">;

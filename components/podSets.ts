@@ -3,18 +3,14 @@
  * settings.
  */
 
-import { applyPodAdditions } from "../components/additions/objects.ts";
-import {
-  brokerProperties,
-  controllerProperties,
-  splitStaticAndDynamic,
-} from "../components/brokers/config/serverProperties.ts";
-import { brokerObjects, controllerObjects } from "../components/brokers/objects.ts";
-import { shortDigest } from "../components/shared/digest.ts";
-import { memoizeByValue } from "../components/shared/memoize.ts";
-import { listWorkloads } from "../components/shared/objects.ts";
-import { zookeeperObjects } from "../components/zookeeper/objects.ts";
+import { applyPodAdditions } from "./additions/objects.ts";
+import { brokerProperties, controllerProperties, splitStaticAndDynamic } from "./brokers/config/serverProperties.ts";
+import { brokerObjects, controllerObjects } from "./brokers/objects.ts";
 import { nodeSetArguments, type PodRelevantSettings } from "./nodeSets.ts";
+import { shortDigest } from "./shared/digest.ts";
+import { memoizeByValue } from "./shared/memoize.ts";
+import { listWorkloads } from "./shared/objects.ts";
+import { zookeeperObjects } from "./zookeeper/objects.ts";
 
 export interface PodSet {
   /** The role of the pods: `zookeeper`, `controllers` or `brokers`. */

@@ -4,18 +4,12 @@
  * Unknown keys are rejected everywhere except in free-form property maps.
  */
 
-import { backupSettings } from "./backup/settings.ts";
-import { connectSettings } from "./connect/settings.ts";
-import { ksqldbSettings } from "./ksqldb/settings.ts";
-import { mirrorMakerSettings } from "./mirrorMaker/settings.ts";
-import { schemaRegistrySettings } from "./schemaRegistry/settings.ts";
-import { tieredStorageSettings } from "./tieredStorage/settings.ts";
-import { uiSettings } from "./ui/settings.ts";
 import "./shared/settings/disableZodJit.ts";
 import * as z from "zod";
 import { PASSWORD_ROTATION_STEPS } from "../kafka/access/platformLogins.ts";
 import { additionsSettings } from "./additions/settings.ts";
 import { agentSettings } from "./agent/settings.ts";
+import { backupSettings } from "./backup/settings.ts";
 import { benchmarkSettings } from "./benchmark/settings.ts";
 import {
   controllersSettings,
@@ -27,14 +21,20 @@ import {
 } from "./brokers/settings.ts";
 import { certificatesSettings } from "./certificates/settings.ts";
 import { clientsSettings } from "./clients/settings.ts";
+import { connectSettings } from "./connect/settings.ts";
 import { externalAccessSettings } from "./externalAccess/settings.ts";
+import { ksqldbSettings } from "./ksqldb/settings.ts";
+import { mirrorMakerSettings } from "./mirrorMaker/settings.ts";
 import { monitoringSettings } from "./monitoring/settings.ts";
 import { namespaceSettings } from "./namespace/settings.ts";
+import { schemaRegistrySettings } from "./schemaRegistry/settings.ts";
 import { defineSettingsSection, type SectionSettings, type SettingsSection } from "./shared/settings/section.ts";
 import { markSharedByNodes } from "./shared/settings/sharedByNodes.ts";
 import { classNameSchema, labelsSchema } from "./shared/settings/values.ts";
 import { teamsSettings } from "./teams/settings.ts";
+import { tieredStorageSettings } from "./tieredStorage/settings.ts";
 import { topicsSettings } from "./topics/settings.ts";
+import { uiSettings } from "./ui/settings.ts";
 import { usersSettings } from "./users/settings.ts";
 import { tokenAuthSchema } from "./users/tokenSettings.ts";
 import { verifySettings } from "./verify/settings.ts";

@@ -9,7 +9,7 @@ import { memoizeByValue } from "../components/shared/memoize.ts";
 import { type ComponentSpec, componentSpec } from "../components/shared/objects.ts";
 import { getErrorMessage } from "../kafka/values/messageText.ts";
 import { createPlatformContext } from "./context.ts";
-import { assertKnownObjectIds, resolveDependencies } from "./dependencies.ts";
+import { assertKnownDependencyPaths, assertKnownObjectIds, resolveDependencies } from "./dependencies.ts";
 import type { RolloutRecord } from "./state/read.ts";
 
 /** Returns the components that have Kubernetes objects in this stack, in the order of the table. */
@@ -22,6 +22,7 @@ export function platformComponentSpecs(context: PlatformContext): ComponentSpec[
     assertKnownObjectIds(id, objects);
     return [componentSpec(type, id, objects, resolveDependencies(component, context))];
   });
+  assertKnownDependencyPaths(specs);
   return applyPodAdditions(specs, context.stack);
 }
 

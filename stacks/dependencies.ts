@@ -7,7 +7,7 @@ import type { PlatformContext } from "../components/context.ts";
 import type { ComponentDefinition } from "../components/definition.ts";
 import { ROLLOUT_RECORD_ID } from "../components/dependencies.ts";
 import { COMPONENT_TABLE } from "../components/index.ts";
-import type { PlatformObject } from "../components/shared/objects.ts";
+import type { ComponentSpec, PlatformObject } from "../components/shared/objects.ts";
 
 /** Returns the id of the component or object at the start of a path such as `schema-registry/pods`. */
 const firstId = (path: string): string => path.split("/")[0] ?? "";
@@ -46,4 +46,22 @@ export function assertKnownObjectIds(path: string, objects: readonly PlatformObj
     if (object.kind === "Group") assertKnownObjectIds(`${path}/${object.id}`, object.objects);
     earlier.add(object.id);
   }
+}
+
+/** @throws Error if a dependency such as `schema-registry/pods` refers to an object that its component does not contain */
+export function assertKnownDependencyPaths(specs: readonly ComponentSpec[]): void {
+  for (const { id, after = [] } of specs) {
+    const unknown = after.find(
+      (path) => specs.some((spec) => spec.id === firstId(path)) && !contains(specs, path.split("/")),
+    );
+    if (unknown !== undefined)
+      throw new Error(
+        `The component "${id}" has "${unknown}" in dependsOn, but "${firstId(unknown)}" has no such object. Use the id of one of its objects, or "${firstId(unknown)}" alone.`,
+      );
+  }
+}
+
+function contains(objects: readonly PlatformObject[], [id, ...rest]: readonly string[]): boolean {
+  const object = objects.find((candidate) => candidate.id === id);
+  return rest.length === 0 ? object !== undefined : object?.kind === "Group" && contains(object.objects, rest);
 }

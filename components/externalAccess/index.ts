@@ -1,6 +1,6 @@
 /**
- * The component for external clients. It has no ComponentResource, because its Services and routes belong to the brokers and its
- * certificate belongs to the certificates.
+ * The component for external clients. It has no ComponentResource, because its Services and routes are in the `brokers` component and
+ * its Certificate is in the `certificates` component.
  */
 
 import type { ComponentDefinition } from "../definition.ts";

@@ -1,7 +1,7 @@
 /**
  * The table of allowed connections to the Kafka nodes, ZooKeeper and Jobs. The network policies and their documentation
  * are generated from it, with the ports from {@link listeningPorts}. Other components declare their connections in
- * their part.ts.
+ * `pods` of their index.ts.
  */
 
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";

@@ -3,7 +3,10 @@ import { createHash } from "node:crypto";
 
 /** Returns the first 8 hex digits of the SHA-256 of `value` as canonical JSON, so the order of keys does not matter. */
 export function shortDigest(value: unknown): string {
-  return createHash("sha256").update(JSON.stringify(withSortedKeys(value))).digest("hex").slice(0, 8);
+  return createHash("sha256")
+    .update(JSON.stringify(withSortedKeys(value)))
+    .digest("hex")
+    .slice(0, 8);
 }
 
 /** Copies the value in advance, because a replacer function makes JSON.stringify several times slower. */

@@ -13,7 +13,7 @@ import { migrationJobName } from "./migrationScripts.ts";
 import { zookeeperObjects } from "./objects.ts";
 import { zookeeperConnection } from "./zookeeperConnection.ts";
 
-/** The StatefulSet of the ensemble. A stack has it until the migration to KRaft is complete. */
+/** The StatefulSet of the ensemble. A stack that started on ZooKeeper has it until its migration to KRaft is complete. */
 export const zookeeper = {
   id: "zookeeper",
   type: "ZooKeeperEnsemble",

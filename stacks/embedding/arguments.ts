@@ -7,18 +7,18 @@ import type { LookupOverrides } from "./lookups.ts";
 import type { PlatformOptions } from "./options.ts";
 
 /**
- * Programs pass options. Tests pass lookups instead, which answer in place of the cluster. That form was released, so it stays.
- * If `findVolumes` is passed, the other lookups find nothing by default.
+ * Tests pass lookups instead of options, and the lookups answer in place of the cluster. If `findVolumes` is passed, the
+ * other lookups find nothing by default.
  */
-export type KafkaPlatformOptions =
-  | [options?: PlatformOptions | undefined]
-  | [
-      findVolumes?: VolumeLookup | undefined,
-      findOwners?: OwnerLookup | undefined,
-      findBrokers?: RunningBrokersLookup | undefined,
-    ];
+export type LookupArguments = [
+  findVolumes?: VolumeLookup | undefined,
+  findOwners?: OwnerLookup | undefined,
+  findBrokers?: RunningBrokersLookup | undefined,
+];
 
-export function parsePlatformOptions([first = {}, findOwners, findBrokers]: KafkaPlatformOptions): {
+export type PlatformArguments = [options?: PlatformOptions | undefined] | LookupArguments;
+
+export function parsePlatformOptions([first = {}, findOwners, findBrokers]: PlatformArguments): {
   readonly options: PlatformOptions;
   readonly lookups: LookupOverrides;
 } {

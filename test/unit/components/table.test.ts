@@ -1,8 +1,8 @@
 /** The table of components. Much of what is collected from it is keyed by name, so a duplicate name would hide an entry. */
 
 import assert from "node:assert/strict";
-import { globSync } from "node:fs";
 import { randomUUID } from "node:crypto";
+import { globSync } from "node:fs";
 import { mock } from "node:test";
 import { podsOfPresentSections } from "../../../compat/classes/monitoring.ts";
 import { COMPONENT_TABLE } from "../../../components/index.ts";
@@ -90,6 +90,11 @@ describe("an unknown dependency", () => {
       assert.throws(loadWithUi, new RegExp(`"ui" has "${id}" in dependsOn.*Use one of: steps, namespace`));
     });
   }
+
+  it("on an object of another component is an error", () => {
+    mock.method(ui, "dependsOn", () => ["topics/reconcile", "topics/reconcil"]);
+    assert.throws(loadWithUi, /"ui" has "topics\/reconcil" in dependsOn, but "topics" has no such object/);
+  });
 
   it("of an object is an error, also in a nested component", () => {
     const objects = [account, { ...account, id: "other", name: "other", after: ["acount"] }];
