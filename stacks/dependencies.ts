@@ -38,7 +38,8 @@ export function resolveDependencies(component: ComponentDefinition, context: Pla
 export function assertKnownObjectIds(path: string, objects: readonly PlatformObject[]): void {
   const earlier = new Set<string>();
   for (const object of objects) {
-    const unknown = "after" in object ? object.after?.find((id) => !earlier.has(id)) : undefined;
+    const { after = [] }: { readonly id: string; readonly after?: readonly string[] } = object;
+    const unknown = after.find((id) => !earlier.has(id));
     if (unknown !== undefined)
       throw new Error(
         `The object "${path}/${object.id}" has "${unknown}" in after, but no earlier object of its component has that id. Use one of: ${[...earlier].join(", ")}.`,

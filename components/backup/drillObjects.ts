@@ -6,7 +6,7 @@
 import { rbacRoleObjects } from "../shared/jobs/apiAccount.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { backupObjectNames } from "./location.ts";
+import type { backupObjectNames } from "./location.ts";
 
 export const restoreDrillObjects = (
   { backup, drill }: ReturnType<typeof backupObjectNames>,

@@ -181,7 +181,8 @@ function setAtPath(tree: JsonObject, path: readonly string[], value: unknown): v
   for (const key of keys) {
     const child = Object.hasOwn(parent, key) ? parent[key] : undefined;
     const next = isJsonObject(child) ? child : {};
-    Object.defineProperty(parent, key, { value: next, enumerable: true, configurable: true, writable: true });
+    if (next !== child)
+      Object.defineProperty(parent, key, { value: next, enumerable: true, configurable: true, writable: true });
     parent = next;
   }
   Object.defineProperty(parent, lastKey, { value, enumerable: true, configurable: true, writable: true });

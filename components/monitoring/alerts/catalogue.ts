@@ -23,12 +23,12 @@ import { KAFKA_LOAD_ALERTS } from "./load.ts";
  * Restricts a component's alerts to the stacks that have the component, unless an alert has its own condition.
  * @param section the key of the component's settings. A program that uses KafkaMonitoring alone may omit that key.
  */
-function whileEnabled<View, Name extends string>(
+function whileEnabled<Name extends string>(
   section: string,
-  isEnabled: (stack: View) => boolean,
+  isEnabled: (stack: never) => boolean,
   alerts: Readonly<Record<Name, AlertDefinition<never>>>,
 ): Record<Name, MonitoringAlert> {
-  const when = (stack: AlertSettingsView): boolean => section in stack && isEnabled(stack as View);
+  const when = (stack: AlertSettingsView): boolean => section in stack && isEnabled(stack as never);
   const entries = Object.entries<AlertDefinition<never>>(alerts).map(([name, alert]) => [name, { when, ...alert }]);
   return Object.fromEntries(entries) as Record<Name, MonitoringAlert>;
 }

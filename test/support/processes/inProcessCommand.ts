@@ -1,6 +1,6 @@
 /**
  * Runs a command of deploy/commands/ inside the test's process. A process of its own would spend nearly all of its time
- * loading modules. Use a real process to test signals, standard input, or a command that talks to a server.
+ * loading modules. Use a real process to test signals or standard input, or to run two commands at once.
  */
 import { mock } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -17,7 +17,7 @@ let runCount = 0;
 
 /** Returns the exit code and the output. Calls must not overlap, because each one changes the state of the process. */
 export async function runCommandInProcess(
-  name: "config" | "init" | "render" | "request",
+  name: "backup" | "config" | "dr" | "init" | "render" | "request",
   args: readonly string[],
   cwd = PROJECT_ROOT,
 ): Promise<CommandResult> {

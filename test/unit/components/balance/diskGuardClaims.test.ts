@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { setImmediate } from "node:timers/promises";
+import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { needsVolumeExpansion, nextProducerRate } from "../../../../components/balance/job/guard/decision.ts";
 import { DiskGuard } from "../../../../components/balance/job/guard/guard.ts";
-import type { VolumeClaim } from "../../../../components/rollout/job/volumes/claims.ts";
+import type { Raw } from "../../../../components/shared/runtime/apiObjects.ts";
 import { DiskGuardCluster } from "../../../support/fakes/diskGuardCluster.ts";
 
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
@@ -27,7 +28,7 @@ interface Stack {
 /** Runs two checks of the guard. @returns the expansions that it requested, and its log */
 async function check({ data, max, free = 5, refusal, replicas }: Stack, brokers: readonly Broker[]) {
   const fake = new DiskGuardCluster();
-  const claims = new Map<string, VolumeClaim>();
+  const claims = new Map<string, Raw<V1PersistentVolumeClaim>>();
   for (const [id, { size, used, day = 1, phase = "Bound" }] of brokers.entries()) {
     fake.volumes.set(id, { total: size * GIB, free: (size - used) * GIB });
     claims.set(`data-${id}`, {

@@ -1,4 +1,5 @@
 /** Pods that commands run in the cluster, against an API server that is restarted or busy. */
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -9,6 +10,7 @@ import { execInContainer } from "../../../../deploy/cluster/podExec.ts";
 import { loadKubeconfig } from "../../../../stacks/apiServer/kubeconfig.ts";
 import { retryApiRequest } from "../../../../stacks/apiServer/retry.ts";
 import { type FakeJobs, startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
+import { runCommandInProcess } from "../../../support/processes/inProcessCommand.ts";
 
 const pod = Object.assign(new V1PodSpec(), {
   containers: [{ name: "restore", command: ["node", "agent.mjs", "restore", "--topics", "t"] }],
@@ -87,6 +89,7 @@ describe("a pod that a command runs", () => {
       const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
       return { code: child.exitCode, stdout, stderr };
     };
+    const show = () => runCommandInProcess("backup", ["show", "--kubeconfig", api.kubeconfig]);
     const restore = (topic: string) => backup("restore", "--topic", topic, "--to", "copy", "--yes");
     beforeEach(() => {
       api.scheduled.push(pod);
@@ -119,9 +122,9 @@ describe("a pod that a command runs", () => {
     it("says where the beginning of a large backup is missing", async () => {
       api.scheduled.push({ containers: [{ name: "backup", command: ["node", "agent.mjs", "backup"] }] });
       api.log = 'topics  {"name":"z"}';
-      assert.match((await backup("show")).stderr, /The beginning is missing.*--only/);
+      assert.match((await show()).stderr, /The beginning is missing.*--only/);
       api.log = `2027-01-31T02-17-04Z-3f9a  by schedule: 1 topic\n${api.log}`;
-      assert.equal((await backup("show")).stderr, "Context fake, namespace kafka.\n");
+      assert.equal((await show()).stderr, "Context fake, namespace kafka.\n");
     });
   });
 });

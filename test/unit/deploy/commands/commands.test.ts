@@ -131,16 +131,16 @@ describe("commands", function () {
         [],
       );
       assert.match(
-        (await run(`backup list --stack ${file} --context other`)).stderr,
+        (await runCommandInProcess("backup", ["list", "--stack", file, "--context", "other"])).stderr,
         /^No context other in .*: found fake/,
       );
       assert.match(
-        (await run(`backup list --stack ${file} --namespace kafka`)).stderr,
+        (await runCommandInProcess("backup", ["list", "--stack", file, "--namespace", "kafka"])).stderr,
         /cannot be used with option '--stack/,
       );
       api.disturb = () => 403;
       assert.match(
-        (await run(`dr status --stack ${file}`)).stderr,
+        (await runCommandInProcess("dr", ["status", "--stack", file])).stderr,
         /cluster failed: the API server answers 403 not for "you"\. Check/,
       );
     } finally {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { describePodSets } from "../../../../components/podSets.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import type { Settings } from "../../../../components/settings.ts";
+import { memoizeByValue } from "../../../../components/shared/memoize.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
 import { settingsDigest, toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
@@ -19,7 +20,7 @@ import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
 type Topic = NonNullable<NonNullable<SettingsInput["topics"]>["items"]>[string];
 type User = NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string];
 
-const settings = (input: SettingsInput): Settings => loadTestSettings(input).settings;
+const settings = memoizeByValue((input: SettingsInput): Settings => loadTestSettings(input).settings);
 const orders = (topic: Topic, more: SettingsInput = {}): SettingsInput => ({
   topics: { items: { orders: topic } },
   ...more,

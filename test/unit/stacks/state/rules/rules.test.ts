@@ -55,8 +55,8 @@ describe("change rules", () => {
       it(`${rows ? `${rows} ` : ""}${rule} refuses ${what}`, () => {
         const others = rulesBetween(from, good);
         assert.ok(!others.includes(rule), `the good neighbour breaks ${rule} too`);
-        assert.ok(rulesBetween(from, bad).includes(rule));
         const found = changeProblems(from, bad);
+        assert.ok(found.some((one) => one.rule === rule));
         const problem = found.find((one) => one.rule === rule && one.path === at);
         assert.ok(problem, `no problem at ${at} among ${found.map(({ path }) => path).join(", ")}`);
         const text = `${problem.found} ${problem.expected} ${problem.remedy}`;
