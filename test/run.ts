@@ -30,11 +30,8 @@ const SLOW_FILES = [
   "stacks/settings/remedies",
 ].map((name) => join("test", "unit", `${name}.test.ts`));
 
-/**
- * Some tests wait, so there is one worker more than there are cores. The number is capped, because each worker loads and
- * compiles the whole program again.
- */
-const WORKERS = Math.min(availableParallelism() + 1, 6);
+/** There are no more workers than cores, and at most six, because each one loads and compiles the whole program again. */
+const WORKERS = Math.max(2, Math.min(availableParallelism(), 6));
 
 /**
  * The type checker repeats part of its work in each thread, and it ends long before the tests do even with one thread.
