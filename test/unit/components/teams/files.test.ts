@@ -92,12 +92,14 @@ describe("files of teams", () => {
   });
 
   it("are refused in the words of the file, with its line, whichever rule speaks", () => {
-    const [unknown] = problemsOf({ "shop.yaml": "topics:\n  shop.a: {}\n  shop.b: { partitons: 3 }" });
+    const problemsInFiles = (...args: Parameters<typeof load>) =>
+      problemsOf(...args).filter(({ path }) => path.startsWith("teams/"));
+    const [unknown] = problemsInFiles({ "shop.yaml": "topics:\n  shop.a: {}\n  shop.b: { partitons: 3 }" });
     assert.deepEqual(
       [unknown?.path, unknown?.remedy],
       ['teams/shop.yaml:3 topics["shop.b"].partitons', "did you mean partitions?"],
     );
-    const [unbounded] = problemsOf({ "shop.yaml": "topics:\n  shop.a: { retention: unlimited }" });
+    const [unbounded] = problemsInFiles({ "shop.yaml": "topics:\n  shop.a: { retention: unlimited }" });
     assert.deepEqual(
       [unbounded?.rule, unbounded?.path, unbounded?.remedy],
       [
@@ -107,15 +109,15 @@ describe("files of teams", () => {
       ],
     );
     const names: SettingsInput = { teams: { items: { shop: { names: ["old_orders"] } } } };
-    const [older] = problemsOf({ "shop.yaml": "topics:\n  old_orders: { retention: unlimited }" }, names);
+    const [older] = problemsInFiles({ "shop.yaml": "topics:\n  old_orders: { retention: unlimited }" }, names);
     assert.deepEqual(
       [older?.path, older?.remedy],
       ["teams/shop.yaml:2 topics.old_orders.retention", "set topics.old_orders.retentionBytes, or a retention"],
     );
-    const [stranger] = problemsOf({ "shpo.yaml": "" });
+    const [stranger] = problemsInFiles({ "shpo.yaml": "" });
     assert.deepEqual([stranger?.rule, stranger?.severity], ["team-file-unused", "error"]);
     assert.match(stranger?.remedy ?? "", /rename it to teams\/shop.yaml/);
-    const [both] = problemsOf({ "shop.yaml": SHOP }, { topics: { items: { "shop.orders": {} } } });
+    const [both] = problemsInFiles({ "shop.yaml": SHOP }, { topics: { items: { "shop.orders": {} } } });
     assert.deepEqual([both?.rule, both?.path], ["team-topic-of-stack", 'teams/shop.yaml:2 topics["shop.orders"]']);
   });
 

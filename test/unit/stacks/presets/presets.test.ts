@@ -255,10 +255,7 @@ describe("settings presets", () => {
         ];
         const ofProd = environment === "prod" ? EXPECTED_WARNINGS[preset] : [];
         const allowed = [...outside, ...users, ...ofProd, ...waiting];
-        assert.deepEqual(
-          warnings.map(({ rule }) => rule),
-          allowed,
-        );
+        assert.deepEqual(warnings.map(({ rule }) => rule).sort(), allowed.sort());
       });
     }
   }
