@@ -1,5 +1,5 @@
 /** Turns the table of released names into one module for each released path. */
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { groupBy } from "../kafka/values/lists.ts";
 import type { ReleasedName } from "./table.ts";
@@ -34,10 +34,15 @@ export const renderModules = (rows: readonly ReleasedName[]): Map<string, string
   new Map([...groupBy(rows, ({ path }) => path)].map(([path, names]) => [path, renderModule(path, names)]));
 
 export function writeModules(root: string, rows: readonly ReleasedName[]): void {
-  // A module that is left over from an earlier build would be published, so its declarations are removed too.
-  for (const folder of [GENERATED_FOLDER, `types/${GENERATED_FOLDER}`])
-    rmSync(join(root, folder), { recursive: true, force: true });
-  for (const [path, source] of renderModules(rows)) {
+  const modules = renderModules(rows);
+  // A module that is left over from an earlier build would be published. The compiled files of listed paths stay, because a
+  // program that links this checkout imports them.
+  for (const folder of [GENERATED_FOLDER, `types/${GENERATED_FOLDER}`]) {
+    const files = globSync("**/*.{js,ts}", { cwd: join(root, folder) });
+    const isListed = (file: string): boolean => modules.has(file.replaceAll("\\", "/").replace(/(?:\.d)?\.[jt]s$/, ""));
+    for (const file of files.filter((name) => !isListed(name))) rmSync(join(root, folder, file));
+  }
+  for (const [path, source] of modules) {
     const file = join(root, GENERATED_FOLDER, `${path}.ts`);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, source);
