@@ -35,6 +35,8 @@ describe("generating the released modules", () => {
 describe("the released isFilling", () => {
   it("ignores the index that it gets as an array callback", () => {
     const volumes = Array.from({ length: 40 }, (_, index) => ({
+      id: index,
+      replicas: 0,
       total: 100 * 2 ** 30,
       free: (index === 39 ? 5 : 50) * 2 ** 30,
     }));
