@@ -1,12 +1,14 @@
 /**
- * The preset for amazon-api, a small cluster in the namespace of its applications. The system specifies a single size,
- * which is used for production, and dev and staging are derived from it. "Assumed" marks values that the system does
- * not specify.
+ * The preset for the amazon-api system, which runs a small cluster in the namespace of its applications. The system
+ * specifies a single cluster size, which `prod` uses. The sizes of `dev` and `staging` are derived from that size.
+ * "Assumed" marks values that the system does not specify.
  */
 import type { SettingsInput } from "../../components/schema.ts";
 import { DEV_CONTROLLER_RESOURCES, type Preset } from "./preset.ts";
 
-/** Assumed. The controllers are as large as the ZooKeeper nodes that they replace. */
+/**
+ * The size of the KRaft controllers is not specified, so they get the size of the ZooKeeper nodes that they replace.
+ */
 const CONTROLLERS: SettingsInput["controllers"] = {
   heap: "256m",
   resources: { requests: { cpu: "200m", memory: "512Mi" }, limits: { cpu: "500m", memory: "1Gi" } },

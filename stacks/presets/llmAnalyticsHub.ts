@@ -1,7 +1,8 @@
 /**
- * The preset for LLM Analytics Hub, a secured cluster. The system specifies a single size, which is used for
- * production, and dev and staging are derived from it. GB is read as Gi. It specifies Kafka 3.6 on ZooKeeper 3.8.3, but
- * the preset uses a supported Kafka version. "Assumed" marks values that the system does not specify.
+ * The preset for the LLM Analytics Hub system, which runs a secured cluster. The system specifies a single cluster
+ * size, which `prod` uses. The sizes of `dev` and `staging` are derived from that size, and GB is read as Gi. The
+ * system specifies Kafka 3.6 on ZooKeeper 3.8.3, but the preset uses a supported Kafka version. "Assumed" marks values
+ * that the system does not specify.
  */
 import { DEV_CONTROLLER_RESOURCES, type Preset } from "./preset.ts";
 
@@ -66,9 +67,9 @@ export const LLM_ANALYTICS_HUB_PRESET: Preset = {
       scheduling: { antiAffinity: "required", zoneSpread: "preferred" },
     },
   },
-  // The specified 100,000 messages per second would be about 180 TB in 7 days, so that rate is treated as a burst. No
-  // average is specified. A size limit therefore keeps the topics within 80 % of the disk, with segments small enough
-  // for the limit to take effect.
+  // Each environment sets `retentionBytes` to keep the topics within 80 % of the disk, and uses segments small enough
+  // for that limit to take effect. The limit is needed because the system specifies no average rate, only 100,000
+  // messages per second. That rate would write about 180 TB in 7 days, so it is treated as a burst.
   environments: {
     dev: {
       always: {

@@ -1,6 +1,6 @@
 /**
- * Defines presets. A preset is plain data with the keys of a stack file, and it keeps the settings for each
- * coordination mode separate.
+ * Defines the type of a preset, which is a named set of settings for a particular system that uses Kafka. A preset is
+ * plain data with the keys of a stack file. Settings that apply only to KRaft or only to ZooKeeper are kept separate.
  */
 import type { ParsedSettings, SettingsInput } from "../../components/schema.ts";
 

@@ -1,8 +1,8 @@
 /**
- * The preset for SelfMonitor, which carries the events of about twenty services and specifies three environments.
- * "Assumed" marks values that the system does not specify, and all other numbers are its own. It runs Confluent
- * Platform 7.4 (Kafka 3.4, out of support) on ZooKeeper. The preset uses a supported Apache image instead, and
- * `kafka.distribution: confluent` switches back to Confluent.
+ * The preset for the SelfMonitor system, which carries the events of about twenty services and specifies three
+ * environments. "Assumed" marks values that the system does not specify, and all other numbers come from the system.
+ * The system runs Confluent Platform 7.4 (Kafka 3.4, out of support) on ZooKeeper. The preset uses a supported Apache
+ * image instead, and `kafka.distribution: confluent` switches back to Confluent.
  */
 import { DEV_CONTROLLER_RESOURCES, type Preset } from "./preset.ts";
 
@@ -91,7 +91,7 @@ export const SELFMONITOR_PRESET: Preset = {
               // two files.
               "rotate.schedule.interval.ms": 3_600_000,
               "behavior.on.null.values": "ignore",
-              // This much is buffered in memory for each partition. The default is five times as large.
+              // The connector buffers one part in memory for each partition, so use a fifth of the default size.
               "s3.part.size": 5_242_880,
             },
           },
@@ -112,8 +112,8 @@ export const SELFMONITOR_PRESET: Preset = {
         },
       },
       clients: {
-        // The system's network policy selects this label, and only this program sets it, so the stack creates the
-        // namespace.
+        // Create the namespace with the label `name: selfmonitor`, because the system's network policy selects that
+        // label and nothing else sets it.
         namespaces: {
           selfmonitor: { create: true, labels: { name: "selfmonitor" }, serviceAccount: "kafka-user" },
         },
@@ -127,7 +127,7 @@ export const SELFMONITOR_PRESET: Preset = {
         deletionProtection: false, // Assumed.
         kafka: {
           replicas: 1,
-          // The limit is assumed, because the JVM's overhead and the page cache don't fit into 512Mi with the heap.
+          // The 1Gi limit is assumed. The requested 512Mi cannot hold the heap, the JVM's overhead and the page cache.
           resources: { requests: { cpu: "250m", memory: "512Mi" }, limits: { memory: "1Gi" } },
           heap: "320m", // Assumed. It is under 512Mi, with room for the log cleaner's 128 MiB buffer.
           storage: { data: "10Gi" },

@@ -1,13 +1,14 @@
 /**
- * The preset for VoiceCore AI, which carries call events in a service mesh. The system specifies a single size, which
- * is used for production, and dev and staging are derived from it. It chooses ZooKeeper for production, and KRaft with
- * combined nodes for new clusters. GB is read as Gi. "Assumed" marks values that the system does not specify.
+ * The preset for the VoiceCore AI system, which carries call events in a service mesh. The system specifies a single
+ * cluster size, which `prod` uses. The sizes of `dev` and `staging` are derived from that size, and GB is read as Gi.
+ * The system chooses ZooKeeper for production, and KRaft with combined nodes for new clusters. "Assumed" marks values
+ * that the system does not specify.
  */
 import { DEV_CONTROLLER_RESOURCES, type Preset } from "./preset.ts";
 
 /**
- * The system requires a schema for each topic but specifies none. These fields come from its only example, a call
- * event.
+ * Builds the Avro schema of an event. The system requires a schema for each topic but specifies none, so the fields
+ * come from its only example, a call event.
  */
 const eventSchema = (name: string, ...ids: readonly string[]): string =>
   JSON.stringify({
@@ -58,8 +59,8 @@ export const VOICECORE_PRESET: Preset = {
           "notification.events": { partitions: 12 },
           "integration.events": { partitions: 12 },
           "analytics.events": { partitions: 24 },
-          // Compaction with a time limit needs both policies. The size limit below must never delete billing records
-          // early.
+          // Both cleanup policies are set, because the topic is compacted and also has a time limit. `retentionBytes`
+          // is unlimited, so that the environments' size limit never deletes billing records early.
           "billing.transactions": {
             partitions: 12,
             critical: true,
@@ -114,9 +115,9 @@ export const VOICECORE_PRESET: Preset = {
     },
     kraft: { names: { brokers: "kafka-kraft" }, controllers: { mode: "combined" } },
   },
-  // The specified 1,000,000 events per second would fill 300 GB within two minutes, so that rate is treated as a burst.
-  // No average is specified. A size limit therefore keeps the topics within 80 % of the disk, with segments small
-  // enough for the limit to take effect.
+  // Each environment sets `retentionBytes` to keep the topics within 80 % of the disk, and uses segments small enough
+  // for that limit to take effect. The limit is needed because the system specifies no average rate, only 1,000,000
+  // events per second. That rate would fill 300 GB within two minutes, so it is treated as a burst.
   environments: {
     dev: {
       always: {
@@ -164,7 +165,7 @@ export const VOICECORE_PRESET: Preset = {
           replicas: 3,
           replicationFactor: 3,
           minInSyncReplicas: 2,
-          // The specified 4 cores are only a request, because CPU throttling makes a broker fall out of the ISR.
+          // Request the specified 4 cores but set no CPU limit, because throttling makes a broker fall out of the ISR.
           resources: { requests: { cpu: "4", memory: "8Gi" }, limits: { memory: "8Gi" } },
           heap: "4g",
           storage: { data: "100Gi" },

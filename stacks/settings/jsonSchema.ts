@@ -30,8 +30,8 @@ export function stackFileJsonSchema(): JsonObject {
       config: {
         type: "object",
         properties: Object.fromEntries(keys),
-        // Keys in other namespaces belong to the engine and the providers. In our namespace, only the keys above are
-        // allowed.
+        // Reject unknown keys that start with `kafka-platform:`. Allow all other keys, because they may belong to the
+        // Pulumi engine or to a provider.
         propertyNames: { anyOf: [{ enum: keys.map(([key]) => key) }, { not: { pattern: `^${PROJECT}:` } }] },
       },
     },
@@ -39,8 +39,9 @@ export function stackFileJsonSchema(): JsonObject {
 }
 
 /**
- * Makes every key optional at every depth, except inside lists, because a list is replaced as a whole. Keys that were
- * already optional, and map entries, may also be null, which unsets the preset's value.
+ * Makes every key optional at every depth, because lower layers supply the keys that a stack file omits. Keys inside
+ * lists stay required, because a list is replaced as a whole. Map entries and keys that were already optional may also
+ * be null, which unsets the preset's value.
  */
 function makeOptional(schema: unknown): unknown {
   if (Array.isArray(schema)) return schema.map(makeOptional);
@@ -74,8 +75,8 @@ function projectConfigEntry({ key, description, schema, defaults }: SettingsSect
   const text = choices.length > 0 ? `${description}: ${choices.join(", ")}` : description;
   if (Array.isArray(defaults)) return { type: "array", items: { type: "object" }, description: text, default: [] };
   if (isJsonObject(defaults)) return { type: "object", description: text, default: {} };
-  // Booleans are declared as strings too, because a boolean has no empty value. `preset` and `environment` get real
-  // defaults, because no preset sets them.
+  // Declare every scalar as a string whose default is "", meaning "not set". That includes booleans, which have no
+  // empty value. `preset` and `environment` get their real defaults, because there is no preset value to hide.
   return { type: "string", description: text, default: key === "preset" || key === "environment" ? defaults : "" };
 }
 

@@ -10,8 +10,8 @@ import { mergeLayersKeepingNulls, mergeSettingsLayers, type SettingsLayer } from
 import { parseSetFlagPath } from "./setPath.ts";
 
 /**
- * The values of `--set`, by path as typed. In the list form a path may appear more than once, and each pair builds on
- * the earlier pairs.
+ * The values of `--set`, each with its path as the user typed it. In the list form a path may appear more than once,
+ * and later values are merged over earlier values.
  */
 export type SettingOverrides = Readonly<Record<string, unknown>> | readonly (readonly [path: string, value: unknown])[];
 
@@ -28,8 +28,8 @@ export const isUserWrittenLayer = ({ name, isTeamFile: ofTeam }: SettingsLayer):
 export function buildSettingsLayers(stackFile: JsonObject, set: SettingOverrides = []): SettingsLayer[] {
   const stackLayers: SettingsLayer[] = [{ name: "stack file", tree: withoutEmptySections(stackFile) }];
   const defaults: SettingsLayer = { name: "defaults", tree: DEFAULT_SETTINGS };
-  // The preset or the mode may itself come from --set. Their paths can be parsed without the other layers, because they
-  // contain no dotted names.
+  // Merge the layers early to find out which preset and coordination mode apply, because `--set` may choose either.
+  // `setLayers` gets an empty tree here, because it needs the lower layers only for names that contain dots.
   const withoutPreset = mergeLayersKeepingNulls([defaults, ...stackLayers, ...setLayers(set, {})]);
   const name = PRESET_NAMES.find((preset) => preset === withoutPreset["preset"]) ?? "none";
   const preset = PRESETS_BY_NAME[name];

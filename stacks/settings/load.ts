@@ -69,8 +69,8 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
     ...(isRefused ? downgradeExistingErrors(ruleProblems, settings, running(), context) : ruleProblems).map(located),
   ];
   if (allProblems.some(({ severity }) => severity === "error")) throw new SettingsError(allProblems);
-  // A component may throw on settings that a rule refuses, in which case the rule's message is more useful. If no rule
-  // refused them, rethrow, because some rules have not run.
+  // `failures` holds the errors that components threw while the rules ran. If a rule refused the settings, its more
+  // useful message was thrown above. Otherwise throw the component's error, because it kept some rules from running.
   if (failures[0]) throw failures[0];
   return {
     settings,
@@ -81,7 +81,7 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
   };
 }
 
-/** Adds the teams' declarations on top of the settings. They are validated against all lower layers. */
+/** Adds the topics and users from the teams' files as the highest layers, after validating them against `base`. */
 function withTeamLayers(
   base: ParsedLayers,
   read: TeamFileReader = () => [],

@@ -1,8 +1,10 @@
 /**
  * Merges layers of settings into one tree, and tracks which layer each value came from. Mappings are merged key by key,
- * and lists are replaced as a whole. `null` unsets what an earlier layer set, which can be a map entry (a topic, a
- * client namespace, a broker property) or an optional value such as a heap size. A null entry that no earlier layer has
- * is kept so that the schema rejects it, because somebody wrote its name and nothing under it.
+ * and lists are replaced as a whole.
+ *
+ * `null` unsets what an earlier layer set, which can be a map entry (a topic, a client namespace, a broker property) or
+ * an optional value such as a heap size. If no layer gives a map entry a value, the user probably wrote its name and
+ * nothing under it. That null is kept, so that the schema reports it.
  */
 import {
   formatSettingPath,
@@ -37,8 +39,8 @@ export function deepMergeSettings(base: JsonObject, overlay: JsonObject): JsonOb
 }
 
 /**
- * Merges a mapping into an existing value. A mapping of indexes, as the path `allowUnsafe[0].until` produces, updates
- * the existing list.
+ * Merges a mapping into an existing value. If the existing value is a list and the mapping's keys are indexes, the
+ * items at those indexes are updated. A `--set` path such as `allowUnsafe[0].until` produces such a mapping.
  */
 function mergeValue(existing: unknown, value: JsonObject): unknown {
   if (isJsonObject(existing)) return deepMergeSettings(existing, value);
@@ -73,9 +75,7 @@ function sourceLayerName(layers: readonly SettingsLayer[], path: readonly string
   return layers.findLast(({ tree }) => hasSettingPath(tree, path))?.name ?? "defaults";
 }
 
-/**
- * Whether the tree itself contains the path. A `{}` at the end of the path matters only if no lower layer filled it.
- */
+/** Whether the tree has a value at the path. `null` and `{}` count as values. */
 export function hasSettingPath(tree: unknown, path: readonly string[]): boolean {
   const [head, ...rest] = path;
   if (head === undefined) return tree !== undefined;

@@ -85,8 +85,8 @@ function withoutMisplacedScalars(layers: readonly SettingsLayer[]): {
 }
 
 /**
- * Removes and reports empty values, such as those from a template with an unset variable. Null is only meant to unset a
- * value from a lower layer.
+ * Removes and reports each null that has no value in a lower layer to unset. Such a null is probably a mistake, for
+ * example from a template with an unset variable.
  */
 function withoutEmptyValues(layers: readonly SettingsLayer[]): {
   current: readonly SettingsLayer[];
@@ -138,8 +138,9 @@ function issuePaths(issue: SchemaIssue): SettingPathSegment[][] {
 }
 
 /**
- * Finds the last layer that sets a value, so that the value can be removed from it. A list is removed as a whole, and a
- * missing value causes its whole mapping to be removed.
+ * Finds the layer and the keys to remove in order to get rid of a rejected value. The layer is the last that sets the
+ * value. If the value is inside a list, the keys refer to the whole list. If a required value is missing, they refer to
+ * the mapping that lacks it.
  * @throws Error if a key of the schema has no default
  */
 function findDefiningLayer(

@@ -5,9 +5,9 @@ import { redactSecrets } from "../../kafka/values/redaction.ts";
 import { isMapEntryPath } from "./schemaKeys.ts";
 
 /**
- * Hides secrets in a setting's value. Keys of the schema, such as `backup.secret`, hold at most the name of a Secret,
- * but entries of free-form maps, such as a connector's config, may hold anything.
+ * Hides secrets in a setting's value. A key such as `password` marks its value as secret only in a free-form map, such
+ * as a connector's config. Keys that the schema defines, such as `backup.secret`, hold at most the name of a Secret.
  */
 export const redactSettingValue = (path: readonly string[], value: unknown): unknown =>
-  // Only the key of a scalar entry indicates a secret, because a topic may be named "token".
+  // Pass the key as a hint only if its value is not a mapping. Otherwise a topic named "token" would be hidden.
   redactSecrets(value, isMapEntryPath(path) && !isJsonObject(value) ? path.at(-1) : "");

@@ -44,7 +44,10 @@ export function resolveSettings(parsed: ParsedSettings, declared: TeamDeclaratio
   };
 }
 
-/** Fills in the default token audience, which no other stack in the cluster accepts. */
+/**
+ * Fills in the default token audience, `<bootstrap Service>.<namespace>`. It is unique in the Kubernetes cluster, so no
+ * other stack accepts these tokens.
+ */
 function resolveSecurity(
   { names, namespace }: ParsedSettings,
   { tokens, ...others }: ParsedSettings["security"],
@@ -62,8 +65,9 @@ const resolveSchemas = (schemas: Readonly<Record<string, string>>): Record<strin
   Object.fromEntries(Object.entries(schemas).map(([subject, schemaOrPath]) => [subject, loadSchemaText(schemaOrPath)]));
 
 /**
- * Since Kafka 4.0, brokers reject records that are dated more than an hour ahead. A mirror would get stuck at the first
- * such record that its source accepted.
+ * The broker property that limits how far in the future a record's timestamp may be. Since Kafka 4.0 the default is one
+ * hour. The limit is lifted on a cluster that MirrorMaker writes to, because mirroring would get stuck at the first
+ * record that the source accepted and the target rejects.
  */
 const MAX_FUTURE_TIMESTAMP_KEY = "log.message.timestamp.after.max.ms";
 const UNLIMITED_MS = String(2n ** 63n - 1n);

@@ -48,7 +48,8 @@ export function canBeUnsetWithNull(path: readonly SettingPathSegment[]): boolean
 }
 
 /**
- * Whether all nodes must agree on the setting (see `markSharedByNodes`).
+ * Whether all Kafka nodes must use the same value for a setting. The schema marks such settings with
+ * `markSharedByNodes`.
  * @param value the setting's value as JSON text
  */
 export function isSharedByNodes(path: string, value: string): boolean {

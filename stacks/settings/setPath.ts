@@ -9,8 +9,8 @@
 import { getAtPath, isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
 
 /**
- * The paths of the maps whose keys users choose, where `*` matches any one name. The keys are names of entries if
- * `entries` is true, and otherwise whole property names.
+ * The maps whose keys users choose. In `path`, `*` matches any one name. If `entries` is true, each key names an entry
+ * with settings below it, such as a topic. Otherwise each key is a property name with a plain value.
  */
 const FREE_FORM_MAPS: readonly { readonly path: readonly string[]; readonly entries: boolean }[] = [
   { path: ["labels"], entries: false },
@@ -77,5 +77,8 @@ function entryNameLength(rest: readonly Token[], path: readonly string[], lowerT
   return nestedMapIndex > 0 ? nestedMapIndex : Math.max(1, maxLength - 1);
 }
 
-/** The settings of an entry that are maps themselves. The name of a new entry ends before any of them. */
+/**
+ * The settings of an entry that are maps themselves. They mark where a new entry's name ends, so the topic in
+ * `topics.items.a.b.config.segment.ms` is `a.b`.
+ */
 const NESTED_MAP_KEYS = new Set(["config", "labels", "env"]);

@@ -6,8 +6,9 @@ import * as z from "zod";
 import { SettingsSchema } from "../../../components/schema.ts";
 
 /**
- * Parses a top-level configuration value. The engine passes strings unchanged and everything else as JSON, so only the
- * schema can tell them apart. `pulumi config set` writes every value as a string, as in `deletionProtection: "false"`.
+ * Parses a top-level configuration value. The engine passes strings unchanged and everything else as JSON, so the
+ * setting's type in the schema decides whether the text is parsed as JSON. Parsing also converts the quoted values that
+ * `pulumi config set` writes, such as `deletionProtection: "false"`.
  * @param name the top-level key, without the project's name
  */
 export function parsePulumiConfigValue(name: string, text: string): unknown {
@@ -26,6 +27,6 @@ export function parsePulumiConfigValue(name: string, text: string): unknown {
 export const parsePulumiJson = (text: string): unknown =>
   JSON.parse(text, (_, value: unknown) => (typeof value === "string" ? restoreDate(value) : value));
 
-/** The engine turns an unquoted date in a stack file into a timestamp. This turns it back into the date. */
+/** Turns a timestamp at midnight UTC back into a date, because the engine converts unquoted dates to timestamps. */
 const restoreDate = (text: string): string =>
   text.replace(/^(\d{4}-\d\d-\d\d)(?: 00:00:00 \+0000 UTC|T00:00:00Z)$/, "$1");

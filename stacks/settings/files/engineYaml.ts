@@ -73,12 +73,15 @@ export function parsePulumiYaml(text: string, options: ParseOptions = {}): Docum
   return document;
 }
 
-/** The engine allows hundreds of topics to share an anchor, but the parser's default limit is 100. */
+/**
+ * Replaces the YAML parser's default limit of 100 aliases, because the engine accepts files in which hundreds of topics
+ * share an anchor.
+ */
 const MAX_ALIASES = 1_000_000;
 
 /**
- * Finds keys that appear twice in a mapping. The parser's own check compares each key with all earlier keys, which
- * dominates the run time if there are many topics.
+ * Finds keys that appear twice in a mapping. It replaces the parser's own check, which is slow for many topics because
+ * it compares each key with all earlier keys.
  */
 function findDuplicateKeys(document: Document): YAMLParseError[] {
   const errors: YAMLParseError[] = [];
@@ -142,8 +145,8 @@ function parseNumber(text: string): number | undefined {
 }
 
 /**
- * Returns the string that the engine produces for an unquoted date. stacks/settings/files/engineValue.ts turns a whole
- * day back into a date.
+ * Returns the timestamp string that the engine produces for an unquoted date or time, such as `2030-01-31 00:00:00
+ * +0000 UTC`. Returns undefined for any other text.
  */
 function parseTimestamp(text: string): string | undefined {
   const parts = /^(\d{4})-(\d\d?)-(\d\d?)(?:([Tt ])(\d\d?):(\d\d?):(\d\d?)(?:\.(\d+))?(Z|[-+]\d\d:\d\d)?)?$/.exec(text);

@@ -52,7 +52,8 @@ export function findIgnoredKeys(
   });
   const hasProjectSettings = Object.keys(config).some((key) => (keyNamespace(key) ?? project) === project);
   const outside = settingsOutsideConfig(document, others, project);
-  // The engine also has a key named `environment`, but its value is a list or a mapping.
+  // `environment` is both a setting and a top-level key of the engine. The engine's key takes a list or a mapping, so a
+  // string must be the misplaced setting.
   if (typeof top["environment"] === "string") outside.push("environment");
   const isMisspelt = (key: string) => isSimilar(keyNamespace(key) ?? "", project);
   const wrongNamespaceProblem = (key: string) => misspeltKeyProblem(key, key.replace(/^[^:]*/, project), config[key]);
@@ -63,7 +64,8 @@ export function findIgnoredKeys(
   const doubts = foreign
     .filter((key) => !isMisspelt(key) && hasProjectSettings && isMisplacedSetting(key, config, project))
     .map(wrongNamespaceProblem);
-  // A project may have the same name as one of its settings, such as `kafka`.
+  // Detect settings that are nested under the project's name. Skip the check if the project is named after a setting,
+  // such as `kafka`, because that key is then valid.
   const nested = Object.hasOwn(SettingsSchema.shape, project) ? undefined : config[project];
   if (isJsonObject(nested)) {
     const [key = "preset"] = Object.keys(nested);
@@ -74,7 +76,7 @@ export function findIgnoredKeys(
     const remedy = "put config: on a line above, and indent them by two blanks";
     problems.push(fileProblem(`${formatKeyList(outside)} outside of config:`, remedy));
   }
-  // The engine adds settings from shared environments, so the file itself may have none.
+  // A file without settings is fine if it imports Pulumi environments, because the engine adds their settings.
   const usesSharedEnvironments = typeof top["environment"] === "object" && top["environment"] !== null;
   if (problems.length > 0 || hasProjectSettings || usesSharedEnvironments) return { problems, doubts };
   const rest = [...others, ...foreign];
@@ -87,8 +89,8 @@ export function findIgnoredKeys(
 }
 
 /**
- * Whether a key in another project's namespace contains only settings of this project, which the file does not also set
- * in the right namespace.
+ * Whether a key such as `other:kafka` was probably meant for this project. That is the case if all keys below it are
+ * valid for the setting, and the file does not also contain the setting under the project's name.
  */
 function isMisplacedSetting(key: string, config: JsonObject, project: string): boolean {
   const setting = key.slice(key.indexOf(":") + 1);
@@ -101,8 +103,8 @@ function isMisplacedSetting(key: string, config: JsonObject, project: string): b
 const keyNamespace = (key: string): string | undefined => (key.includes(":") ? key.replace(/:.*/s, "") : undefined);
 
 /**
- * Returns the settings that are at the same level as `config`, except those that only exist to be referenced through an
- * anchor.
+ * Returns the settings that are next to `config` instead of inside it. A key whose value contains a YAML anchor is
+ * skipped, because it may be there only for aliases to refer to.
  */
 function settingsOutsideConfig({ contents }: Document, keys: readonly string[], project: string): string[] {
   const pairs = isMap(contents) ? contents.items : [];

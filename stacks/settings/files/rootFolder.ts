@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { PROJECT_ROOT } from "../../projectFolder.ts";
 
 /**
+ * Returns the folder that the Pulumi engine reports, or this package's root if that folder does not exist.
  * @param engineRoot the folder that the engine reports. Older language hosts omit it, and the SDK then returns a
  * placeholder that is not a folder.
  */

@@ -17,8 +17,8 @@ export function loadSchemaText(schemaOrPath: string): string {
 }
 
 function readSchemaFile(path: string): string {
-  // Look first in the folder that the language host reports. It may belong to another Pulumi program that imports this
-  // package.
+  // Resolve the path against the running Pulumi program's folder first, because that program may be another project
+  // that imports this package. Fall back to this package's root.
   const programPath = resolve(process.env["PULUMI_NODEJS_ROOT_DIRECTORY"] || PROJECT_ROOT, path);
   try {
     return readFileSync(existsSync(programPath) ? programPath : resolve(PROJECT_ROOT, path), "utf8");

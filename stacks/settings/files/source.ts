@@ -8,13 +8,13 @@ import { resolveProjectRoot } from "./rootFolder.ts";
 import { type ParsedStackFile, readStackFile } from "./stackFile.ts";
 
 /**
- * The placeholder for an encrypted value. Settings end up in manifests and outputs, so the schema rejects the
- * placeholder and the secret is never shown.
+ * The text that replaces an encrypted value, so that the secret is never shown. Settings must not contain secrets,
+ * because they end up in manifests and outputs. The schema rejects this text, which tells the user so.
  */
 const SECRET_PLACEHOLDER = "[secret]";
 /**
- * The SDK exports this function but omits it from its types. If it is missing, the engine still masks secrets in its
- * own output.
+ * The Pulumi SDK exports `isConfigSecret` but omits it from its types, so it needs a cast. If an SDK version lacks the
+ * function, secrets are not replaced here, but the engine still masks them in its own output.
  */
 const { isConfigSecret } = pulumi.runtime as { isConfigSecret?: (key: string) => boolean };
 
@@ -54,8 +54,8 @@ function tryReadStackFile(root: string): ParsedStackFile | undefined {
 }
 
 /**
- * Whether the engine's configuration came from this file. The cluster is not compared, because command-line flags may
- * override it.
+ * Whether the engine's configuration came from this file, judging by whether both contain the same settings. The
+ * `kubernetes` section is not compared, because command-line flags may override it.
  */
 function isSourceOf({ input, duplicateKeys }: ParsedStackFile, engineConfig: JsonObject): boolean {
   const ignoredKeys = new Set(["kubernetes", ...duplicateKeys]);

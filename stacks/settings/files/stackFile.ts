@@ -45,7 +45,8 @@ export function readStackFile(
   const declared = asMapping(project["config"]);
   const toEngineValue = (key: string, value: unknown) => {
     const { type } = asMapping(declared[key]);
-    // Leave these values unchanged, because the engine rejects them instead of parsing a mapping from a string.
+    // If Pulumi.yaml declares a mapping or a list, don't parse a string or null into one, because the engine rejects
+    // such a value too.
     if ((type === "object" || type === "array") && (value === null || typeof value === "string")) return value;
     return parsePulumiConfigValue(key, typeof value === "string" ? value : value === null ? "" : JSON.stringify(value));
   };
@@ -95,8 +96,8 @@ function settingName(key: string, project: string): string | undefined {
 }
 
 /**
- * Whether a value contains an encrypted value, which makes the whole key a secret. It cannot be decrypted here, and
- * settings must not contain secrets.
+ * Whether a value contains an encrypted value (`secure: …`) at any depth. The engine then treats the whole top-level
+ * key as a secret.
  */
 function hasSecret(value: unknown): boolean {
   if (Array.isArray(value)) return value.some(hasSecret);

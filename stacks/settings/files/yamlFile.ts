@@ -84,7 +84,8 @@ function syntaxProblems(
   // A tab also causes errors on the following lines, so report only the tabs.
   const tabs = document.errors.filter(({ code }) => code === "TAB_AS_INDENT");
   const errors = tabs.length > 0 ? tabs : document.errors;
-  // The only warning that matters is an unknown tag, because the engine would use the text after it as the value.
+  // Treat the parser's warning about an unknown tag as an error, because the engine would ignore the tag and use the
+  // text after it as the value.
   const tags = document.warnings.filter(({ code }) => code === "TAG_RESOLVE_FAILED");
   const byLine = new Map<number, SettingsProblem>();
   for (const error of [...errors, ...tags]) {

@@ -1,6 +1,6 @@
 /**
- * Guesses what a user meant by a value that a setting rejects, because its type, unit or form comes from another tool.
- * It only suggests values that the setting accepts.
+ * Guesses what a user meant by a rejected value, which often has the type, unit or form that another tool uses. Only
+ * values that the setting accepts are suggested.
  */
 
 import { isJsonObject, type JsonObject, type SettingPathSegment } from "../../../components/shared/settings/path.ts";

@@ -84,7 +84,8 @@ function chooseRemedy(
   if (text !== "" && text.length <= 200 && !text.includes(REDACTED_PLACEHOLDER)) return `write ${text}`;
   if (Array.isArray(value) && (expected === TYPE_DESCRIPTIONS["record"] || expected === TYPE_DESCRIPTIONS["object"]))
     return "write a mapping: each name as a key, with a colon behind it and no dash before it";
-  // A topic is unlikely to be named `true`, but a label may have that value.
+  // Suggest quotes for any number, but for a boolean only in a free-form map. A label may well have the value "true",
+  // whereas a setting such as a topic's name hardly does.
   const unquoted = (typeof value === "boolean" && isMapEntryPath(path)) || typeof value === "number";
   return unquoted && expected === TYPE_DESCRIPTIONS["string"]
     ? `write "${value}", in quotes`

@@ -50,8 +50,8 @@ export function remedyForMisplacedKey(path: readonly SettingPathSegment[], value
 }
 
 /**
- * Handles a path that is written as one key, as `pulumi config set` does without --path, and a key without a space
- * after its colon.
+ * Returns the advice for three mistakes: a missing space after a key's colon, a whole path written as one key (as
+ * `pulumi config set` does without --path), and a setting of `kafka` at the top level.
  */
 function remedyForUnsplitKey(path: readonly SettingPathSegment[], value: unknown): string | undefined {
   const [parentPath, key] = [path.slice(0, -1).map(String), String(path.at(-1))];
@@ -70,7 +70,7 @@ function remedyForKafkaProperty(path: readonly SettingPathSegment[]): string | u
   const location = KAFKA_PROPERTY_LOCATIONS.find(({ kind, isAt }) => path.length === DEPTH[kind] && isAt(path));
   if (location === undefined) return undefined;
   const key = toKafkaPropertyName(location.kind, writtenKey) ?? writtenKey;
-  // Kubernetes, Strimzi and Terraform use this name.
+  // Other tools, such as Strimzi, call a topic's replication factor `replicas`.
   if (location.kind === "topic" && key === "replicas") return "did you mean replicationFactor?";
   const [why, instead] = location.owned(key)?.split("; ") ?? [];
   if (why !== undefined) return instead ?? `take it out: ${why}`;

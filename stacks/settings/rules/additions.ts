@@ -1,4 +1,7 @@
-/** Rules that check the additions to pods against the pods that the stack has without them. */
+/**
+ * Rules for the `additions` setting, with which users add labels, volumes, containers and more to the stack's pods. The
+ * rules compare the additions with the pods that the stack would have without them.
+ */
 
 import {
   findAdditionConflicts,
@@ -44,7 +47,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     check: (settings) =>
       Object.keys(settings.additions).flatMap((app) => {
         const apps = [...workloadsByApp(settings).keys()].sort();
-        // Another rule refuses settings from which no objects can be generated.
+        // `apps` is empty if the settings yield no objects at all. Another rule reports that case.
         if (apps.length === 0 || apps.includes(app)) return [];
         const [closest] = suggestSimilarWords(app, apps);
         return [

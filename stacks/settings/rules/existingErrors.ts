@@ -1,6 +1,6 @@
 /**
- * Keeps a problem that a stack already runs with from blocking its next change, because the rule may have been added in
- * a newer release.
+ * Lets a stack be updated despite an error that its deployed settings already have. Otherwise a rule that a newer
+ * release adds would block every change to the stack.
  */
 
 import type { SettingsRuleContext } from "../../../components/rule.ts";
@@ -8,7 +8,10 @@ import type { Settings } from "../../../components/settings.ts";
 import type { RuleFinding, SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import { SETTINGS_RULES } from "./index.ts";
 
-/** Ignores errors, because settings from an older release may lack the fields that a rule reads. */
+/**
+ * Runs a rule's check, and returns no findings if the check throws. Settings that an older release deployed may lack
+ * the fields that the rule reads.
+ */
 function findingsOrNone(check: () => readonly RuleFinding[]): readonly RuleFinding[] {
   try {
     return check();
@@ -18,8 +21,9 @@ function findingsOrNone(check: () => readonly RuleFinding[]): readonly RuleFindi
 }
 
 /**
- * Turns errors that the applied settings have too into warnings. An error that those settings had overridden stays an
- * error, because removing an override or letting it expire means that the rule applies again.
+ * Turns an error into a warning if the previously deployed settings have the same error. If those settings listed the
+ * rule in `allowUnsafe`, the error stays, because removing an override or letting it expire means that the rule applies
+ * again.
  * @param running the settings of the previous deployment, or undefined if there was none
  */
 export function downgradeExistingErrors(
@@ -31,8 +35,8 @@ export function downgradeExistingErrors(
   if (running === undefined || running.profile !== profile) return [...problems];
   const isPreexisting = ({ rule: id, path, found }: SettingsProblem): boolean => {
     const rule = SETTINGS_RULES.find((candidate) => candidate.id === id);
-    // Skip rules that read the context, because it describes the new settings and would give the same findings for the
-    // applied ones.
+    // A `check` with a second parameter reads the context, which describes the new settings. Skip such a rule, because
+    // its findings would wrongly appear to exist in the deployed settings too.
     if (rule === undefined || rule.check.length > 1 || running.allowUnsafe.some((override) => override.rule === id))
       return false;
     return findingsOrNone(() => rule.check(running, context)).some(

@@ -1,6 +1,6 @@
 /**
- * Rules that the brokers' image contains the classes and supports the JVM flags in the settings, because the pods would
- * not start otherwise.
+ * Rules that check whether the brokers' image contains the Java classes and supports the JVM flags that the settings
+ * specify. The pods would not start otherwise.
  */
 
 import { hasPluginSource } from "../../../components/connect/config/plugins.ts";
@@ -55,7 +55,8 @@ export const IMAGE_CONTENT_RULES: readonly SettingsRule[] = [
     summary:
       "Classes that the config of brokers, Connect's workers and MirrorMaker names are in the image: Kafka's official image only has Kafka's own, and nothing would start with others.",
     check: (settings, { parsed }) =>
-      // Check the config as written, because the program provides the classes for the properties that it adds.
+      // Check `kafka.config` as the user wrote it. The resolved config also has properties that the program adds, and
+      // the program provides their classes itself.
       [{ path: ["kafka", "config"], config: parsed.kafka.config, orElse: "" }, ...workerConfigs(settings)].flatMap(
         ({ path, config, orElse }) =>
           Object.entries(config).flatMap(([key, value]) =>

@@ -13,7 +13,10 @@ import {
 } from "../../../kafka/values/implausibleValues.ts";
 import { parseCpuCores } from "../../../kafka/values/units.ts";
 
-/** Kubernetes nodes typically have far fewer cores than this. */
+/**
+ * The largest plausible CPU request. Kubernetes nodes typically have far fewer cores, so a larger number probably lacks
+ * the suffix `m`.
+ */
 const MAX_CORES = 200;
 const BYTE_SETTINGS = new Set(["retentionBytes", "throttle", "producerRate", "consumerRate"]);
 

@@ -4,7 +4,10 @@ import { PRODUCTION_ONLY_ERROR, PRODUCTION_ONLY_WARNING, type SettingsRule } fro
 import { enabledSecurityModes } from "../../../kafka/security/modes.ts";
 import { formatDuration } from "../../../kafka/values/units.ts";
 
-/** Moving the leaders off a busy broker takes minutes. A broker that is killed before then has to recover its logs. */
+/**
+ * The minimum time that a broker gets to shut down. Moving the leaders off a busy broker takes minutes, and a broker
+ * that is killed before then has to recover its logs.
+ */
 const MIN_GRACE_MS = 300_000;
 
 export const PRODUCTION_RULES: readonly SettingsRule[] = [

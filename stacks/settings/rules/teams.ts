@@ -27,7 +27,10 @@ const clashFindings = (settings: Settings, kinds: readonly TeamOwnershipConflict
       remedy: `take it out of one of the two, or state other ${kind} for it`,
     }));
 
-/** Builds a rule that reports what takes a team over its limits, unless the previous deployment already had it. */
+/**
+ * Builds a rule that reports the topics that take a team over its limits. An excess that the previous deployment
+ * already had does not block the update.
+ */
 const limitRule = (id: keyof typeof TEAM_LIMIT_RULES): SettingsRule => ({
   id,
   severity: ALWAYS_ERROR,

@@ -27,7 +27,10 @@ export interface TeamFile {
   };
 }
 
-/** A team's name cannot contain a dot, but a stack's name can. */
+/**
+ * Captures the team and the optional stack. The first dot separates the two, because only a stack's name may contain
+ * dots.
+ */
 const FILE_NAME = /^([^.]+)(?:\.(.+))?\.ya?ml$/;
 
 /** Reads the team files in the folder that `teams.folder` specifies. */
@@ -49,8 +52,8 @@ function readTeamFiles(dir: string, folder: string, stack: string, isStack: (nam
     const [, team, ofStack] = FILE_NAME.exec(name) ?? [];
     if (team === undefined) return filesInSubfolder(join(dir, name), `${folder}/${name}`, name);
     if (ofStack !== undefined && ofStack !== stack) {
-      // If this stack's own file is somewhere else, the files of other stacks may be too, so a missing file proves
-      // nothing.
+      // Report a team file whose stack has no Pulumi.<stack>.yaml, but only if the current stack's file is in the
+      // project folder. Otherwise the stack files are kept elsewhere, and the other stack may well exist.
       const isStray = isStack(stack) && !isStack(ofStack);
       return isStray ? [{ path: `${folder}/${name}`, team, ofStack: true, text: "", unknownStack: ofStack }] : [];
     }
@@ -71,8 +74,8 @@ function readTeamFiles(dir: string, folder: string, stack: string, isStack: (nam
 }
 
 /**
- * Lists the files in a subfolder that somebody created for a team, so that they can be reported. A team must use a
- * single file.
+ * Lists the YAML files in a subfolder of the teams folder. Such files are never read, so they are listed only to warn
+ * about them.
  */
 const filesInSubfolder = (dir: string, path: string, team: string): TeamFile[] =>
   team.startsWith(".") || !lstatSync(dir).isDirectory()

@@ -37,7 +37,10 @@ export interface TeamLayers {
    * returned unchanged.
    */
   readonly located: (problem: SettingsProblem) => SettingsProblem;
-  /** The topics that teams declared but that were refused. A reference to such a topic is not a separate mistake. */
+  /**
+   * The topics that teams declared but that failed validation. References to these topics are not reported as unknown,
+   * because the topic's own problem is already reported.
+   */
   readonly refused: ReadonlySet<string>;
 }
 
@@ -140,8 +143,8 @@ function unknownTeamProblem({ path, team }: TeamFile, teams: readonly Team[]): S
     teams.map(({ name }) => name),
   );
   const declare = `add ${formatSettingPath(["teams", "items", team])}: {} to the stack file`;
-  // The file may be a team's second file, such as shop-returns.yaml. A new team with that name might not be allowed to
-  // own those topics.
+  // If the file's name starts with a known team, as shop-returns.yaml does, first suggest merging it into that team's
+  // file. A new team `shop-returns` might not be allowed to own the topics in the file.
   const owner = teams.find(({ name }) => /^[-_]/.test(team.slice(name.length)) && team.startsWith(name));
   const mergeAdvice = owner && `put its text into teams/${owner.name}.yaml; for a team of its own ${declare}`;
   return {
@@ -155,7 +158,7 @@ function unknownTeamProblem({ path, team }: TeamFile, teams: readonly Team[]): S
   };
 }
 
-/** This is only a warning, because the file may be for a stack that does not exist yet. */
+/** Reports a team file for an unknown stack. It is only a warning, because the stack may be created later. */
 function unknownStackProblems({ path, team, unknownStack: noStack }: TeamFile): SettingsProblem[] {
   if (noStack === undefined) return [];
   const found = `a file for the stack ${noStack}, which has no Pulumi.${noStack}.yaml`;

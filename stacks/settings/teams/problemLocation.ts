@@ -35,8 +35,9 @@ export function relocateProblemToTeamFile(
 }
 
 /**
- * Returns a function that rewrites the problems of change rules for the teams' files. An item that is no longer
- * declared is attributed to a team by its name.
+ * Returns a function that points a problem at the file of the team that owns the topic or user. It is used for the
+ * rules that compare the settings with the previous deployment. If the topic or user is no longer declared, its team is
+ * derived from its name.
  */
 export function teamProblemRelocator({
   teams,

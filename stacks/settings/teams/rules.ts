@@ -1,4 +1,6 @@
-/** Derives from a stack's settings the rules against which a team's own CI checks the team's file. */
+/**
+ * Builds a team's rules file from the stack's settings. The team's own CI uses the rules file to check its requests.
+ */
 
 import type { SettingsInput } from "../../../components/schema.ts";
 import type { Settings } from "../../../components/settings.ts";
