@@ -28,8 +28,10 @@ const EXCLUDED_SECTION = "kubernetes";
 export type AppliedSettings = Omit<Settings, typeof EXCLUDED_SECTION>;
 
 /**
- * The settings as a map from path to JSON text, in which a topic is a single value. The values are text because the
- * engine sorts the keys of stored objects, and the same settings in a different order would produce different pods.
+ * The settings as a map from each setting's path to its value as JSON text. A whole topic counts as one value.
+ *
+ * The values are text so that they keep the order of their keys. The Pulumi engine sorts the keys of stored objects,
+ * and the same settings in a different order would produce different pods.
  */
 export type AppliedValues = Readonly<Record<string, string>>;
 
@@ -67,8 +69,8 @@ function displayValue(path: string, value: string | undefined): string {
 }
 
 /**
- * Formats the settings as sorted `path = JSON value` lines. The format is deliberately not YAML, because Pulumi would
- * print YAML text in full.
+ * Formats the settings as sorted `path = JSON value` lines. The format is deliberately not YAML, because Pulumi's
+ * preview would print YAML text in full instead of only the changed lines.
  */
 export const formatAppliedSettings = (settings: AppliedSettings): string =>
   formatAppliedValues(toAppliedValues(settings));
@@ -114,9 +116,9 @@ export function toAppliedSettings(values: AppliedValues): AppliedSettings {
 }
 
 /**
- * Adds the settings that were introduced after `values` was stored. A new setting whose default is null is added as
- * null. Any other gets its value from `next`, so that it does not count as a change. Missing map entries and optional
- * values are not added, because they were omitted on purpose.
+ * Completes stored values with the settings that a newer release has introduced. Each such setting gets its value from
+ * `next`, so that it does not count as a change. The exception is a setting whose default is null, which is added as
+ * null. Missing map entries and optional values are not added, because the user omitted them on purpose.
  */
 export function fillInNewSettings(values: AppliedValues, next: AppliedSettings): AppliedValues {
   const before: JsonObject = {};
@@ -131,7 +133,7 @@ export function fillInNewSettings(values: AppliedValues, next: AppliedSettings):
 type PathValue = readonly [path: readonly string[], value: unknown];
 
 /**
- * Returns the values in `next` that `before` could not have contained.
+ * Returns the settings in `next` that did not exist yet when `before` was stored, each with the value to fill in.
  * @param before undefined if the whole subtree is new
  */
 function findNewValues(
@@ -154,8 +156,10 @@ function findNewValues(
 }
 
 /**
- * Whether a path must never be filled in. A topic is a single value. A user without a team belonged to the stack file,
- * and must not silently become a team's user.
+ * Whether a path that is missing from the stored values must stay missing. This applies to:
+ * - the `kubernetes` section, which is never stored
+ * - topics, because a missing topic was not declared, and a declared topic is stored whole
+ * - a user's `team`, because a user from the stack file must not silently become a team's user
  */
 const isNeverNew = ([first, second, , fourth, ...below]: readonly string[]): boolean =>
   first === EXCLUDED_SECTION ||
@@ -163,8 +167,8 @@ const isNeverNew = ([first, second, , fourth, ...below]: readonly string[]): boo
   (first === "users" && fourth === "team" && below.length === 0);
 
 /**
- * Returns the settings that a stack runs with, including settings introduced since then, or an Error if the stored
- * values are unreadable.
+ * Rebuilds the settings of a deployed stack from its stored values, and fills in the settings that newer releases have
+ * introduced. Returns an Error if the stored values are unreadable.
  */
 export function restoreAppliedSettings(values: AppliedValues, next: AppliedSettings): AppliedSettings | Error {
   try {

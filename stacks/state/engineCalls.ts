@@ -24,8 +24,8 @@ import resourcePb from "@pulumi/pulumi/proto/resource_pb.js";
 import structPb from "google-protobuf/google/protobuf/struct_pb.js";
 
 /**
- * The first Pulumi release whose version a program can check. The Stash resource, which this program needs, was added
- * in 3.208.
+ * The oldest supported Pulumi release. The Stash resource, which this program needs, exists since 3.208, but 3.217 is
+ * the first release that lets a program check the CLI's version.
  */
 export const MIN_PULUMI_VERSION = "3.217.0";
 /** The newest Pulumi release that this program was tested with. It matches `.pulumi.version`. */
@@ -36,9 +36,9 @@ const TOO_OLD = /does not support the `RequirePulumiVersion` RPC|does not satisf
 const NO_SUCH_CALL = /unrecognized function name/;
 
 /**
- * Rejects a Pulumi CLI that is too old with a clear message, before anything is registered.
- * @param isDeployed whether the stack has a finished deployment. Its engine is then accepted, because it already
- * supports what the program has needed since the first release.
+ * Fails with a clear message if the Pulumi CLI is too old. It runs before any resource is registered.
+ * @param isDeployed whether the stack has a finished deployment. If so, an older CLI is accepted, because that
+ * deployment already needed the same Pulumi features as this one.
  */
 export async function assertSupportedPulumi(isDeployed: boolean): Promise<void> {
   try {
@@ -110,8 +110,9 @@ export const awaitUrn = ({ urn }: pulumi.Resource): Promise<string> =>
   new Promise((resolve) => void urn.apply(resolve));
 
 /**
- * Calls the engine directly. The SDK's `invoke` would look up every resource that appears in a component's outputs,
- * although none is registered yet. It would also drop the markers of secrets.
+ * Calls a function of the Pulumi engine without the SDK's `invoke`, which has two problems here. It would try to look
+ * up every resource that a component's outputs refer to, although none is registered yet. It would also drop the
+ * markers that identify secret values.
  */
 async function invokeEngine(call: string, args: Record<string, string>): Promise<unknown> {
   const request = new resourcePb.ResourceInvokeRequest();
@@ -129,8 +130,8 @@ async function invokeEngine(call: string, args: Record<string, string>): Promise
 }
 
 /**
- * If the engine lacks a call, it is newer than this program. This replaces its error with a message that lists the
- * releases that have the call.
+ * Replaces the engine's "unrecognized function name" error with a message that lists the Pulumi releases to use. The
+ * error means that a newer Pulumi release has removed the call.
  */
 const explainMissingCall = <T>(response: Promise<T>, call: string): Promise<T> =>
   response.catch((error: unknown) => {
@@ -146,7 +147,7 @@ const explainMissingCall = <T>(response: Promise<T>, call: string): Promise<T> =
  * resource that was not registered yet.
  */
 export function keepProgramAliveUntil(work: Promise<unknown>): void {
-  // A plugin has no stack resource, and it awaits the work itself.
+  // There is no stack resource if this code runs as a Pulumi plugin. The plugin awaits the work itself.
   if (pulumi.runtime.getStackResource() === undefined) return;
   // `rpcKeepAlive` returns the `resolve` function of a promise that the SDK awaits before it exits.
   const done: (after: Promise<unknown>) => void = pulumi.runtime.rpcKeepAlive();

@@ -1,6 +1,7 @@
 /**
- * Finds what a destroyed stack left in its namespace. This queries the API server directly, because the provider can
- * only read objects that exist.
+ * Finds the volumes that a destroyed stack left in its namespace, and the identity Secret, which stores the cluster id
+ * and passwords for those volumes. This file queries the API server directly, because Pulumi's Kubernetes provider
+ * fails if it is asked to read an object that does not exist.
  */
 import type { Settings } from "../../components/settings.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
@@ -24,15 +25,15 @@ export type VolumeLookup = (
  */
 export const findVolumesInCluster: VolumeLookup = async ({ kubernetes, namespace: { name: namespace } }, secret) => {
   const { core, ignoreStatus } = await loadKubernetesClient(kubernetes);
-  // A user who cannot read anything in a namespace cannot deploy there either. So a 403 means that the namespace and
-  // its permissions have yet to be created.
+  // Treat a 403 for both requests as an empty namespace. A user without read access could not have deployed there, so
+  // the namespace and its permissions have yet to be created.
   const secretRequest = core.readNamespacedSecret({ namespace, name: secret }).catch(ignoreStatus(404));
   const [secretResult, claimList] = await Promise.all([
     secretRequest.then((found) => ({ found }), ignoreStatus(403)),
     core.listNamespacedPersistentVolumeClaim({ namespace }).catch(ignoreStatus(403, 404)),
   ]);
   const claims = (claimList?.items ?? []).map(({ metadata }) => metadata?.name ?? "");
-  // With the `view` role, for example, the claims are visible but the Secret is not, although it may exist.
+  // Fail if the claims are readable but the Secret is not, as with the `view` role, because the Secret may exist.
   if (secretResult === undefined && claims.length > 0) throw new Error(`no right to read Secret ${secret}`);
   if (secretResult?.found === undefined) return { claims };
   const values = Object.entries(secretResult.found.data ?? {}).map(([key, value]) => [

@@ -21,11 +21,11 @@ export type KubernetesObjectRef = Pick<NamedStackObject, "kind" | "namespace" | 
 /** The clues that an existing object gives about its owner. */
 export interface ObjectOwnership {
   readonly labels: Readonly<Record<string, string>>;
-  /** The namespaces of the platforms that the object belongs to, as far as they can be read from it. */
+  /** The Kafka platforms that own or use the object, as far as the object shows. Each is given by its namespace. */
   readonly platforms: readonly string[];
   /**
-   * Whether the stack's own namespace has no pod, Service or claim, for example because it was created only for the
-   * stack's Secrets.
+   * True if the object is the stack's own namespace and contains no pod, Service or PersistentVolumeClaim. For example,
+   * a user may have created the namespace in advance to put the stack's Secrets there.
    */
   readonly isEmpty?: boolean;
 }
@@ -36,7 +36,7 @@ export type OwnerLookup = (
 ) => Promise<readonly (ObjectOwnership | undefined)[]>;
 
 const RULE = "made-by-others";
-/** Users set this variable to adopt whatever is there, for example after the state was lost. */
+/** If this variable is `true`, the stack adopts existing objects unchecked, for example after its state was lost. */
 const ADOPT_EXISTING_ENV = "PULUMI_K8S_UPSERT_EXISTING_OBJECTS";
 const PLATFORM_LABELS = Object.entries(platformPodSelector({}));
 export const objectRefKey = ({ kind, namespace, name }: KubernetesObjectRef): string =>
@@ -64,7 +64,7 @@ export async function assertNoForeignObjects(
   ];
   const known = new Set(oldObjects.map(objectRefKey));
   const added = newObjects.filter((object) => !known.has(objectRefKey(object)));
-  // A namespace that stays in the settings with `create: false` is released, not deleted.
+  // Find the namespaces that this deployment deletes. A namespace that is only switched to `create: false` is kept.
   const remainingNamespaces = new Set([next.namespace.name, ...Object.keys(next.clients.namespaces)]);
   const deleted = oldObjects.filter(({ kind, name }) => kind === "Namespace" && !remainingNamespaces.has(name));
   if (added.length + deleted.length === 0) return [];
@@ -72,14 +72,16 @@ export async function assertNoForeignObjects(
   try {
     found = await findOwners(next, [...added, ...deleted]);
   } catch (error) {
-    // If the volume lookup before a first deployment got no response either, it has already warned.
+    // Warn about the failed lookup, unless this is a first deployment whose earlier search for existing volumes failed
+    // too. That search has already warned that the API server does not respond.
     return before || apiServerResponded ? [lookupFailedWarning(getErrorMessage(error))] : [];
   }
   const problems = [
     ...added.flatMap((object, index) => ownershipProblems(object, found[index], next)),
     ...deleted.flatMap(({ name }, index) => sharedNamespaceProblems(name, found[added.length + index], next)),
   ];
-  // Report one problem per setting, because the contents of another platform's namespace belong to that platform too.
+  // Report only the first problem of each setting. Otherwise a namespace that belongs to another platform would cause
+  // one problem for every object in it.
   const firstPerSetting = problems.filter(
     ({ path }, index) => problems.findIndex((other) => other.path === path) === index,
   );
@@ -99,12 +101,13 @@ function previousSettings({ applied }: PreviousUpdate, next: Settings): Settings
 }
 
 /**
- * Returns the objects that may already exist. In a namespace that the stack does not create, another Kafka cluster may
- * use the same names.
+ * Returns the stack's objects whose names somebody else may already use. The objects in the stack's own namespace are
+ * included only if the stack does not create that namespace, because another Kafka cluster may then run there.
  */
 function objectsToCheck(settings: Settings): NamedStackObject[] {
   if (settings.namespace.create) return objectsOutsideOwnNamespace(settings);
-  // The other Secrets are issued by cert-manager, so they don't have the platform's labels.
+  // Check only the Secrets that the stack creates itself. Those that cert-manager issues lack the platform's labels, so
+  // they would be mistaken for somebody else's.
   const secrets = new Set(filterByKind(componentSpecsForSettings(settings), "Secret").map(({ name }) => name));
   const inOwnNamespace = listNamedObjects(settings).filter(
     ({ kind, namespace, name }) =>
@@ -129,8 +132,8 @@ export function settingPathForObject({ kind, namespace, name, path }: NamedStack
       ? "namespace.create"
       : formatSettingPath(["clients", "namespaces", name, "create"]);
   if (namespace === settings.namespace.name) return path ?? "namespace.name";
-  // The names of cluster-scoped objects start with the namespace. That must not change, so suggest `names.brokers`
-  // instead.
+  // The name of a cluster-scoped object contains the stack's namespace and `names.brokers`. The namespace must not
+  // change, so `names.brokers` is the setting to report.
   return path ?? (namespace === "" ? "names.brokers" : formatSettingPath(["clients", "namespaces", namespace]));
 }
 
@@ -150,8 +153,8 @@ function ownershipProblems(
   if (kind === "Namespace") {
     const expected = "false, by which it is used as it is and never deleted";
     const refusal = { ...problem, path, expected, remedy: `set ${path}=false` };
-    // A recovery creates the namespace in advance for the bucket's keys, and users do so for other Secrets that the
-    // first pods need.
+    // An empty namespace causes only a warning, because users create it in advance for Secrets that the first pods
+    // need, such as the keys of the backup bucket during a recovery.
     return found.isEmpty === true
       ? [
           {
@@ -245,15 +248,15 @@ export const findOwnersInCluster: OwnerLookup = async (settings, objects) => {
   const missingNamespaces = new Set<string>();
   const readOwnership = async (object: KubernetesObjectRef): Promise<ObjectOwnership | undefined> => {
     const read = readers[object.kind];
-    // Skip missing namespaces, because a new stack may have thousands of objects in namespaces that it has yet to
-    // create.
+    // Send no request for an object whose namespace is known to be missing. A new stack may have thousands of objects
+    // in namespaces that it has yet to create.
     if (read === undefined || missingNamespaces.has(object.namespace)) return undefined;
     const found = await read(object).catch(ignoreStatus(403, 404));
     if (found === undefined && object.kind === "Namespace") missingNamespaces.add(object.name);
     return found;
   };
-  // The first request runs alone, because each request that has no token yet starts the credential plugin, for example
-  // on EKS.
+  // Send the first request alone, so that the others can reuse its token. Otherwise each parallel request would start
+  // the kubeconfig's credential plugin, for example on EKS.
   const found = await Promise.all(objects.slice(0, 1).map(readOwnership));
   for (let start = 1; start < objects.length; start += MAX_PARALLEL_REQUESTS)
     found.push(...(await Promise.all(objects.slice(start, start + MAX_PARALLEL_REQUESTS).map(readOwnership))));

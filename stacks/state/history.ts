@@ -1,7 +1,10 @@
 /**
  * Tracks what the cluster may contain in addition to the last applied settings: the changes of interrupted deployments,
- * and topics that stayed in Kafka after their entries were removed. Only the plan reads this history. A run with the
- * same settings must write the same values again, or a preview after a finished deployment would show a change.
+ * and topics that stayed in Kafka after they were removed from the settings. This history is used only to describe a
+ * change in the plan.
+ *
+ * A run with unchanged settings must store the same history again. Otherwise a preview after a finished deployment
+ * would show a change.
  */
 import { isDeepStrictEqual } from "node:util";
 import { shortDigest } from "../../components/shared/digest.ts";
@@ -13,7 +16,10 @@ const REMOVED = "";
 
 const valuesDigest = (values: AppliedValues): string => shortDigest(formatAppliedValues(values));
 
-/** A deployment that changes no pods keeps the number of the previous record, so only the digest shows that it began. */
+/**
+ * Whether the last deployment started but did not finish. Usually its record then has a different number than the last
+ * finished record. A deployment that changes no pods reuses the number, so the settings digest is compared too.
+ */
 function isInterrupted({ applied, record, stepsFinished }: PreviousUpdate): boolean {
   if (applied === undefined || record === undefined) return false;
   return (
@@ -25,8 +31,8 @@ const unfinishedEdits = (previous: PreviousUpdate): readonly AppliedValues[] =>
   isInterrupted(previous) ? (previous.record?.edits ?? []) : [];
 
 /**
- * Returns the settings of each deployment that began after the last finished deployment. Any part of them may be in
- * effect.
+ * Returns the settings of each deployment that was interrupted since the last finished deployment. Any of these
+ * settings may already be in effect in the cluster.
  */
 export function interruptedDeploymentSettings(previous: PreviousUpdate): AppliedValues[] {
   return unfinishedEdits(previous).map((edit) =>
@@ -34,7 +40,7 @@ export function interruptedDeploymentSettings(previous: PreviousUpdate): Applied
   );
 }
 
-/** Adds the topics that earlier deployments left in Kafka, each with its last entry. */
+/** Adds the topics that were removed from the settings but stayed in Kafka, each with its last declared settings. */
 export const withUnmanagedTopics = (values: AppliedValues, { record }: PreviousUpdate): AppliedValues => ({
   ...record?.leftOut,
   ...values,
@@ -57,7 +63,11 @@ function collectEdits(previous: PreviousUpdate, applied: AppliedValues, next: Ap
     : [...unfinished, edit];
 }
 
-/** Adds the history to the record of a deployment that leads to the settings `next`. */
+/**
+ * Adds two fields to a deployment's rollout record: `edits`, the setting changes since the last finished deployment,
+ * and `leftOut`, the topics that stay in Kafka although the settings no longer list them.
+ * @param next the settings that are being deployed
+ */
 export function withDeploymentHistory(
   record: RolloutRecord,
   previous: PreviousUpdate,

@@ -19,7 +19,8 @@ import { IDENTITY_RESOURCE_NAME, type PreviousUpdate, type RolloutRecord } from 
 const CLUSTER_ID_KEY = clusterIdResourceName(CLUSTER_ID_COMPONENT);
 const CLUSTER_ID_PATH = "coordination.clusterId";
 /**
- * The identity Secret has this key if the quorum is dynamic. Only the volumes of a dynamic quorum record its voters.
+ * The key of the identity Secret that marks the quorum as dynamic. A later stack must know the kind of quorum, because
+ * the volumes of a dynamic quorum record its voters and those of a static quorum do not.
  */
 const QUORUM_KIND_KEY = "quorum";
 
@@ -28,11 +29,13 @@ const identitySecretName = (brokers: string): string => `${brokers}-identity`;
 export interface PlatformIdentity {
   /** The values that were generated earlier and are reused. */
   readonly former: GeneratedValues;
-  /** Whether the existing identity Secret belongs to a cluster that no longer owns any of these volumes. */
+  /** Whether the existing identity Secret has a different cluster id than the state, and must be overwritten. */
   readonly isStale: boolean;
   /** The lines of the plan that describe what happens to volumes that existed before the stack. */
   readonly volumePlan: readonly string[];
-  /** Whether nothing is left of the cluster in the state, so that it starts from scratch. */
+  /**
+   * Whether the namespace has neither the identity Secret nor any node's volume, so the cluster starts from scratch.
+   */
   readonly isGone?: boolean;
   /**
    * The kind of quorum that the existing volumes were formatted for. It is undefined if there are none, or if the kind
@@ -62,8 +65,8 @@ export async function findClusterIdentity(
   const explicitId = id === undefined ? {} : { [CLUSTER_ID_KEY]: id };
   const former = { ...storedValues, ...explicitId };
   const fromState = { former, isStale: false, volumePlan: [], claims: [], warnings: [] };
-  // The Secret depends on all generated values, so an interrupted `destroy` removes it from the state first. If it is
-  // still there, so are they.
+  // If the state still contains the identity Secret, it also contains all generated values, so no lookup is needed. The
+  // Secret depends on those values, so even an interrupted `destroy` removes the Secret from the state first.
   if (hasSecret) return fromState;
 
   const existing = await tryFindVolumes(settings, findVolumes);
@@ -101,8 +104,8 @@ const tryFindVolumes = (
   );
 
 /**
- * Chooses the voters with which a new dynamic quorum starts. If volumes exist already, a node without a volume must
- * join the nodes that have the metadata, because several empty initial voters could elect a leader with an empty log.
+ * Chooses the voters with which a new dynamic quorum starts. If some nodes already have volumes, only those nodes are
+ * chosen and the others join later. Otherwise the nodes with empty volumes could elect a leader without any metadata.
  * @param record the record of the previous deployment, even if it did not finish
  * @returns the node ids, or undefined for a static quorum
  */
@@ -115,18 +118,20 @@ export function chooseInitialVoters(
   const allVoters = listQuorumVoters(settings);
   if (claims !== undefined && claims.length > 0)
     return allVoters.filter(({ pod }) => claims.some((claim) => claim.endsWith(`-${pod}`))).map(({ id }) => id);
-  // Reuse the recorded voters unless the cluster is gone, because a quorum that was converted from another kind would
-  // then have no voter to join.
+  // Keep the initial voters that the previous deployment recorded. The list is empty if the quorum was converted from
+  // another kind. If the cluster is gone, choose again, because with an empty list no node would start the quorum.
   if (record !== undefined && !isGone) return record.firstVoters ?? [];
-  // A user who sets a cluster id is assumed to have the volumes of that cluster.
+  // If the volumes could not be listed and the settings specify a cluster id, assume that the cluster's volumes exist,
+  // and choose no initial voters. Otherwise the cluster is new, and all voters start the quorum.
   return claims === undefined && settings.coordination.clusterId !== undefined ? [] : allVoters.map(({ id }) => id);
 }
 
 /**
- * Writes the generated values to the identity Secret, so that a later state can reuse them.
+ * Writes the generated values to the identity Secret, so that the stack can reuse them after its state is destroyed.
  * @param platform the platform's outputs, and the Stash of the reused values
- * @returns the cluster id, which resolves only after the Secret is written, because the outputs record which cluster
- * the Secret belongs to. If `--target` skips the Secret, it is the id from the previous deployment.
+ * @returns the cluster id for the stack's outputs. It resolves only after the Secret is written, because the next
+ * deployment compares the id in the outputs with the id in the Secret. If `--target` skips the Secret, the result is
+ * the id from the previous deployment.
  */
 export function writeIdentitySecret(
   settings: Settings,
@@ -142,8 +147,8 @@ export function writeIdentitySecret(
   const generated = [...random.used].map(([name, value]) => [name, value.apply(base64)] as const);
   const kind = isDynamicQuorum(settings) ? { [QUORUM_KIND_KEY]: base64("dynamic") } : {};
   const data = { ...Object.fromEntries(generated), ...kind };
-  // A patch adopts an existing Secret, but does not overwrite a value that another state wrote. That ends in a
-  // conflict, so nothing is lost.
+  // The Secret is written as a patch. If the Secret already has different values, the patch fails with a conflict
+  // instead of overwriting them. Only a stale Secret, which belongs to another cluster, is overwritten by force.
   const annotations = isStale ? { annotations: { "pulumi.com/patchForce": "true" } } : {};
   const secret = createSecretPatch(
     scope.prefix + IDENTITY_RESOURCE_NAME,
@@ -154,7 +159,7 @@ export function writeIdentitySecret(
     },
     { ...scope.options, provider: kubernetes, dependsOn: platform.stash, retainOnDelete: true },
   );
-  // In a preview, the id of a resource that is not created yet is unknown.
+  // The Secret's id is unknown if the Secret was not created, which happens in a preview or if `--target` skips it.
   const isSecretCreated = isOutputKnown(secret.id);
   if (pulumi.runtime.isDryRun()) return platform.clusterId;
   const idAfterSecret = pulumi.all([secret.id, platform.clusterId]).apply(([, value]) => value);
@@ -190,8 +195,8 @@ function describeVolumeReuse(
 }
 
 /**
- * Warns if a majority of the voters has no volume. The record of past voters was deleted with the stack, so nothing
- * would stop those nodes from starting empty.
+ * Warns if a majority of the quorum's voters has no volume. Nothing else would stop those nodes from starting empty,
+ * because the record of which nodes have been voters was deleted with the stack.
  */
 function missingVoterWarnings(settings: Settings, claims: readonly string[]): SettingsProblem[] {
   const pods = voterPodNames(settings);

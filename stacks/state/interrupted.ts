@@ -19,7 +19,10 @@ import { formatPodSetLines } from "./restartPlan.ts";
 const isUnfinished = ({ record, stepsFinished }: PreviousUpdate): boolean =>
   record !== undefined && record.number !== stepsFinished;
 
-/** Makes the next deployment send every object and run every Job again, so that the preflight Job drains nodes that were added by hand. */
+/**
+ * Marks the previous deployment as unfinished, so that this deployment sends every object and runs every Job again.
+ * This is how the preflight Job gets to drain Kafka nodes that somebody added by hand.
+ */
 export const markAsUnfinished = (previous: PreviousUpdate): PreviousUpdate => ({ ...previous, stepsFinished: 0 });
 
 /** Returns the settings that all nodes must share or, if `shared` is false, all other settings. */
@@ -35,8 +38,8 @@ function voterCount(values: AppliedValues | undefined): number {
 }
 
 /**
- * Returns the other settings that nodes may be running with. Each result is the applied settings plus the changes of
- * one unfinished deployment.
+ * Returns the settings that nodes may be running with after an interruption, in addition to the applied settings. Each
+ * result is the applied settings plus the changes of one unfinished deployment.
  */
 export function unfinishedNodeSettings(previous: PreviousUpdate): AppliedValues[] {
   const { applied, record } = previous;
@@ -49,7 +52,7 @@ export function unfinishedNodeSettings(previous: PreviousUpdate): AppliedValues[
  * unfinished deployments before it.
  */
 function possibleBrokerCounts(record: RolloutRecord | undefined): number[] {
-  // The brokers are the last line that `formatPodSetLines` writes.
+  // Read the broker count from the last line of `pods`, because `formatPodSetLines` lists the brokers last.
   const recordedCount = / × (\d+):/.exec(record?.pods?.at(-1) ?? "")?.[1];
   return record?.isNew
     ? []
@@ -144,10 +147,12 @@ export function forceFullUpdate(resumed: number): pulumi.ResourceTransformation 
 }
 
 /**
- * Changes the spec of a StatefulSet or Deployment so that it gets a new generation. The provider stores what its watch
- * shows once the pods are ready, and recognizes stale events only by their generation. Annotations don't change the
- * generation, so the state would sometimes keep the old annotations and the next preview would show a change. Adding a
- * second to `minReadySeconds` changes the generation without restarting a pod.
+ * Gives a StatefulSet or Deployment a new generation without restarting a pod, by adding a second to `minReadySeconds`
+ * whenever `resumed` is odd.
+ *
+ * A changed annotation alone does not start a new generation. Pulumi's Kubernetes provider stores the object from its
+ * watch events, and can tell a stale event only by its generation. It would therefore sometimes store the old
+ * annotations, and the next preview would show a change.
  */
 const withNewGeneration = (props: Readonly<Record<string, unknown>>, resumed: number): pulumi.Output<object> =>
   pulumi
@@ -157,8 +162,9 @@ const withNewGeneration = (props: Readonly<Record<string, unknown>>, resumed: nu
 const WORKLOAD_TYPES: readonly string[] = ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
 
 /**
- * Somebody may have relaxed the disruption budget by hand to drain a Kubernetes node, so resuming must not reset it. The patched Secret
- * outlives the state, and an annotation would stay on it.
+ * The resource types that {@link forceFullUpdate} leaves alone. A PodDisruptionBudget must not be reset, because
+ * somebody may have relaxed it by hand to drain a Kubernetes node. A patched Secret must not get the annotation,
+ * because the Secret outlives the stack and would keep it.
  */
 const NEVER_FORCED_TYPES: readonly string[] = [
   "kubernetes:policy/v1:PodDisruptionBudget",

@@ -40,7 +40,10 @@ export function readRolledOutTemplates(
   return Object.fromEntries(rolledOut.map((read) => [String(read("metadata.name")), read("spec.template")]));
 }
 
-/** Whether `found` has the values of `after` wherever `before` differs. The rest is not compared, because the API server adds defaults. */
+/**
+ * Whether `found` already contains the change from `before` to `after`. Only the fields that change are compared,
+ * because the API server adds defaults to `found`.
+ */
 function hasChange(found: unknown, before: unknown, after: unknown): boolean {
   const isNested = (value: unknown): value is Readonly<Record<string, unknown>> =>
     isJsonObject(value) || Array.isArray(value);
@@ -51,7 +54,10 @@ function hasChange(found: unknown, before: unknown, after: unknown): boolean {
   );
 }
 
-/** A template that an interrupted deployment was rolling out. Earlier releases recorded its digest, but not its settings. */
+/**
+ * A pod template that an interrupted deployment was rolling out. `values` contains the settings of that deployment. It
+ * is missing if an earlier release wrote the record, because those releases stored only the template's digest.
+ */
 interface RolloutAttempt {
   readonly digest: string;
   readonly values?: AppliedValues;

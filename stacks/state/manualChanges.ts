@@ -29,7 +29,10 @@ export interface ManualChanges {
 const NO_MANUAL_CHANGES: ManualChanges = { warnings: [], hasExtraNodes: false };
 const MAX_VALUE_LENGTH = 60;
 
-/** Lists the kinds that people edit in an emergency. Secrets are left out, so that their values cannot reach a plan. */
+/**
+ * Lists the platform's running objects of the kinds that people edit in an emergency. Secrets are left out, so that
+ * their values cannot appear in a plan.
+ */
 export const listLiveObjectsInCluster: LiveObjectLookup = async ({ kubernetes, namespace }) => {
   const { apps, batch, core, policy } = await loadKubernetesClient(kubernetes);
   const labelSelector = Object.entries(platformPodSelector({}))
@@ -40,7 +43,8 @@ export const listLiveObjectsInCluster: LiveObjectLookup = async ({ kubernetes, n
     kind: KubernetesKind,
     request: Promise<{ items: KubernetesObject[] }>,
   ): Promise<LiveKubernetesObject[]> => (await request).items.map((item) => ({ ...item, kind }));
-  // The first request runs alone, because each request that has no token yet starts the kubeconfig's credential plugin.
+  // Send the first request alone, so that the others can reuse its token. Otherwise each parallel request would start
+  // the kubeconfig's credential plugin.
   const statefulSets = await list("StatefulSet", apps.listNamespacedStatefulSet(query));
   const others = await Promise.all([
     list("Deployment", apps.listNamespacedDeployment(query)),
@@ -52,7 +56,10 @@ export const listLiveObjectsInCluster: LiveObjectLookup = async ({ kubernetes, n
   return [...statefulSets, ...others.flat()];
 };
 
-/** Compares the running platform with the objects that the settings describe. A stack that was never deployed has nothing to compare. */
+/**
+ * Finds the fields that were changed by hand, by comparing the running objects with those that the settings describe. A
+ * stack that was never deployed has no such fields.
+ */
 export async function findManualChanges(
   previous: PreviousUpdate,
   settings: Settings,

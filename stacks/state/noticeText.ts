@@ -1,7 +1,9 @@
 /**
- * Formats the most important lines of a plan as warnings of the Pulumi program, and parses them back. They are warnings
- * because plain `pulumi preview` and `pulumi up` print warnings in full and before the outputs, and because an output
- * is shown only if it differs from its previous value.
+ * Formats what a deployment takes away (data, access and safeguards) as Pulumi warnings, and parses those warnings
+ * back.
+ *
+ * Warnings suit this better than stack outputs. Plain `pulumi preview` and `pulumi up` print every warning in full,
+ * before the outputs, but they show an output only if its value has changed.
  */
 
 /** The things that a deployment takes away, one per line. These lists are never shortened. */

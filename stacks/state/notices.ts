@@ -34,7 +34,10 @@ function backupLosses({ backup: before }: AppliedSettings, { backup: after }: Se
   ];
 }
 
-/** @param previous undefined if the cluster may have topics and users, but the settings that created them are unknown */
+/**
+ * Lists the data, access and safeguards that are lost when the settings change from `previous` to `next`.
+ * @param previous undefined if the cluster may have topics and users, but the settings that created them are unknown
+ */
 function noticesBetween(previous: AppliedSettings | undefined, next: Settings): LossNotices {
   const otherLosses = previous
     ? [tieredStoreLosses, findBrokerConfigLosses, backupLosses].flatMap((findLosses) => findLosses(previous, next))
@@ -49,10 +52,11 @@ function noticesBetween(previous: AppliedSettings | undefined, next: Settings): 
 }
 
 /**
- * Compares the new settings with the last applied settings, and with the settings of interrupted deployments, which may
- * have created a topic or raised its retention. A first deployment that failed may have created topics too.
- * @param hasVolumes whether a first deployment found existing volumes, or could not check for them. It takes over their
- * topics and users.
+ * Lists the data, access and safeguards that deploying `next` takes away. The new settings are compared with the last
+ * applied settings. They are also compared with those of interrupted deployments, because even a failed deployment may
+ * have created a topic or raised its retention.
+ * @param hasVolumes whether a first deployment found existing volumes, or could not check for them. The deployment
+ * takes over the topics and users on such volumes, so it can delete them too.
  */
 export function findLossNotices(previousUpdate: PreviousUpdate, next: Settings, hasVolumes = false): LossNotices {
   const { applied } = previousUpdate;

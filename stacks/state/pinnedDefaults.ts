@@ -13,9 +13,9 @@ import { type AppliedValues, readAppliedValue } from "./appliedSettings.ts";
 import type { RolloutRecord } from "./read.ts";
 
 /**
- * Returns the setting overrides that keep a stack on the release line that it was last deployed with. Moving to another
- * line is an upgrade in several steps (`upgrade-in-one-step`), which only setting `kafka.version` starts. Patch
- * releases of the same line are adopted automatically.
+ * Returns the setting overrides that keep a stack on the Kafka release line (major and minor version) that it was last
+ * deployed with. Patch releases of that line are adopted automatically. Moving to another line takes several steps (see
+ * the rule `upgrade-in-one-step`), so the user must start it by setting `kafka.version`.
  * @param applied undefined for a stack that was never deployed
  */
 export function pinKafkaReleaseLine(
@@ -38,7 +38,7 @@ const withQuorumKind = (settings: Settings, quorum: QuorumKind | null): Settings
     : { ...settings, coordination: { ...settings.coordination, quorum } };
 
 /**
- * Uses the applied kind of quorum if the settings specify none.
+ * Keeps the kind of quorum that the stack was last deployed with, if the settings specify none.
  * @param applied undefined for a stack that was never deployed
  */
 export const keepAppliedQuorumKind = (settings: Settings, applied: AppliedValues | undefined): Settings =>

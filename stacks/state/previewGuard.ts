@@ -1,7 +1,7 @@
 /**
- * Detects changes between a preview and the deployment that follows it, which are possible because the engine locks the
- * stack only during the deployment. The preview writes a digest of the state and the settings to a file. If either has
- * changed, the deployment is refused before it registers anything.
+ * Refuses a deployment if the state or the settings have changed since its preview. Such a change is possible because
+ * Pulumi does not lock the stack between the two. The preview writes a digest of the state and the settings to a file,
+ * and the deployment compares that digest before it registers any resource.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
@@ -25,7 +25,8 @@ export function assertUnchangedSincePreview(previous: PreviousUpdate, settings: 
   const path = process.env[PREVIEW_DIGEST_FILE_ENV];
   if (!path) return;
   const file = previous.name === undefined ? path : `${path}-${shortDigest(previous.name)}`;
-  // Leave out the values that come from providers, because a deployment that refreshes first may have newer ones.
+  // Leave `drawn`, the state of the generated values, out of the digest. It comes from providers, so a deployment that
+  // refreshes first may see a newer version than the preview did.
   const digest = shortDigest([{ ...previous, drawn: undefined }, settings]);
   if (pulumi.runtime.isDryRun()) writeFileSync(file, digest);
   else if (readFileSync(file, "utf8") !== digest)

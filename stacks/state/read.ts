@@ -40,7 +40,7 @@ export const IDENTITY_RESOURCE_NAME = "identity";
 /** The outputs that describe the effects of the last change, each as a list of lines. */
 export const PLAN_OUTPUT_NAMES = ["restartPlan", "topicPlan", "userPlan", "volumePlan"] as const;
 export type PlanOutputs = Readonly<Partial<Record<(typeof PLAN_OUTPUT_NAMES)[number], readonly string[]>>>;
-/** The outputs that the next deployment reads, except for the cluster id. */
+/** The outputs that exist for the next deployment to read. That deployment also reads the output `clusterId`. */
 export const STATE_OUTPUT_NAMES: readonly string[] = [
   "appliedShape",
   "podTemplates",
@@ -63,8 +63,8 @@ export interface RolloutRecord extends RolloutState {
    */
   readonly begun: readonly AppliedValues[];
   /**
-   * The digest of all settings. It makes an approved plan for different settings fail at this record, before anything
-   * changes.
+   * The digest of all settings. If a plan was approved for different settings, the digest differs too, so Pulumi
+   * rejects the deployment when it writes this record, before the cluster changes.
    */
   readonly settings?: string;
   /** How many deployments have found an unfinished predecessor (see stacks/state/interrupted.ts). */
@@ -74,7 +74,7 @@ export interface RolloutRecord extends RolloutState {
    * stacks/state/history.ts).
    */
   readonly edits?: readonly AppliedValues[];
-  /** The last entries of topics that were removed from the settings and stayed in Kafka. */
+  /** The topics that were removed from the settings but stayed in Kafka, each with its last declared settings. */
   readonly leftOut?: AppliedValues;
 }
 
@@ -97,8 +97,8 @@ export interface FinishedUpdateRecord {
 }
 
 /**
- * How far a deployment got. It is the number of the rollout record if the deployment was complete. Otherwise it is the
- * record itself, because a deployment with `--target` may have changed nodes without updating the Stash.
+ * How far a deployment got. A complete deployment reports the number of its rollout record. An incomplete deployment
+ * reports the whole record, because with `--target` it may have changed nodes without storing the record in its Stash.
  */
 export type RolloutProgress = number | RolloutRecord;
 
@@ -126,11 +126,11 @@ interface GeneratedState {
   readonly hasClusterId: boolean;
   /** Whether this state contains the identity Secret. */
   readonly hasSecret: boolean;
-  /** The values that an earlier state generated. */
+  /** The values that were generated before the stack was destroyed and recreated, and that it now reuses. */
   readonly storedValues: GeneratedValues;
 }
 
-/** No rollout record has this number, because they count from 1. */
+/** The value of `stepsFinished` that marks every rollout record as unfinished, because records count from 1. */
 const NONE_FINISHED = 0;
 
 interface StoredOutputs extends PlanOutputs {
@@ -185,8 +185,8 @@ export const resourceNamePrefix = (name: string | undefined): string => (name ==
  */
 export async function readPreviousUpdate(state: StackState, location: PlatformLocation): Promise<PreviousUpdate> {
   const { appliedShape, podTemplates, stepsFinished, ...others } = readStoredOutputs(state, location);
-  // If a first deployment left neither outputs nor its final Stash, start from scratch (see
-  // stacks/state/runningPlatform.ts).
+  // Ignore the state's resources if no deployment has finished, which means that there are neither outputs nor an
+  // `applied` Stash. The stack then counts as new (see stacks/state/runningPlatform.ts).
   const hasFinished = readStashInput(state.resources, location, FINISHED_STASH_NAME) !== undefined;
   const resources = hasFinished || (appliedShape ?? others.clusterId) !== undefined ? state.resources : {};
   const finished = parseFinishedRecord(readStashInput(resources, location, FINISHED_STASH_NAME));
@@ -219,7 +219,8 @@ export async function readPreviousUpdate(state: StackState, location: PlatformLo
 
 function readStoredOutputs({ outputs, resources }: StackState, { name, urnStart }: PlatformLocation): StoredOutputs {
   if (name !== undefined) return resources[`${urnStart.slice(0, -1)}::${name}`]?.outputs ?? {};
-  // The stack's outputs are whatever the program returns, so they may belong to something else or to a named platform.
+  // The unnamed platform uses the stack's outputs. A program can export anything there, so ignore the outputs if they
+  // lack `appliedShape` or have the cluster id of a named platform.
   const { clusterId, appliedShape } = outputs;
   const belongsToNamedPlatform = Object.entries(resources).some(
     ([urn, resource]) =>
@@ -247,8 +248,8 @@ export function listStoredPlatforms({ resources }: StackState): StoredPlatform[]
   );
   return [platformLocation(), ...locations].flatMap((location) => {
     if (readStashInput(resources, location, ROLLOUT_STASH_NAME) === undefined) return [];
-    // Read both kinds of object, because the first release had no identity Secret, and a first deployment that failed
-    // early has no StatefulSet.
+    // Read the namespace from both the identity Secret and the StatefulSets, because either may be missing. The first
+    // release had no identity Secret, and a first deployment that failed early has no StatefulSet.
     const sets = urns.filter(
       (urn) =>
         urn.startsWith(`${location.urnStart}kafka:index:`) &&
@@ -282,8 +283,8 @@ export function parseRolloutRecord(
 }
 
 /**
- * Works out how far the previous deployment got. A deployment with `--target` reports that in an output, because it
- * leaves the Stashes unchanged.
+ * Returns the latest rollout record and the number of the last finished record. Both normally come from the Stashes. A
+ * deployment with `--target` leaves the Stashes unchanged, so its record is read from the output `stepsFinished`.
  */
 function resolveProgress(
   begun: RolloutRecord | undefined,

@@ -22,7 +22,10 @@ const INHERITED_CONFIGS: Readonly<Record<string, readonly [property: string, fal
   "min.compaction.lag.ms": ["log.cleaner.min.compaction.lag.ms", "0"],
 };
 
-/** The limits of each cleanup policy, and what is lost if one is lowered. A limit has no effect without its policy. */
+/**
+ * The retention limits of each cleanup policy, and the records that are lost if a limit is lowered. A limit applies
+ * only to topics whose `cleanup.policy` includes its policy.
+ */
 const LIMITS = [
   { policy: "delete", key: "retention.ms", effect: "older records are deleted" },
   { policy: "delete", key: "retention.bytes", effect: "the oldest records of larger partitions are deleted" },

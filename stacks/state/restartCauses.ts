@@ -31,8 +31,9 @@ function revertPaths(before: AppliedValues, after: AppliedValues, paths: readonl
 }
 
 /**
- * Reverts each change that does not affect the new template, and returns the remaining changes as `setting: old → new`.
- * Whole sections are tried before their keys, because some keys only make sense together.
+ * Returns the setting changes that restart the pods of `role`, each as `setting: old → new`. A change is ruled out if
+ * reverting it leaves the new pod template the same. Whole sections are reverted before single keys, because some keys
+ * only make sense together.
  */
 export function findRestartCauses(before: AppliedValues, after: AppliedValues, role: string): string[] {
   const digest = podTemplateDigest(after, role);

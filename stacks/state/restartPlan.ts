@@ -23,15 +23,17 @@ export interface PodSetChange {
   /** Whether every remaining pod is replaced, one at a time. */
   readonly restart: boolean;
   /**
-   * The settings that cause the restart. The list is empty if there is no restart, unless an interrupted deployment has
-   * already completed it.
+   * The setting changes that cause the restart, even if an interrupted deployment has already completed that restart.
+   * The list is empty if the pod template does not change.
    */
   readonly reasons: readonly string[];
   /** The broker properties that are updated without a restart. */
   readonly live: readonly string[];
   /**
-   * Set if an interrupted deployment was restarting these pods. `done`: it finished that. `continued`: it may have restarted some of
-   * them. `undone`: the pods that it restarted go back to the previous template.
+   * Set if an interrupted deployment was restarting these pods.
+   * - `done`: that deployment restarted all of them, so no restart remains.
+   * - `continued`: that deployment may have restarted some of them, and this deployment restarts the rest.
+   * - `undone`: this deployment returns the restarted pods to the previous template.
    */
   readonly interruption?: "done" | "continued" | "undone";
 }
@@ -86,8 +88,9 @@ export function planPodChanges(
 }
 
 /**
- * Reports a template that this release has changed. The line includes the digests so that it differs for every upgrade,
- * because a preview hides an output that stays the same.
+ * Returns a restart reason if this release builds a different pod template from the old settings than the one that is
+ * running. The reason includes both digests, so that its text differs for every upgrade. Otherwise the preview would
+ * hide it as an unchanged output.
  */
 const releaseCauses = (running: string, { digest }: PodSet): string[] =>
   running === digest ? [] : [`this version of the program has another pod template (${running} → ${digest})`];

@@ -1,11 +1,12 @@
 /**
- * Refuses a first deployment into a namespace in which brokers already run. It would overwrite a platform whose state
- * is elsewhere, or share its labels, so that Services would select the pods of both platforms and both would answer the
- * teams' requests.
+ * Refuses a first deployment into a namespace in which brokers already run. Such a deployment would overwrite the
+ * running platform, or create a second platform with the same labels. In the second case, Services would select the
+ * pods of both platforms, and both platforms would answer the teams' requests.
  *
- * After an interrupted first deployment the next run finds brokers too, and the state is not read until a deployment
- * has finished. A Stash tells the two cases apart, because it keeps its first input as its output. If that output
- * identifies the running brokers, they existed before this state did.
+ * The retry of an interrupted first deployment also finds running brokers, but they are its own and must be accepted. A
+ * Pulumi Stash tells the two cases apart, because its output is always the first input that it ever had. Each attempt
+ * passes the uid of the brokers that it found to the Stash. If the output contains that uid, the brokers already ran
+ * before the first attempt, so they belong to another stack.
  */
 import type * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
@@ -58,7 +59,8 @@ export async function beginPlatformState(
   const isFirst =
     previous.applied === undefined && previous.record === undefined && process.env[ADOPT_EXISTING_ENV] !== "true";
   const onLookupError = (error: unknown): RunningBrokerStatefulSet[] => {
-    // Either no broker can be running here, or the volume lookup got no response either and has already warned.
+    // Ignore the failure if no volumes were found. Either there are none, so no broker can be running, or the volume
+    // lookup failed too and has already warned.
     if (!hasVolumes) return [];
     throw new Error(
       `Namespace ${settings.namespace.name} has volumes of a platform, and its StatefulSets could not be listed to check whether that platform still runs: ${getErrorMessage(error)}. Check your permissions, and run the command again.`,

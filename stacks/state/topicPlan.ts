@@ -25,8 +25,8 @@ interface TopicChange {
 }
 
 /**
- * The reconcile Job acts on the topics that it finds in Kafka, so it may also delete a topic that the previous settings
- * don't list.
+ * Describes how a topic is deleted or recreated, or returns undefined if it is neither. This can also affect a topic
+ * that the previous settings don't list, because the Job that applies topic changes acts on what it finds in Kafka.
  */
 function describeDeletion(before: TopicSpec | undefined, after: TopicSpec): string | undefined {
   if (before?.state === "absent") return undefined;

@@ -36,7 +36,10 @@ const covers = (wide: Acl, narrow: Acl): boolean =>
     ? narrow.name.startsWith(wide.name)
     : wide.name === "*" || (narrow.pattern === "literal" && wide.name === narrow.name));
 
-/** Describes the ACLs that none of `others` covers. Equal ACLs are removed first, because a user may have thousands. */
+/**
+ * Describes the ACLs that no ACL in `others` covers. Identical ACLs are ruled out first with a set lookup, because
+ * comparing every pair is slow for a user with thousands of ACLs.
+ */
 function notCovered(acls: readonly Acl[], others: readonly Acl[]): string[] {
   const equal = new Set(others.map(formatAcl));
   return acls

@@ -39,8 +39,8 @@ import { formatTopicPlan } from "./topicPlan.ts";
 import { formatUserPlan } from "./userPlan.ts";
 
 /**
- * Writes the rollout record. It comes before all other resources, because certificates change nodes too, even without a
- * rolling restart.
+ * Writes the rollout record, which marks the deployment as started. It is written before all other resources, not only
+ * before the rolling restart, because a new certificate also changes running nodes.
  */
 export function writeRolloutRecord(
   record: RolloutRecord,
@@ -78,8 +78,8 @@ export function writeFinishedRecord(
     podTemplates: podTemplateDigests(settings),
   } as const;
   const isApplied = stashWhenComplete(finished satisfies FinishedUpdateRecord, dependencies, scope);
-  // Pulumi writes all outputs together once the last one is known, so this delays them until the work that they
-  // describe has finished.
+  // Waiting for both Stashes here delays all of the stack's outputs until the deployment has finished, because Pulumi
+  // writes the outputs together once the last one is known.
   const isFinished = pulumi.all([isRecorded, isApplied]).apply((both) => both.every(Boolean));
   return { isComplete: isFinished, stepsFinished: isFinished.apply((complete) => (complete ? number : record)) };
 }
@@ -99,13 +99,13 @@ export function stashWhenComplete(
     { ...options, dependsOn: [...dependencies] },
   );
   if (pulumi.runtime.isDryRun()) return pulumi.output(true);
-  // If a resource was skipped after a failure, the engine returns the requested inputs, but its outputs never become
-  // known.
+  // Check the Stash's output as well as its input. If the engine skips the Stash after a failure, it still returns the
+  // requested input, and only the unknown output shows that nothing was stored.
   const isStored = applied.input.apply((stored) => isDeepStrictEqual(stored, finished));
   return pulumi.output(isOutputKnown(applied.output)).apply((known) => (known ? isStored : pulumi.output(false)));
 }
 
-/** Stores the values that an earlier state generated and that this state reuses. */
+/** Stores the cluster id and passwords that a recreated stack reuses from before its state was destroyed. */
 export const writeReusedValues = (values: GeneratedValues, { prefix, options }: ResourceScope): pulumi.Stash =>
   new pulumi.Stash(prefix + REUSED_VALUES_STASH_NAME, { input: pulumi.secret(values) }, options);
 
@@ -156,8 +156,9 @@ export function buildChangeOutputs(
 }
 
 /**
- * Returns no plans for a new stack, or if the applied settings are unreadable. A user who overrides that error must
- * compare by hand.
+ * Describes the effects of the change on pods, topics and users. Returns no plans for a new stack, or if the applied
+ * settings are unreadable. Unreadable settings are an error, so a user who overrides that error must compare the
+ * settings by hand.
  */
 function buildPlans(previous: PreviousUpdate, settings: Settings, rolledOut: RolledOutTemplates): PlanOutputs {
   const { applied } = previous;
@@ -173,7 +174,10 @@ function buildPlans(previous: PreviousUpdate, settings: Settings, rolledOut: Rol
   };
 }
 
-/** A preview only shows outputs that change, so it would hide a plan that has the same lines as the previous plan. */
+/**
+ * Appends a note to a plan that has the same lines as the previous plan. Without the note the plan would be hidden,
+ * because a preview shows only outputs that change.
+ */
 const distinctFrom = (previous: readonly string[] | undefined, lines: readonly string[]): readonly string[] =>
   lines.length > 0 && isDeepStrictEqual(previous, lines)
     ? [...lines, "(an earlier deployment had the same plan)"]
