@@ -30,11 +30,11 @@ export interface CheckedDeployment {
   readonly identity: PlatformIdentity;
   /** The record that the next deployment reads if this one is interrupted. */
   readonly rollout: RolloutRecord;
-  /** The Stash that marks the state as the owner of the platform in the namespace. */
+  /** The Stash (a resource that stores a value in Pulumi's state) that records that this stack owns the platform. */
   readonly stash: Awaited<ReturnType<typeof beginPlatformState>>;
   /** Whether the provider may overwrite fields that somebody changed by hand. */
   readonly overwrite: boolean;
-  /** The pod templates that the state shows as rolled out. */
+  /** The pod template of each StatefulSet whose rollout was complete according to Pulumi's state. */
   readonly rolledOut: ReturnType<typeof readRolledOutTemplates>;
 }
 
@@ -48,8 +48,8 @@ export async function checkDeployment(
   lookups: LookupOverrides = {},
 ): Promise<CheckedDeployment> {
   const pendingInput = Promise.resolve(typeof input === "function" ? input : resolveSettingInputs(input));
-  // Resolve the settings before joining the shared checks. A setting may be an output of another platform, which would
-  // otherwise wait for this one.
+  // Wait for the settings before calling `awaitAllPlatformChecks`, which makes the other platforms wait for this one.
+  // If a setting is an output of another platform, the two platforms would otherwise wait for each other.
   await Promise.allSettled([pendingInput]);
   const pendingChecks = pendingInput
     .then((plainInput) => runChecks(plainInput, options, lookups))
@@ -64,7 +64,7 @@ async function runChecks(
 ): Promise<CheckedDeployment> {
   const { location, scope } = options;
   const lookups = createClusterLookups(options.kubernetes, overrides);
-  // A custom volume lookup stands in for the whole cluster, so the real cluster is not queried.
+  // Tests pass `findVolumes` when they run without a cluster, so in that case skip the checks that need a real cluster.
   const queriesCluster = overrides.findVolumes === undefined;
 
   const state = await readStackState(input === readPulumiConfig);
@@ -89,7 +89,8 @@ async function runChecks(
   for (const warning of [...notices, ...problems.map(formatProblem)])
     await pulumi.log.warn(warning, scope.options.parent);
 
-  // Nodes that were added by hand must be drained, as after an interrupted scale-up.
+  // If somebody added Kafka nodes by hand, treat the previous deployment as unfinished. The preflight Job then runs
+  // again and drains the extra nodes before they are removed.
   const rolloutBase = manualChanges.hasExtraNodes ? markAsUnfinished(previous) : previous;
   return {
     previous,
@@ -112,7 +113,7 @@ const rethrowAsRunError =
   };
 
 /**
- * A refusal also rejects promises inside the SDK, and the SDK awaits some of them only later. Without this listener,
- * Node.js warns about each of them.
+ * An empty listener for `rejectionHandled`. A refused deployment also rejects promises inside the Pulumi SDK, which
+ * handles some of them late. Without a listener, Node.js prints a warning for each of those promises.
  */
 const doNothing = (): void => undefined;

@@ -1,4 +1,4 @@
-/** Describes every Kubernetes object of a stack as plain data, by asking each row of the table of components. */
+/** Describes every Kubernetes object of a stack as plain data, by collecting the objects of each enabled component. */
 
 import { applyPodAdditions } from "../components/additions/objects.ts";
 import type { PlatformContext } from "../components/context.ts";
@@ -12,7 +12,7 @@ import { createPlatformContext } from "./context.ts";
 import { assertKnownDependencyPaths, assertKnownObjectIds, resolveDependencies } from "./dependencies.ts";
 import type { RolloutRecord } from "./state/read.ts";
 
-/** Returns the components that have Kubernetes objects in this stack, in the order of the table. */
+/** Returns the components that have Kubernetes objects in this stack, in the order of components/index.ts. */
 export function platformComponentSpecs(context: PlatformContext): ComponentSpec[] {
   const specs = enabledComponents(context.stack).flatMap((component) => {
     const { id, type } = component;
@@ -33,7 +33,10 @@ const EMPTY_PROGRAMS: InClusterProgramBundles = {
   reporter: "",
 };
 
-/** The rollout record of a new stack. It stands in for the real record outside a deployment. */
+/**
+ * The rollout record (the progress that a deployment stores in Pulumi's state) of a new stack. It is used to generate
+ * objects outside a deployment, where no real record is available.
+ */
 export const FIRST_ROLLOUT_RECORD: RolloutRecord = { format: 2, number: 1, begun: [], isNew: true };
 
 /** Thrown when a component fails to generate its Kubernetes objects. */
@@ -45,7 +48,10 @@ export class ObjectGenerationError extends Error {
   }
 }
 
-/** The failure is cached too, because many rules request the objects of the same settings. */
+/**
+ * Generates the component specs once for the same settings, because many rules need them. An error is returned instead
+ * of thrown, so that it is cached too.
+ */
 const specsOrError = memoizeByValue((settings: Settings): ComponentSpec[] | ObjectGenerationError => {
   try {
     return platformComponentSpecs(createPlatformContext(settings, EMPTY_PROGRAMS, FIRST_ROLLOUT_RECORD));
@@ -66,9 +72,9 @@ export function componentSpecsForSettings(settings: Settings): ComponentSpec[] {
 }
 
 /**
- * Calls `read`, which inspects the objects of the previously applied settings, and returns an empty list if they cannot
- * be generated. This release may be unable to describe the settings of an earlier release, and that must not block the
- * deployment that corrects them.
+ * Returns the result of `read`, or an empty list if `read` fails because the Kubernetes objects cannot be generated.
+ * Use it to inspect previously applied settings. An earlier release may have accepted settings from which this release
+ * cannot generate objects, and that must not block the deployment that corrects those settings.
  */
 export function ignoreObjectGenerationError<T>(read: () => T[]): T[] {
   try {

@@ -13,8 +13,9 @@ import type { ComponentSpec, PlatformObject } from "../components/shared/objects
 const firstId = (path: string): string => path.split("/")[0] ?? "";
 
 /**
- * Returns a component's dependencies, including the components that the stack does not have.
- * @throws Error if a dependency is not an earlier row of the table of components
+ * Returns the entries of a component's `dependsOn`, even those that refer to components that are disabled in this
+ * stack.
+ * @throws Error if a dependency is not listed before the component in components/index.ts
  */
 export function resolveDependencies(component: ComponentDefinition, context: PlatformContext): readonly string[] {
   const { id, dependsOn = [] } = component;
@@ -32,8 +33,9 @@ export function resolveDependencies(component: ComponentDefinition, context: Pla
 }
 
 /**
+ * Checks the ids in each object's `after` list.
  * @param path the id of the component that contains the objects
- * @throws Error if an object's `after` has an id that no earlier object of the same component has
+ * @throws Error if an id does not belong to an earlier object of the same component
  */
 export function assertKnownObjectIds(path: string, objects: readonly PlatformObject[]): void {
   const earlier = new Set<string>();

@@ -47,8 +47,8 @@ export async function loadDeploymentSettings(
 }
 
 /**
- * Returns the applied settings for the rules to compare with, or undefined if nothing was applied or the stored values
- * are unreadable.
+ * Returns the settings of the last deployment, so that rules can compare the new settings with them. Returns undefined
+ * if the stack was never deployed or the stored settings are unreadable.
  */
 function runningSettings({ applied }: PreviousUpdate, next: Settings): Settings | undefined {
   const before = applied && restoreAppliedSettings(applied, next);

@@ -2,8 +2,8 @@
 import { join, sep } from "node:path";
 
 /**
- * The folder of Pulumi.yaml and the stack files. It is this checkout or, if this package is installed as a dependency,
- * the project that runs it.
+ * The folder that contains Pulumi.yaml and the stack files. If this package is installed under node_modules, it is the
+ * current directory. Otherwise it is the root of this repository.
  */
 export const PROJECT_ROOT = import.meta.dirname.includes(`${sep}node_modules${sep}`)
   ? process.cwd()

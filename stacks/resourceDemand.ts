@@ -44,7 +44,7 @@ export function stackResourceDemand(settings: Settings): {
 } {
   const specs = componentSpecsForSettings(settings);
   const jobs = new Map(listWorkloads(specs, "Job").map((pods) => [pods.app, pods]));
-  // The image check requests nothing, and has a pod only for a few seconds.
+  // Leave out the workload that checks images, because its pod requests no resources and runs for only a few seconds.
   const longRunning = listWorkloads(specs, "StatefulSet", "Deployment").filter(({ app }) => app !== IMAGE_CHECK_APP);
   const all = [...longRunning, ...jobs.values()];
   const byApp = new Map(all.map(({ app }) => [app, sumRequests(all.filter((pods) => pods.app === app))]));

@@ -63,8 +63,8 @@ export function createKubernetesClient(
 }
 
 /**
- * Aborts a request after a timeout. The signal closes the connection, which would otherwise keep the process alive. The
- * timeout also covers a credential plugin that hangs.
+ * Aborts a request after a timeout. The abort also closes the connection, because an open connection would keep the
+ * process alive. The timeout includes the time that a credential plugin takes, in case the plugin hangs.
  */
 function withTimeout<T>(request: (options: ConfigurationOptions) => Promise<T>, timeoutMs: number): Promise<T> {
   const signal = AbortSignal.timeout(timeoutMs);

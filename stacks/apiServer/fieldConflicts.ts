@@ -24,7 +24,7 @@ export function findFieldConflicts(live: KubernetesObject, desired: object): Fie
       ? []
       : findDifferences(fieldsV1 as FieldSet, live, desired, "").map((difference) => ({ ...difference, manager })),
   );
-  // Several managers own a field together if they applied the same value.
+  // Report each field once. A field can appear several times, because all managers that applied the same value own it.
   return [...new Map(conflicts.map((conflict) => [conflict.path, conflict])).values()];
 }
 
@@ -52,8 +52,8 @@ const getField = (object: unknown, name: string): unknown =>
   typeof object === "object" && object !== null ? (object as Record<string, unknown>)[name] : undefined;
 
 /**
- * Finds the list item with these keys. A key that the item omits, such as a port's `protocol`, is assumed to have its
- * default and matches.
+ * Finds the list item that has these key values. If the item omits a key, such as a port's `protocol`, that key counts
+ * as a match, because the API server fills in a default.
  */
 const findListItem = (list: unknown, keys: readonly (readonly [string, unknown])[]): unknown =>
   Array.isArray(list)
@@ -61,8 +61,8 @@ const findListItem = (list: unknown, keys: readonly (readonly [string, unknown])
     : undefined;
 
 /**
- * Whether `found` equals `wanted` plus the API server's defaults. A deferred value always matches, because only the
- * deployment knows it.
+ * Whether the live value `found` contains everything in `wanted`. Extra fields are ignored, because the API server adds
+ * defaults. A DeferredValue always matches, because its value is not known until the deployment runs.
  */
 function matches(found: unknown, wanted: unknown): boolean {
   if (wanted === undefined || wanted instanceof DeferredValue) return true;

@@ -1,6 +1,6 @@
 /**
- * Loads the kubeconfig with which commands reach a cluster. It is either one file, or the files in $KUBECONFIG merged
- * as kubectl merges them.
+ * Loads the kubeconfig that commands use to connect to a cluster. If $KUBECONFIG lists several files, they are merged
+ * in the same way as kubectl merges them.
  */
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
@@ -9,15 +9,15 @@ import { KubeConfig } from "@kubernetes/client-node";
 
 export interface KubeconfigSource {
   /**
-   * A path, a list of paths as in $KUBECONFIG, or the contents of a kubeconfig, which the Kubernetes provider accepts
-   * too.
+   * A path, a list of paths as in $KUBECONFIG, or the text of a kubeconfig. The text is supported because Pulumi's
+   * Kubernetes provider accepts it too.
    */
   readonly kubeconfig: string;
   /** The kubeconfig context. The default is the current context. */
   readonly context?: string;
 }
 
-/** Returns the paths in $KUBECONFIG, which are separated by `;` on Windows, or else kubectl's default file. */
+/** Returns the value of $KUBECONFIG, which may list several paths, or `~/.kube/config` if the variable is not set. */
 export const defaultKubeconfigPath = (env: Readonly<Record<string, string | undefined>> = process.env): string =>
   env["KUBECONFIG"] || join(homedir(), ".kube", "config");
 

@@ -13,8 +13,8 @@ const SHORT_TIMEOUTS = { timeoutMs: 10_000, retryMs: 2_000 };
 
 /**
  * Returns a client for the same API server that the stack's Kubernetes provider uses.
- * @throws Error if this version of Node.js cannot load the client. This is checked first, because a failed import would
- * end the whole program.
+ * @throws Error if this version of Node.js is too old for the client. The version is checked before the import, because
+ * a failed import would end the whole program.
  */
 export async function loadKubernetesClient(
   kubernetes: Settings["kubernetes"],

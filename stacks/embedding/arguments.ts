@@ -7,8 +7,8 @@ import type { LookupOverrides } from "./lookups.ts";
 import type { PlatformOptions } from "./options.ts";
 
 /**
- * Tests pass lookups instead of options, and the lookups answer in place of the cluster. If `findVolumes` is passed, the
- * other lookups find nothing by default.
+ * Functions that tests pass to `kafkaPlatform` instead of options, to replace the queries to the Kubernetes cluster. If
+ * `findVolumes` is passed, each omitted function defaults to returning an empty list.
  */
 export type LookupArguments = [
   findVolumes?: VolumeLookup | undefined,

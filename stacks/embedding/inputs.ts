@@ -35,7 +35,8 @@ const UNKNOWN_PROBLEM = {
 export async function resolveSettingInputs(args: KafkaPlatformArgs): Promise<SettingsInput> {
   const problems: SettingsProblem[] = [];
   async function unwrap(input: unknown, path: readonly string[]): Promise<unknown> {
-    // When the platform runs as a plugin, an unknown value arrives without an Output around it.
+    // Wrap a bare unknown value in an Output, so that the check below reports it. Unknown values arrive bare when the
+    // platform runs as a Pulumi plugin.
     const value: unknown = pulumi.isUnknown(input) ? pulumi.output(input) : await input;
     if (pulumi.Output.isInstance(value)) {
       const problem = (await pulumi.isSecret(value))
@@ -58,6 +59,7 @@ export async function resolveSettingInputs(args: KafkaPlatformArgs): Promise<Set
 }
 
 /**
- * The settings, with the keys of a stack file, or a function that returns them and is told whether the platform is new.
+ * The settings of a platform, with the same keys as a stack file. Alternatively, a function that returns the settings.
+ * Its argument is true if the platform has never been deployed.
  */
 export type PlatformInput = KafkaPlatformArgs | ((isNew: boolean) => JsonObject);

@@ -1,6 +1,6 @@
 /**
- * Connects the checks to a platform's cluster, which comes either from the settings or from the Kubernetes provider
- * that the calling program passed.
+ * Provides the queries that the pre-deployment checks send to Kubernetes. They go to the cluster of the calling
+ * program's Kubernetes provider if there is one, and otherwise to the cluster in the settings.
  */
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
@@ -15,7 +15,7 @@ import { findBrokersInCluster, type RunningBrokersLookup } from "../state/runnin
 
 /** The queries that the checks send to the cluster. */
 export interface ClusterLookups {
-  /** Finds the volumes and the identity Secret that an earlier stack left. */
+  /** Finds the volumes that an earlier stack left, and the Secret that stores that stack's generated values. */
   readonly findVolumes: VolumeLookup;
   /** Finds the owners of objects that already exist. */
   readonly findOwners: OwnerLookup;
@@ -68,8 +68,8 @@ function clusterSettings(config: ProviderConfig): Settings["kubernetes"] {
 }
 
 /**
- * Compares two clusters by the address of their API server. A cluster that is still unknown in a preview counts as
- * different, and the deployment compares again.
+ * Whether two provider configurations point to the same API server. Returns false if a configuration is still unknown
+ * in a preview. The comparison runs again during the deployment, when the values are known.
  */
 export async function isSameCluster(config: ProviderConfig, otherConfig: ProviderConfig): Promise<boolean> {
   const keyValues = [config, otherConfig].map(clusterKeyValues);

@@ -8,8 +8,8 @@ import { isSameCluster } from "./lookups.ts";
 import { describePlatform, type SiblingPlatform } from "./siblingPlatforms.ts";
 
 /**
- * @throws SettingsError if the state does not contain this platform, but contains its name or its namespace under other
- * URNs
+ * @throws SettingsError if the platform is not in Pulumi's state, but the state has a platform with the same name under
+ * another parent, or a platform with another name in the same namespace and cluster
  */
 export async function assertPlatformNotMoved(
   state: StackState,

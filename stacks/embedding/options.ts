@@ -24,8 +24,8 @@ export interface ResolvedOptions extends PlatformCallerOptions {
 }
 
 /**
- * Returns the platform's name. It is undefined if the options leave the platform directly under the stack, with the
- * same URNs as without options.
+ * Returns `name` if it is set, or else `kafka` if any option other than `provider` and `providers` is set. Otherwise
+ * returns undefined, which means that the resources are created directly under the stack, without a parent component.
  */
 export function platformNameFromOptions({ name, ...others }: PlatformOptions): string | undefined {
   const componentOptions = Object.entries<unknown>(others).filter(
@@ -43,8 +43,8 @@ export async function resolvePlatformOptions(
   const [kubernetes, aws] = await Promise.all(["kubernetes", "aws"].map((name) => findProvider(source, name)));
   return {
     location,
-    // Children must not inherit `protect`, because a protected Job would block every change. The setting
-    // `deletionProtection` protects the resources that hold data.
+    // Children must not inherit `protect`, because a change replaces the Jobs and Pulumi cannot replace a protected
+    // resource. The setting `deletionProtection` protects the resources that hold data instead.
     scope: component
       ? { prefix: resourceNamePrefix(location.name), options: { parent: component, protect: false } }
       : ROOT_RESOURCE_SCOPE,

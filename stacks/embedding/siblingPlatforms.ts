@@ -1,6 +1,6 @@
 /**
- * Compares the platforms of one program with each other. An object that two of them would both create is not in the
- * cluster yet, so no lookup would find it.
+ * Detects conflicts between the platforms of one Pulumi program, such as two platforms that would create the same
+ * object. Querying the cluster cannot find such a conflict, because the object does not exist yet.
  */
 
 import { setTimeout as sleep } from "node:timers/promises";
@@ -26,8 +26,8 @@ interface ProgramRegistry {
 }
 
 /**
- * The registries are keyed by the stack resource, because the Automation API runs many programs in one process. A
- * plugin has no stack resource, but it serves only one run.
+ * The platforms of each running program, keyed by the program's stack resource, because the Automation API can run many
+ * programs in one process. A Pulumi plugin has no stack resource and serves only one run, so it uses a fixed key.
  */
 const programs = new WeakMap<object, ProgramRegistry>();
 
@@ -65,8 +65,8 @@ export function reservePlatformName(name: string | undefined): void {
 const CHECK_START_TIMEOUT_MS = 10_000;
 
 /**
- * Waits for a platform's checks and for the checks of all other platforms, because a refusal ends the program and would
- * interrupt the others' deployments.
+ * Waits for one platform's checks, and then for the checks of all other platforms in the program. A failed check ends
+ * the whole program, so a platform that had already started to deploy would be interrupted halfway.
  */
 export async function awaitAllPlatformChecks<T>(check: Promise<T>): Promise<T> {
   const { checks, names } = currentProgram();

@@ -29,11 +29,11 @@ export function assertSafeChange(
 }
 
 /**
- * Runs the change rules.
+ * Runs the change rules, which compare the new settings with the last applied settings.
  * @param previous the last applied values, or undefined for a stack that was never deployed
  * @param next the new settings, whose `allowUnsafe` entries have already been validated
- * @param unfinished other settings that nodes may be running with (see stacks/state/interrupted.ts)
- * @returns the warnings, including errors that an override turned into warnings
+ * @param unfinished the settings of interrupted deployments, which some nodes may already be running with
+ * @returns the warnings, including errors that an `allowUnsafe` entry turned into warnings
  * @throws SettingsError that lists all problems
  */
 export function enforceChangeRules(
@@ -51,7 +51,9 @@ export function enforceChangeRules(
   return problems;
 }
 
-/** Returns the problems that the change has only because an earlier deployment did not finish. */
+/**
+ * Compares `next` with the settings of each interrupted deployment, and returns the problems that are not in `known`.
+ */
 function problemsFromUnfinished(
   settings: readonly AppliedValues[],
   next: Settings,

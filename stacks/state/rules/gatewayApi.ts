@@ -1,6 +1,6 @@
 /**
- * Checks in advance that the cluster has the Gateway API. A preview skips kinds that the cluster doesn't have, so the
- * deployment would fail halfway.
+ * Checks before a deployment that the cluster has the Gateway API. Pulumi's preview does not report a kind that the
+ * cluster lacks, so without this check the deployment would fail halfway.
  */
 import { GATEWAY_API } from "../../../components/externalAccess/routes.ts";
 import type { Settings } from "../../../components/settings.ts";
@@ -27,7 +27,7 @@ export async function assertGatewayApiInstalled(
   const { enabled, gateway } = next.externalAccess;
   const applied = (key: string) => readAppliedValue(previous.applied, `externalAccess.${key}`);
   if (!enabled || gateway === null || (applied("enabled") === true && applied("gateway.name") !== null)) return;
-  // If the API server does not respond, the provider will fail too and report the error.
+  // Skip the check if the query fails. The Kubernetes provider will then fail too, and report the error.
   const served = await findResources(next).catch(() => undefined);
   if (served === undefined || served.includes("tlsroutes")) return;
   throw new SettingsError([

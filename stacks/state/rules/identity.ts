@@ -42,7 +42,7 @@ function removedClientObjects(previous: AppliedSettings, next: Settings): RuleFi
     remedy: "move them away first; then allow this rule until a date",
   });
   const namespaces = Object.entries(previous.clients.namespaces)
-    // The rule `client-namespace-removed` covers namespaces that the stack created.
+    // Skip namespaces that the stack created, because the rule `client-namespace-removed` reports those.
     .filter(([name, client]) => client.create !== true && !stays(name))
     .map(([name]) => finding("clients.namespaces", name));
   const accounts = Object.entries(previous.clients.namespaces).flatMap(([name, { serviceAccount: account }]) =>
@@ -73,11 +73,13 @@ function removedClientObjects(previous: AppliedSettings, next: Settings): RuleFi
 }
 
 /**
- * By default a user's Secret is created in every client namespace, including the namespaces of teams. The rule
- * `team-gets-login` tells users to correct that, so the plan announces the correction instead of refusing it.
+ * Returns the finding for removing a user's Secret from a team's namespace. The removal does not block the deployment,
+ * because the rule `team-gets-login` asks for exactly this change. That rule applies because a user's Secret is by
+ * default created in every client namespace, including the namespaces of teams.
  */
 function teamSecretRemoval(next: Settings, user: string, namespace: string, team: string): RuleFinding {
-  // An override hides the warnings of its rule, but prints its errors as warnings. The deletion must be printed in both cases.
+  // Make sure that the finding is always printed as a warning. If `allowUnsafe` lists the rule, the rule's warnings are
+  // hidden and its errors become warnings, so in that case the finding must stay an error.
   const isAllowed = next.allowUnsafe.some(({ rule }) => rule === "address-removed");
   return {
     ...(isAllowed ? {} : { severity: "warning" }),

@@ -24,8 +24,8 @@ const PORT_REASONS = {
 } as const;
 
 /**
- * Finds the changes after which network policies admit fewer clients until the Services or namespaces have been updated
- * too.
+ * Finds the changes that make a network policy depend on an update to a Service or to a namespace's label. Between the
+ * update of the policy and the update of that object, the policy blocks legitimate clients.
  */
 function findNarrowedAccess(
   previous: AppliedSettings,
@@ -72,12 +72,12 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
     summary:
       "Listeners keep their ports: during a rolling restart nodes with the old and the new port couldn't connect.",
     check: (previous, next) => {
-      // The listeners of a new security mode have their own ports, which the rule `security-in-one-step` covers.
+      // Skip a change of security mode, because each mode has its own ports. The rule `security-in-one-step` checks it.
       if (previous.security.mode !== next.security.mode) return [];
       return immutableSettingFindings(
         previous,
         next,
-        // Without voters, nothing listens on the controller port.
+        // The controller port may change if the cluster has no KRaft voters, because nothing listens on that port.
         LISTENER_SETTING_KEYS.filter((name) => name !== "controller" || hasKraftVoters(previous)).map((name) => ({
           path: ["listeners", name, "port"],
           why: PORT_REASONS[name],
@@ -124,7 +124,8 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
       });
       if (!after.enabled) return immutableSettingFindings(previous, next, [immutable("enabled")]);
       const gateways = { before: gatewayName(previous), after: gatewayName(next) };
-      // Routes that remain serve the same hosts and port, with or without additional load balancers.
+      // If a gateway is used both before and after the change, `type` may change. The gateway's routes keep serving the
+      // same hosts and port, whether or not there are also load balancers.
       const isRouted = gateways.before !== undefined && gateways.after !== undefined;
       const routesFirst =
         "keep loadBalancer and set externalAccess.gateway; once DNS leads to the gateway, change the type";
@@ -133,9 +134,9 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
         "port",
         "advertisedPort",
         "hostTemplate",
-        // A host that was not set before may be added, because no client uses it yet.
+        // These hosts are fixed only once they are set. Adding a host is safe, because no client uses it yet.
         ...(["bootstrapHost", "sharedHost"] as const).filter((key) => before[key] !== null),
-        // A node port that Kubernetes chose may be pinned in the settings.
+        // A node port is fixed only once the settings specify it, so that users can pin a port that Kubernetes chose.
         ...(["bootstrap", "first"] as const)
           .filter((key) => before.type === "nodePort" && before.nodePorts[key] !== null)
           .map((key) => `nodePorts.${key}`),
@@ -144,7 +145,7 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
         ...(isRouted ? [] : [immutable("type", toGateway ? routesFirst : remedy)]),
         ...immutableKeys.map((key) => immutable(key)),
       ]);
-      // This also applies while load balancers exist, because DNS may already point to the gateway.
+      // Refuse to change or remove the gateway even if load balancers exist too, because DNS may already point to it.
       if (gateways.before === undefined || gateways.before === gateways.after) return found;
       const moved = formatNewAndAppliedValue(gateways.after ?? "none", gateways.before);
       const expected = `${gateways.before}: DNS leads clients outside the cluster to it`;

@@ -1,6 +1,6 @@
 /**
- * Change rules for broker memory. A restarted broker starts with the dynamic configuration that the cluster had before
- * the deployment.
+ * Change rules for broker memory. A deployment restarts the brokers before it updates their dynamic configs, so a new
+ * heap size must also be large enough for the old log cleaner buffer.
  */
 import { LOG_CLEANER_BUFFER } from "../../../kafka/sizing.ts";
 import { cleanerBufferFindings } from "../../settings/rules/memory.ts";
@@ -26,7 +26,8 @@ export const MEMORY_CHANGE_RULES: readonly ChangeRule[] = [
       const buffer = config[LOG_CLEANER_BUFFER.key];
       const fits = (kafka: Parameters<typeof cleanerBufferFindings>[0]["kafka"]) =>
         cleanerBufferFindings({ kafka }).length === 0;
-      // Another rule reports a buffer that does not fit its own heap.
+      // If the old or the new settings already have a buffer that is too large for their own heap, the order of the
+      // changes is not the problem. The rule `cleaner-buffer-over-heap` reports that case.
       if (buffer === undefined || !fits(previous.kafka) || !fits(next.kafka)) return [];
       if (fits({ config, heap: next.kafka.heap })) return [];
       return [

@@ -41,7 +41,10 @@ const frozenSetting = (...path: string[]): ImmutableSetting => ({
   remedy: `keep it until coordination.mode=kraft is applied`,
 });
 
-/** Controllers are formatted for the brokers' protocol version, and reject a broker with a different version. */
+/**
+ * Reports a change of `inter.broker.protocol.version` during the migration. The controllers' storage is formatted for
+ * that version, so the controllers reject a broker with a different version.
+ */
 function protocolChangeFindings(previous: AppliedSettings, next: Settings): RuleFinding[] {
   const { path: key, why, remedy } = frozenSetting("kafka", "config", "inter.broker.protocol.version");
   const [before, after] = [previous, next].map(({ kafka }) => kafka.config["inter.broker.protocol.version"] ?? null);
@@ -60,8 +63,8 @@ export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
     check: (previous, next) => {
       const [from, to] = [migrationStage(previous), migrationStage(next)];
       const { forward, back } = MIGRATION_TRANSITIONS[from];
-      // Also allow a rollback from here, because an unfinished deployment of the next phase may have gone too far for a
-      // simple step back.
+      // Allow `rollback` from the `controllers` phase too. An interrupted deployment of the next phase, `dual-write`,
+      // may already have started the migration, and then going straight back to `zookeeper` is not enough.
       const extraStep: MigrationStage | undefined = from === "controllers" ? "rollback" : undefined;
       const steps = [forward, back, extraStep].filter((step) => step !== undefined);
       if (from === to || steps.includes(to)) return [];

@@ -19,7 +19,8 @@ export const NAMESPACE_CHANGE_RULES: readonly ChangeRule[] = [
       "A lower quota or LimitRange is applied after the smaller pods, not with them: until then no Job starts, and no lost pod is recreated.",
     check: (previous, next) => {
       const running: Settings = { ...next, ...previous };
-      // Another rule reports limits that are too low regardless of the change.
+      // Ignore limits that are already too low for the old settings alone or for the new settings alone. The rules
+      // `quota-too-small` and `limit-range-too-small` report those.
       const known = new Set(
         [...ignoreObjectGenerationError(() => limitProblems(running)), ...limitProblems(next)].map(({ path }) => path),
       );

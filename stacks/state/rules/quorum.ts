@@ -40,13 +40,16 @@ function voterCount(nodes: AppliedSettings | Settings): readonly [path: string, 
   return [`${set}.replicas`, nodes[set].replicas];
 }
 
-/** A stack that predates the setting `coordination.quorum` has a static quorum. */
+/** Returns the kind of quorum. A stack that was deployed before `coordination.quorum` existed has a static quorum. */
 const quorumKind = ({ coordination }: AppliedSettings | Settings): QuorumKind => coordination.quorum ?? "static";
 
 const votersCanChange = (previous: AppliedSettings, next: Settings): boolean =>
   isDynamicQuorum(previous) && isDynamicQuorum(next);
 
-/** While voters join or leave, all nodes must agree on how to reach them and on the metadata format. */
+/**
+ * The settings that must not change in the same deployment as the number of voters. While voters join or leave, all
+ * nodes must use the same security protocol and the same metadata format.
+ */
 const FROZEN_WHILE_VOTERS_CHANGE: readonly ImmutableSetting[] = [
   ["kafka", "version"],
   ["kafka", "metadataVersion"],

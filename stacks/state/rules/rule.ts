@@ -13,7 +13,8 @@ import type { AppliedSettings } from "../appliedSettings.ts";
 export { ALWAYS_ERROR, ALWAYS_WARNING, WARN_IN_DEV_ERROR_IN_PROD } from "../../../components/rule.ts";
 
 /**
- * A rule about a change of settings. It works like a settings rule, except that an override must have an expiry date.
+ * A rule that compares the new settings with the last applied settings. An `allowUnsafe` entry that overrides such a
+ * rule must have an expiry date, so that the entry does not also allow later changes.
  */
 export interface ChangeRule extends Omit<SettingsRule, "check"> {
   readonly expires: true;
@@ -22,8 +23,8 @@ export interface ChangeRule extends Omit<SettingsRule, "check"> {
 }
 
 /**
- * The fields that all change rules share. A user who has done the step by hand may override the rule for a limited
- * time.
+ * The defaults of change rules. A user can override a rule with `allowUnsafe`, for example after making the change safe
+ * by hand, but the override must have an expiry date.
  */
 export const CHANGE_RULE_DEFAULTS = { overridable: true, expires: true } as const;
 
@@ -67,7 +68,10 @@ export function immutableSettingFindings(
 }
 
 type CoordinationSettings = Pick<Settings, "coordination" | "controllers">;
-/** A stack that predates the migration phases has no `coordination.phase`. */
+/**
+ * Returns whether the cluster has ZooKeeper and KRaft controllers in its current migration phase. The phase defaults to
+ * `zookeeper`, because a stack that was deployed before `coordination.phase` existed has no value for it.
+ */
 const coordinationFacts = (settings: CoordinationSettings) =>
   migrationPhaseLayout({
     mode: settings.coordination.mode,
@@ -83,8 +87,9 @@ export const hasKraftVoters = (settings: CoordinationSettings): boolean =>
   coordinationFacts(settings).controllers !== "none";
 
 /**
- * Returns the applied users. A stack that predates users has none. A user that only an interrupted deployment knows is
- * omitted, because it has at most a password.
+ * Returns the Kafka users in the last applied settings, or an empty object if those settings have no `users` section.
+ * Entries without a `state` are skipped. Such an entry comes from an interrupted deployment, which created at most the
+ * user's password.
  */
 export const appliedUsers = ({ users }: Partial<Pick<AppliedSettings, "users">>): Settings["users"]["items"] =>
   Object.fromEntries(Object.entries(users?.items ?? {}).filter(([, user]) => Object.hasOwn(user, "state")));

@@ -21,7 +21,7 @@ function incompatibleSchemas(previous: AppliedSettings, next: Settings): RuleFin
   return Object.entries(schemas).flatMap(([subject, after]): RuleFinding[] => {
     const before = previous.schemaRegistry.schemas[subject];
     if (before === undefined || before === after) return [];
-    // Another rule reports invalid schemas.
+    // An invalid schema cannot be compared. The rule `schema-unreadable` reports it.
     if ([before, after].some((schema) => findAvroSchemaProblem(schema) !== undefined)) return [];
     return findAvroIncompatibilities(before, after, compatibility).map(({ field, why, remedy }) => ({
       path: formatSettingPath(["schemaRegistry", "schemas", subject]),

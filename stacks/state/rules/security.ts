@@ -93,7 +93,8 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
       const [before, after] = [previous, next].map(({ externalAccess, certificates }) =>
         describeIssuer(externalAccess.certificate?.issuer ?? certificates.issuer),
       );
-      // The rule `authority-replaced` covers a change of the nodes' issuer.
+      // If the external listener has no separate certificate before or after the change, it uses the nodes' issuer. The
+      // rule `authority-replaced` reports a change of that issuer.
       if (before === after || !(previous.externalAccess.certificate ?? next.externalAccess.certificate)) return [];
       return [
         {
@@ -192,7 +193,7 @@ function stepProblems(before: ListenerModeState, after: ListenerModeState, migra
   if (from === to || (isSingleSecurityStep(before, after) && !migrating)) return [];
   const path = before.used.mode === after.used.mode ? "security.alongside" : "security.mode";
   if (migrating) {
-    // Another rule covers a change that only affects a port.
+    // If the modes stay the same, only a port has changed, so the migration is no reason to refuse the change.
     if (
       isSingleSecurityStep(before, after) &&
       path === "security.alongside" &&
@@ -224,7 +225,10 @@ function stepProblems(before: ListenerModeState, after: ListenerModeState, migra
 const formatModes = ({ used, alongside }: ListenerModeState): string =>
   alongside === null ? used.mode : `${used.mode} with ${alongside.mode} alongside`;
 
-/** Includes the API group, because issuers in two groups may have the same kind and name. */
+/**
+ * Describes an issuer as text, which is also used to compare issuers. The text includes a non-default API group,
+ * because issuers in two groups may have the same kind and name.
+ */
 function describeIssuer(issuer: AppliedSettings["certificates"]["issuer"]): string {
   if (issuer === null) return "the stack's own";
   const { kind, name, group = DEFAULT_ISSUER_GROUP } = issuer;

@@ -21,7 +21,7 @@ export const UNREADABLE_SETTINGS_RULE: ChangeRule = {
   id: "applied-shape-unreadable",
   severity: ALWAYS_ERROR,
   summary: "The settings that were applied last can be read: without them no change can be judged.",
-  // This problem is detected before there are settings to compare, so the check itself is empty.
+  // The check is empty, because a check needs readable settings. `changeProblems` in check.ts reports this problem.
   check: () => [],
 };
 

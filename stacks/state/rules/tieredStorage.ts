@@ -27,8 +27,8 @@ export function findTieredStoreChange(
   previous: AppliedSettings,
   next: Settings,
 ): { readonly before: string; readonly after: string; readonly topics: readonly string[] } | undefined {
-  // Brokers restart before topics change, so it does not help if the same deployment also takes the topics off the
-  // store.
+  // Use the topics that were tiered before the change, even if this deployment turns their tiering off. The brokers
+  // restart with the new store before any topic is updated.
   const [before, after, topics] = [describeStore(previous), describeStore(next), tieredTopics(previous)];
   return before === after || before === "none" || topics.length === 0 ? undefined : { before, after, topics };
 }

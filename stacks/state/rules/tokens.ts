@@ -1,6 +1,6 @@
 /**
- * Change rules for token authentication. Clients switch between passwords and tokens, in either direction, while both
- * are accepted.
+ * Change rules for token authentication. To move clients from passwords to tokens or back, the brokers must accept both
+ * for at least one deployment.
  */
 
 import type { Settings } from "../../../components/settings.ts";
@@ -17,8 +17,8 @@ const TOKEN_KINDS = [
 ] as const;
 
 /**
- * The users of self-service teams are not in the settings, so somebody with access to the teams' namespaces has to
- * check them.
+ * Warns if token authentication is turned off while self-service teams exist. Such teams declare their users in their
+ * own namespaces, so this check cannot see whether those users rely on tokens. The warning asks the operator to look.
  */
 function selfServiceWarnings(previous: AppliedSettings, next: Settings): RuleFinding[] {
   const before = previous.security.tokens?.client;

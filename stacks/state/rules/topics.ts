@@ -46,7 +46,7 @@ function remainingTopics(previous: AppliedSettings, next: Settings): { before: T
   });
 }
 
-/** Reports all topics that inherit `kafka.replicationFactor` in a single finding. */
+/** Returns one finding for a change of `kafka.replicationFactor`, instead of one for each topic that inherits it. */
 function defaultFactorFindings(
   previous: AppliedSettings,
   next: Settings,
@@ -336,8 +336,8 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     check: (previous, next) => {
       const declared = new Set(next.topics.items.map(({ name }) => name));
       const ownerOf = createTeamOwnerLookup(Object.values(next.teams?.items ?? {}));
-      // A team that switches to self-service declares its topics in its own namespaces, and omitting a topic here does
-      // not delete it.
+      // Skip the topics of self-service teams. Such a team declares its topics in its own namespaces, so they are
+      // expected to disappear from the settings when the team switches to self-service.
       const isSelfService = (name: string) => next.teams?.items[ownerOf(name)?.name ?? ""]?.requests === true;
       return previous.topics.items
         .filter(({ name, state }) => state === "present" && !declared.has(name) && !isSelfService(name))

@@ -1,5 +1,6 @@
 /**
- * Change rules for users. Old and new passwords must overlap, and omitting a user from the settings does not remove it.
+ * Change rules for users. They ensure that an old password stays valid until clients have the new password, and that a
+ * user is removed with `state: absent`. A user that is only omitted from the settings stays in Kafka.
  */
 
 import type { Settings } from "../../../components/settings.ts";
@@ -149,8 +150,9 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     check: (previous, next) =>
       Object.entries(appliedUsers(previous))
         .filter(([name, { state }]) => state !== "absent" && !Object.hasOwn(next.users.items, name))
-        // A team that switches to self-service declares its users in its own namespaces, and any user that it omits
-        // there is locked.
+        // Skip the users of self-service teams. Such a team declares its users in its own namespaces, so they are
+        // expected to leave the settings. A user that the team does not declare there is locked, so none stays usable
+        // unnoticed.
         .filter(([, { team = "" }]) => next.teams?.items[team]?.requests !== true)
         .map(([name]) => ({
           path: userPath(name),

@@ -26,7 +26,7 @@ const METADATA = "kafka.metadataVersion";
 const finalizedMetadataVersion = ({ kafka, coordination }: AppliedSettings): string | undefined =>
   coordination.mode === "zookeeper" ? undefined : kafka.metadataVersion;
 
-/** Returns the index of a release's line among the known lines. Newer lines have higher indexes. */
+/** Returns the position of a release's `major.minor` line in KAFKA_VERSION_LINES. Newer lines have higher positions. */
 function releaseLineIndex(version: string): number {
   const [line] = /^\d+\.\d+/.exec(version) ?? [];
   return KAFKA_VERSION_LINES.findIndex((known) => known === line);
@@ -36,8 +36,8 @@ const isBelow = (level: string, other: string): boolean =>
   (metadataVersionLevel(level) ?? 0) < (metadataVersionLevel(other) ?? 0);
 
 /**
- * From this release on, a newly formatted volume stores its initial users and features where older releases don't look
- * for them.
+ * The first Kafka release whose storage format tool writes the initial users and feature levels to a place where older
+ * releases don't look for them.
  */
 const NEW_FORMAT_RELEASE = "4.4";
 
@@ -216,7 +216,8 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     check: (previous, next) => {
       const [finalised, wanted] = [finalizedMetadataVersion(previous), finalizedMetadataVersion(next)];
       if (finalised === undefined || wanted === undefined || !isBelow(wanted, finalised)) return [];
-      // The rule `kafka-downgraded` covers an older release, whose lower metadata version follows from the release.
+      // Skip a downgrade of Kafka itself, which lowers the metadata version as a side effect. The rule
+      // `kafka-downgraded` reports that case.
       if (releaseLineIndex(next.kafka.version) < releaseLineIndex(previous.kafka.version)) return [];
       return [
         {

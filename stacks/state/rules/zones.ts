@@ -20,8 +20,8 @@ const EXPECTED = "the zones that the brokers have";
 const REASSIGN_HINT = "a broker that really is elsewhere now has its replicas reassigned afterwards";
 
 /**
- * Reports a change in where the brokers' zones come from. Enabling rack awareness is harmless, because no replica was
- * placed by zone before.
+ * Reports that rack awareness is turned off, or that the brokers' zones switch between the Kubernetes nodes' labels and
+ * the list in the settings. The caller has already checked that rack awareness was on before the change.
  */
 function sourceChanged(before: Zones, after: Zones): RuleFinding | undefined {
   if (!after.enabled) {
@@ -60,7 +60,7 @@ function brokerMoved(brokers: number, before: Zones, after: Zones): RuleFinding 
   };
 }
 
-/** Returns the scheduling settings that may now keep a pod away from its volume. */
+/** Returns the scheduling settings that have become stricter. They may stop a pod from running where its volume is. */
 function stricterSchedulingKeys({ scheduling: before }: AppliedSettings, { scheduling: after }: Settings): string[] {
   const stricter = (["antiAffinity", "zoneSpread"] as const).filter(
     (key) => after[key] === "required" && before[key] !== "required",
@@ -93,7 +93,7 @@ export const ZONE_CHANGE_RULES: readonly ChangeRule[] = [
     summary: "A broker keeps its zone: replicas were assigned by it, and aren't moved when it changes.",
     check: ({ kafka, rackAwareness: before }, { kafka: { replicas }, rackAwareness: after }) => {
       if (!before.enabled || kafka.replicas === 1) return [];
-      // Brokers that are removed don't matter, because they are drained first, whatever their zone.
+      // Compare only the brokers that remain. A removed broker is drained first, so its zone does not matter.
       const finding = sourceChanged(before, after) ?? brokerMoved(Math.min(kafka.replicas, replicas), before, after);
       return finding ? [finding] : [];
     },
