@@ -42,7 +42,7 @@ export interface PlatformAccess {
   readonly truststore: JavaTrustStoreData | undefined;
   /** The credentials of the applications' users. */
   readonly logins: readonly UserLoginSpec[];
-  /** The objects that provide these values, by the component that contains them. */
+  /** The objects that hold the certificates and credentials above, grouped by the component that deploys them. */
   readonly objects: Readonly<Record<"certificates" | "platformLogins" | "users", readonly PlatformObject[]>>;
 }
 
@@ -55,7 +55,8 @@ export interface ComponentUsers {
 
 /**
  * Derives the endpoints, credentials and certificates from the settings.
- * @param previousBrokers the number of brokers before a scale-down, because they serve clients until they are drained
+ * @param previousBrokers the number of brokers before a scale-down. The certificates must still cover the brokers that
+ * are being removed, because they serve clients until they are drained.
  */
 export function platformAccess(
   settings: Settings,

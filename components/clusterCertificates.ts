@@ -9,7 +9,11 @@ import { hasControllerStatefulSet, stackLabels } from "./nodeSets.ts";
 import type { Settings } from "./settings.ts";
 import { hasZooKeeperCertificate } from "./zookeeper/ensembleTls.ts";
 
-/** @param previousBrokers the number of brokers before a scale-down, because they serve clients until they are drained */
+/**
+ * Returns the objects that issue the stack's TLS certificates, together with the CA certificate and trust store.
+ * @param previousBrokers the number of brokers before a scale-down. The certificates must still cover the brokers that
+ * are being removed, because they serve clients until they are drained.
+ */
 export function clusterCertificates(
   settings: Settings,
   previousBrokers: number,
@@ -19,8 +23,8 @@ export function clusterCertificates(
   const certificates = certificateResources({
     prefix: settings.names.brokers,
     labels,
-    // While listeners of two security modes are open, certificates that are not in use yet, or no longer, may be deleted with
-    // the extra listeners.
+    // Protect the CA from deletion only if TLS is the main security mode. During a change of mode, TLS may be used only
+    // by the extra listeners (`security.alongside`), and removing them must be able to delete the CA too.
     deletionProtection: settings.deletionProtection && settings.security.mode === "scram-tls",
     ...settings.certificates,
     sets: certificateNamesBySet(settings, servingBrokers),

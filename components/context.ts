@@ -6,7 +6,10 @@ import type { ComponentContext, ComponentPods, InClusterProgramBundles } from ".
 import type { AgentRuntime } from "./shared/jobs/agentPod.ts";
 import type { TopicsObjectsResult } from "./topics/objects.ts";
 
-/** The position of this deployment in the life of the cluster. The state stores it as part of the rollout record. */
+/**
+ * Describes what this deployment changes compared with the previous one, such as the number of brokers. The Pulumi
+ * state stores these values in the rollout record, which is written before anything in the namespace changes.
+ */
 export interface RolloutState {
   /** The sequence number, which starts at 1 and increases whenever the record changes. */
   readonly number: number;
@@ -21,8 +24,8 @@ export interface RolloutState {
   /** Set if a single voter had the metadata and other voters are about to join it. */
   readonly growsFromOne?: true;
   /**
-   * The node ids of the voters with which a dynamic quorum started. They stay the same in every record unless the
-   * cluster is lost.
+   * The node ids of the voters with which a dynamic KRaft quorum started. Later deployments keep these ids, unless the
+   * cluster is lost and starts again.
    */
   readonly firstVoters?: readonly number[];
 }

@@ -37,7 +37,10 @@ export interface ComponentDefinition {
    * `kafka-platform-backup`.
    */
   readonly users?: (stack: Settings) => Readonly<Record<string, readonly Acl[]>>;
-  /** Returns every name that `users` may have returned before. The reconcile Job locks out the users that are not in use. */
+  /**
+   * Returns the names of all Kafka users that the component may have had under earlier settings. The reconcile Job
+   * locks out each of these users that `users` no longer returns.
+   */
   readonly possibleUsers?: (stack: Settings) => readonly string[];
   /** Returns the topics that the component stores data in. They are created, with all replicas, before it first starts. */
   readonly topics?: (stack: Settings) => readonly TopicSpec[];
@@ -51,12 +54,16 @@ export interface ComponentDefinition {
   readonly dependsOn?: readonly string[] | ((context: PlatformContext) => readonly string[]);
   /** Describes the component's Kubernetes objects. If there are none, the stack gets no ComponentResource either. */
   readonly objects?: (context: PlatformContext) => readonly PlatformObject[];
-  /** Keeps the ComponentResource even without objects, because the end of a deployment waits for it. */
+  /**
+   * Creates the ComponentResource even if it has no objects. Set this if the end of a deployment waits for the
+   * component.
+   */
   readonly keepIfEmpty?: true;
   /**
-   * Replaces `type` and `objects` for resources that are not Kubernetes objects, such as an S3 bucket. The function is loaded
-   * on demand, because a provider's SDK is slow to load and the commands that only check settings do not need it.
-   * A component that depends on this one waits for the first resource that it returns.
+   * Loads a function that creates resources other than Kubernetes objects, such as an S3 bucket. Use it instead of
+   * `type` and `objects`. Loading happens on demand, because a provider's SDK is slow to load and the commands that
+   * only check settings do not need it. A component that depends on this component waits for the first resource that
+   * the function returns.
    */
   readonly loadResources?: () => Promise<(context: PlatformContext, resources: ResourceContext) => pulumi.Resource[]>;
 }

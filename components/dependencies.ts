@@ -12,14 +12,20 @@ export const ROLLOUT_RECORD_ID = "steps";
 /** The components that must exist before any pod sends or verifies credentials. */
 export const ACCESS_COMPONENT_IDS = ["certificates", "logins", "users"];
 
-/** The Jobs that must finish before a node changes. If one of them stops the deployment, no pod has been touched. */
+/**
+ * The components whose Jobs must finish before any Kafka node changes. If such a Job fails, the deployment stops before
+ * it has restarted a node.
+ */
 export const PRE_CHANGE_COMPONENT_IDS = ["preflight", "backup-ahead"];
 
 /** Returns the id of the component that stores the cluster's metadata, unless the brokers store it themselves. */
 export const metadataComponentId = (stack: Settings): string =>
   hasControllerStatefulSet(stack) ? "controllers" : "zookeeper";
 
-/** Returns the id of the component after which the brokers accept changes to topics and replicas. */
+/**
+ * Returns the id of the component to wait for before changing topics or moving replicas. That is normally `brokers`,
+ * but it is `migration` while the metadata is being copied from ZooKeeper to KRaft.
+ */
 export const brokersReadyComponentId = ({ coordination }: Settings): string =>
   migrationPhaseLayout(coordination).step === "copied" ? "migration" : "brokers";
 

@@ -1,6 +1,7 @@
 /**
- * Builds the arguments of a stack's node sets. The program uses them to create the StatefulSets, and the plan uses them
- * to predict which pods a change restarts.
+ * Builds the arguments of a stack's node sets, which are the StatefulSets of the brokers, the controllers and
+ * ZooKeeper. The program creates the StatefulSets from these arguments, and the plan uses the same arguments to predict
+ * which pods a change restarts.
  */
 
 import { migrationPhaseLayout } from "../kafka/coordination.ts";
@@ -36,8 +37,8 @@ export const hasControllerStatefulSet = ({ controllers, coordination }: PodRelev
 /** Returns the arguments of each node set, or undefined for a set that the stack does not have. */
 export function nodeSetArguments(settings: PodRelevantSettings, firstVoters?: readonly number[]) {
   const { agent, controllers, kafka, namespace, scheduling, zookeeper } = settings;
-  // A LimitRange gives its small default to a container without a CPU limit, so nodes get the maximum that it allows
-  // instead.
+  // If the namespace has a LimitRange, use its maximum as the default CPU limit. A container without a CPU limit would
+  // otherwise get the LimitRange's small default.
   const maxLimits = namespace.limitRange?.max;
   const setArgs = (app: string, resources: ResourceSettings) => ({
     cluster: settings,
@@ -66,8 +67,8 @@ export function kafkaNodeSets(
 }
 
 /**
- * Returns whether Pulumi must refuse to delete a StatefulSet. In some phases of the KRaft migration the ensemble or the controllers
- * are expendable. They are unprotected then, so that the next step can delete them.
+ * Returns whether Pulumi must refuse to delete a StatefulSet. During a KRaft migration, the ZooKeeper ensemble or the
+ * controllers lose this protection in a phase whose next step may delete them.
  */
 export const isNodeSetProtected = (
   settings: PodRelevantSettings,

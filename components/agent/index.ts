@@ -15,7 +15,10 @@ export const agent = {
   objects: ({ stack, programs, adminLogin }) => agentObjects(agentArguments(stack, programs, adminLogin)),
 } satisfies ComponentDefinition;
 
-/** @param login the Secret with the credentials that the agent uses by default */
+/**
+ * Returns the arguments for building the agent's objects, except for the namespace.
+ * @param login the Secret with the credentials that the agent uses by default
+ */
 export const agentArguments = (
   stack: Settings,
   programs: InClusterProgramBundles,

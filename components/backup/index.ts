@@ -29,8 +29,8 @@ export const backup = {
   isEnabled: ({ backup: { enabled } }) => enabled,
   rules: BACKUP_RULES,
   pods: (stack) => (isConfigured(stack) ? [{ app: BACKUP_APP, ports: [] }] : []),
-  // The drill user is removed together with the archive user (kafka/access/logins.ts), or on its own if only drills are
-  // disabled.
+  // List the restore drill's user only while topics are archived, so that it is removed if only drills are disabled. If
+  // archiving stops, the drill user is deleted together with the archive user (see kafka/access/logins.ts).
   possibleUsers: (stack) => [BACKUP_USER, ARCHIVE_USER, ...(hasArchivedTopics(stack) ? [RESTORE_DRILL_USER] : [])],
   users: (stack) => {
     const [topics, drilled] = [archivedTopics(stack), restoreDrillTopics(stack)];
@@ -59,11 +59,14 @@ export const preChangeBackup = {
   objects: (context) => preChangeBackupObjects(context, context.settingsDigest()),
 } satisfies ComponentDefinition;
 
-/** The S3 bucket (bucket.ts) and the IAM role (role.ts). They come after the topics, so that Kafka is up even if AWS rejects them. */
+/**
+ * The component that creates the S3 bucket and the IAM role for backups. It is deployed after the topics, so that Kafka
+ * is running even if AWS rejects the bucket or the role.
+ */
 export const backupBucket = {
   id: "backup-bucket",
-  // Pulumi rejects a provider that has no AWS credentials, even in a preview. A stack that has nothing to create in AWS must
-  // therefore not get a provider.
+  // Enable the component only if there is a bucket or a role to create in AWS. The component needs an AWS provider, and
+  // Pulumi rejects that provider without AWS credentials, even in a preview.
   isEnabled: ({ backup }) =>
     backup.enabled &&
     findMissingBackupSetting(backup) === undefined &&

@@ -14,7 +14,8 @@ export const balance = {
   type: "KafkaBalance",
   title: "Balance and disk guard",
   rules: BALANCE_RULES,
-  // Only the guard is listed, because the rebalance Jobs run as agent pods.
+  // List only the disk guard's pods. The rebalance Jobs run as agent pods, whose traffic the network policies already
+  // cover.
   pods: () => [{ app: DISK_GUARD_APP, ports: [] }],
   dependsOn: applicationDependencies,
   objects: balanceObjects,

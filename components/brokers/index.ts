@@ -101,17 +101,21 @@ export const brokers = {
   },
 } satisfies ComponentDefinition;
 
-/** A ConfigMap lists the pods that have stored the metadata, so that none of them starts with an empty volume by accident. */
+/**
+ * The component for the ConfigMap that lists the voters, which are the pods that have stored the cluster's metadata.
+ * The list keeps a voter from starting with an empty volume by accident.
+ */
 export const voters = {
   id: "voters",
   type: "KafkaVoters",
   dependsOn: ({ stack, rollout }) => {
-    // Don't wait for the settle Job of a resumed deployment, because it cannot finish while a voter waits for
-    // permission to start empty.
+    // If `emptyVoters` allows a voter to start with an empty volume, write the ConfigMap without waiting for the settle
+    // Job. The voter reads that permission from the ConfigMap, and the settle Job cannot finish until the voter runs.
     if (stack.coordination.emptyVoters.length > 0 && rollout.number > 1) return ["namespace"];
-    // If the quorum grows from one voter, that voter will soon not be the only one with the metadata, so update the
-    // list early. Otherwise keep the dependency fixed, because with `--target` the engine rejects a program that
-    // registers a resource before its dependency of the previous deployment.
+    // If the quorum grows from a single voter, update the list right after the preflight Job, because the new voters
+    // are about to store the metadata too. In all other cases wait for the settle Job. The dependency varies as little
+    // as possible, because with `--target` Pulumi rejects a program that registers a resource before the resource that
+    // it depended on in the previous deployment.
     return isDynamicQuorum(stack) && rollout.growsFromOne === true ? ["preflight"] : ["settle"];
   },
   objects: ({ stack, labels }) =>

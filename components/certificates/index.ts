@@ -3,14 +3,20 @@ import { usesTls } from "../../kafka/security/modes.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { CERTIFICATE_RULES } from "./rules.ts";
 
-/** The stack installs cert-manager (certManager.ts) only on request, because a Kubernetes cluster must have just one. */
+/**
+ * The component that installs cert-manager. It is enabled only if the stack file asks for it, because a Kubernetes
+ * cluster must not have a second cert-manager.
+ */
 export const certManager = {
   id: "cert-manager",
   isEnabled: (stack) => usesTls(stack) && stack.certificates.certManager === "install",
   loadResources: async () => (await import("./certManager.ts")).installCertManager,
 } satisfies ComponentDefinition;
 
-/** components/clusterCertificates.ts describes the objects. They come through the context, because other components need the CA certificate. */
+/**
+ * The component that deploys the CA and the TLS certificates of the brokers, controllers and ZooKeeper. Its objects are
+ * built in advance by `clusterCertificates`, because other components need the CA certificate too.
+ */
 export const certificates = {
   id: "certificates",
   type: "KafkaCertificates",

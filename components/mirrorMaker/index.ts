@@ -42,7 +42,8 @@ export const mirrorMaker = {
             )
           : []),
         ...(remoteClusterEntries(stack).some(([, cluster]) => isMirrorSource(cluster)) ? mirrorTargetAcls() : []),
-        // `dr status` reads the listeners of the brokers.
+        // With a shared failover host, allow reading broker configs, because `dr status` looks up the brokers'
+        // listeners there.
         ...(sharedFailoverHost(stack) === undefined ? [] : allowAcls(["DescribeConfigs"], "cluster", "kafka-cluster")),
       ],
     };

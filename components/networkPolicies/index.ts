@@ -1,6 +1,6 @@
 /**
- * The network policies component. It comes before the pods, so that no pod is briefly unprotected or waits for traffic that is
- * not allowed yet.
+ * The network policies component. It is deployed before the pods, so that a new pod is protected from the start and its
+ * own connections are already allowed.
  */
 import type { ComponentDefinition } from "../definition.ts";
 import { networkPolicyObjects } from "./objects.ts";

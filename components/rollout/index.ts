@@ -52,7 +52,8 @@ export const volumeExpansion = {
       name: stack.names.volumesJob,
       brokers,
       sets: [...kafkaNodeSets(stack, rollout.firstVoters), ...ensemble],
-      // An interrupted first deployment may have left StatefulSets whose claims have a different size.
+      // Treat the stack as new only in its very first rollout. After an interrupted first deployment, `rollout.isNew`
+      // is still set, but there may already be volumes that the Job must expand.
       isNew: rollout.number === 1 && rollout.isNew,
     });
   },
@@ -66,7 +67,8 @@ export const certificateRestarts = {
   objects: (context) => {
     const { stack, rollout, brokers } = context;
     const { ensemble } = nodeSetArguments(stack, rollout.firstVoters);
-    // The order is that of a rolling restart, in which servers come before the nodes that connect to them.
+    // List ZooKeeper first, then the controllers, then the brokers. As in any rolling restart, servers then restart
+    // before the nodes that connect to them.
     const sets = setsRestartedOnRenewal(stack, [
       ...(ensemble ? [zookeeperSetArgs(ensemble)] : []),
       ...kafkaNodeSets(stack, rollout.firstVoters).toReversed(),

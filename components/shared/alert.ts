@@ -42,5 +42,5 @@ export interface AlertDefinition<View> {
 export const runningPodsQuery = ({ of }: AlertQueryContext, app: string): string =>
   `(count(${of("up", `job="${app}"`)} == 1) or vector(0))`;
 
-/** The name of a recorded series that is 1 for each job in which at least one pod has ever answered a scrape. */
+/** The name of a recorded Prometheus series. It is 1 for each scrape job in which a pod has ever answered a scrape. */
 export const JOB_EVER_SCRAPED_METRIC = "kafka_job_answered";

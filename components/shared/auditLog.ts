@@ -40,8 +40,9 @@ const FILTERS = {
   },
   log4j2: () => {
     const key = `appender.${AUDIT_LOG.id}.filter.decision`;
-    // The pattern stops at the first "is" that is not followed by a match, because searching the rest would double the
-    // cost. It also matches line breaks, so that a client cannot hide an attempt by putting a line break in a name.
+    // The regex below only checks the words after the first "is" of a line, because also searching the rest of the line
+    // would double the cost. `(?s)` lets `.*` match line breaks. Without it, a client could keep a request out of the
+    // audit log by putting a line break in a resource name.
     const decisions = [DENIED, ...MUTATING_OPERATIONS.map(allowedMessage)].join("|");
     return [
       `${key}.type=RegexFilter`,

@@ -14,8 +14,8 @@ export const READY_TIMEOUT_MS: Readonly<Record<NodeSetKind, number>> = {
   broker: 300 * SECOND_MS,
 };
 /**
- * The longest time that one deployment waits. A slower rolling restart continues on its own, and the next deployment
- * picks it up.
+ * Returns the longest time that a deployment waits for a StatefulSet. If a rolling restart takes longer, Kubernetes
+ * continues the restart, and the next deployment waits for the rest.
  */
 const maxAwaitMs = (replicas: number): number => Math.max(4, replicas / 3) * HOUR_MS;
 
@@ -29,9 +29,10 @@ export interface NodeSetTimings {
 }
 
 /**
- * Returns how long Pulumi waits for a node set. On creation all pods start together on empty volumes, so the ready
- * timeout applies. It is doubled to leave time for the image and the volumes, if the startup budget allows that.
- * Updates and deletions handle one pod at a time.
+ * Returns how long Pulumi waits for the StatefulSet of a node set to be created, updated or deleted. On creation all
+ * pods start together on empty volumes, so Pulumi waits for up to twice the ready timeout. The extra time is for
+ * pulling the image and provisioning the volumes. Updates and deletions handle one pod at a time, so their timeouts
+ * grow with the number of pods.
  */
 export function nodeSetTimeouts(times: NodeSetTimings): { create: number; update: number; delete: number } {
   const { kind, replicas, terminationGrace, startupBudget } = times;
@@ -50,9 +51,9 @@ export function toSecondsRoundedUp(milliseconds: number): number {
 }
 
 /**
- * Returns whether an unready pod may be evicted while its StatefulSet has too few ready pods. With several replicas it
- * may not, because it could be catching up. A single replica may, because it would otherwise block draining its
- * Kubernetes node forever.
+ * Returns the PodDisruptionBudget's policy for evicting an unready pod. With several replicas, the pod is protected
+ * while too few pods are ready, because it could be catching up. A single replica can always be evicted, because an
+ * unready pod would otherwise block the drain of its Kubernetes node forever.
  */
 export const unhealthyPodEvictionPolicy = (replicas: number): "AlwaysAllow" | "IfHealthyBudget" =>
   replicas < 2 ? "AlwaysAllow" : "IfHealthyBudget";

@@ -33,7 +33,8 @@ export const serviceAccountObject = (
   ...(annotations ? { annotations } : {}),
   body: {
     automountServiceAccountToken: false,
-    // Kubernetes adds these to each new pod. If they were in the pod templates, changing them would restart every node.
+    // Kubernetes copies the ServiceAccount's pull Secrets to each new pod. They are set here rather than in the pod
+    // templates, because changing a template would restart every Kafka node.
     ...(imagePullSecrets.length === 0
       ? {}
       : { imagePullSecrets: imagePullSecrets.map((secret) => ({ name: secret })) }),
@@ -90,7 +91,7 @@ export function ingressPolicyObject(
       spec: {
         podSelector: { matchLabels: platformPodSelector(appSelector(app)) },
         policyTypes: ["Ingress"],
-        // Kubernetes treats an empty `from` as allowing everyone.
+        // Without peers, write no rule at all, because a rule with an empty `from` would allow everyone.
         ingress: peers.length === 0 ? [] : [{ from: peers, ports: [{ protocol: "TCP", port }] }],
       },
     },

@@ -67,7 +67,7 @@ export interface ComponentContext<View extends BaseSettings = BaseSettings> {
   readonly imagePullSecrets: readonly string[];
   /** Returns the labels for the component's objects and pods, given the value of their `app` label. */
   readonly labels: (app: string) => Labels;
-  /** Completes the configured requests and limits for use in a container. */
+  /** Returns a container's `resources` field for the configured requests and limits, with defaults filled in. */
   readonly resources: (settings: ResourceSettings) => ContainerResources;
   /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;

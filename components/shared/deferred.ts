@@ -38,7 +38,8 @@ export class DeferredValue {
 export const deferred = (name: string): StringInput => new DeferredValue(name) as unknown as string;
 
 /**
- * Returns a placeholder for a namespace that the program also registers, so that objects in it are created after it.
+ * Returns a placeholder for the name of a namespace that the program registers. Pulumi creates an object that uses the
+ * placeholder only after the namespace exists.
  */
 export const deferredNamespace = (name: string): StringInput => deferred(`${NAMESPACE_KEY_PREFIX}${name}`);
 export const NAMESPACE_KEY_PREFIX = "namespace ";

@@ -9,13 +9,16 @@ export function shortDigest(value: unknown): string {
     .slice(0, 8);
 }
 
-/** Copies the value in advance, because a replacer function makes JSON.stringify several times slower. */
+/**
+ * Returns a deep copy of `value` with the keys of every object sorted. Sorting them in a replacer function instead
+ * would make JSON.stringify several times slower.
+ */
 function withSortedKeys(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(withSortedKeys);
   const fields = value as Record<string, unknown>;
   if (typeof fields["toJSON"] === "function") return withSortedKeys(JSON.parse(JSON.stringify(value)));
-  // Without a prototype, `__proto__` is an ordinary key.
+  // Create the copy without a prototype, so that a key named `__proto__` is stored like any other key.
   const sorted = Object.create(null) as Record<string, unknown>;
   for (const key of Object.keys(fields).sort()) sorted[key] = withSortedKeys(fields[key]);
   return sorted;

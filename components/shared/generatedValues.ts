@@ -1,7 +1,7 @@
 /**
- * Restores the values that are generated only once: the cluster id and the passwords. They are stored in the state, and
- * also in the cluster next to the volumes, because the volumes contain the cluster id and hashes of the passwords. A
- * stack that was destroyed can therefore start again with its previous values.
+ * Restores the values that are generated only once: the cluster id and the passwords. The data on the volumes only
+ * works with these values, so they are stored in the Kubernetes cluster as well as in the Pulumi state. A stack that
+ * was destroyed can therefore start again on its old volumes.
  */
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";

@@ -25,7 +25,10 @@ const G1_FLAGS = ["-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20", "-XX:InitiatingHeap
 const METASPACE_FLAGS = ["-XX:MetaspaceSize=96m", "-XX:MinMetaspaceFreeRatio=50", "-XX:MaxMetaspaceFreeRatio=80"];
 /** Matches a flag that selects a collector other than G1. The JVM does not start if two collectors are selected. */
 const OTHER_COLLECTOR_FLAG = /^-XX:\+Use(?!G1)\w*GC$/;
-/** Regions of 16 MiB only help if the heap holds many of them. For smaller heaps the JVM's default is better. */
+/**
+ * The smallest heap for which G1 regions are set to 16 MiB. A smaller heap would hold too few such regions, so it keeps
+ * the JVM's default.
+ */
 const LARGE_REGIONS_MIN_HEAP_BYTES = 4 * 2 ** 30;
 
 /**
@@ -68,7 +71,7 @@ export function kafkaServerEnvironment(input: NodeJvmOptions): KafkaProperty[] {
     ["KAFKA_JVM_PERFORMANCE_OPTS", jvmFlags(input).join(" ")],
     ["KAFKA_LOG4J_OPTS", nodeLoggingConfig(input).option],
     ["LOG_DIR", (input.paths ?? KAFKA_NODE_PATHS).logs],
-    // This overrides the launcher's default, which adds -loggc and so writes log files.
+    // Replace the launch script's default arguments, which include -loggc and would make it write GC log files.
     ["EXTRA_ARGS", "-name kafkaServer"],
   ];
 }

@@ -15,7 +15,10 @@ export const AGENT_SERVICE_ACCOUNT = "kafka-agent";
 /** The name and `app` label of the Deployment that the preflight uses to check images. */
 export const IMAGE_CHECK_APP = "kafka-image-check";
 
-/** A label of that Deployment's pods. The value is a digest, so that the pod of an earlier check is never mistaken for the current one. */
+/**
+ * The label that identifies the pods of one image check. Its value is a digest, so that a pod of an earlier check is
+ * never mistaken for a pod of the current check.
+ */
 export const IMAGE_CHECK_LABEL = "kafka-platform/image-check";
 
 export type Labels = Readonly<Record<string, string>>;
@@ -47,9 +50,9 @@ export function appSelector(app: string): Labels {
 }
 
 /**
- * Returns the selector that all other objects use to find an app's pods. It adds the `part-of` label, because another
- * Kafka in an existing namespace may use the same `app` label. It omits system and environment, because after a change
- * to either it would no longer match the pods that have yet to restart.
+ * Returns the selector with which objects such as Services and NetworkPolicies find an app's pods. It adds the
+ * `part-of` label, because another Kafka in the same namespace may use the same `app` label. It omits the system and
+ * environment labels, because pods keep the old values of those labels until they restart.
  */
 export function platformPodSelector(selected: Labels): Labels {
   return { ...selected, ...PART_OF_LABEL };

@@ -1,7 +1,7 @@
 /**
- * Builds the log4j configuration of a Kafka node. It logs to the console, and also to rolling files if the stack has a
- * log volume. The images' own configurations write several files, which fails on a read-only root file system and hides
- * them from `kubectl logs`.
+ * Builds the log4j configuration of a Kafka node. The node logs to the console, and also to rolling files if the stack
+ * has a log volume. The configurations in the Kafka images are not used, because they write to files that a read-only
+ * root file system does not allow and that `kubectl logs` does not show.
  */
 
 import { KAFKA_NODE_PATHS, type KafkaNodePaths } from "../../kafka/paths.ts";
@@ -31,7 +31,7 @@ export interface NodeLoggingConfig {
 const LAYOUT_PATTERN = "[%d] %p %m (%c)%n";
 /** The size limit of each log file, and the number of rotated files that are kept in addition to the current one. */
 export const LOG_ROTATION = { mebibytes: 100, kept: 10 } as const;
-/** These loggers write a line per request or per partition at INFO. The rest of Kafka is quiet enough. */
+/** The loggers that are limited to WARN, because at INFO they write a line for every request or partition. */
 const NOISY_LOGGERS: Readonly<Record<string, string>> = {
   request: "kafka.request.logger",
   channel: "kafka.network.RequestChannel$",

@@ -68,7 +68,10 @@ export interface GeneratedIdSpec {
   readonly options?: ObjectResourceOptions;
 }
 
-/** A namespace that is either created or used as it exists. Objects refer to it with `deferredNamespace(name)`. */
+/**
+ * A namespace that the stack creates, or an existing namespace that it only uses. Objects refer to it with
+ * `deferredNamespace(name)`.
+ */
 export interface NamespaceSpec {
   readonly kind: "Namespace";
   readonly id: string;
@@ -89,7 +92,7 @@ export interface IssuedSecretValueSpec {
   readonly key: string;
   /** The id of the object that fills the Secret, or an empty string if a person creates the Secret. */
   readonly by: string;
-  /** Whether the value is required and stored as a secret in the state. By default it is public. */
+  /** If true, the state stores the value as a secret, and a missing key is an error. By default the value is public. */
   readonly isSecret?: boolean;
 }
 
@@ -135,8 +138,8 @@ export const filterByKind = <K extends KubernetesKind>(
   );
 
 /**
- * A workload's pod settings as plain values. It saves each reader a cast, because Pulumi's types allow any value to be
- * an Output.
+ * The name, replica count, pod template and volume claims of a StatefulSet, Deployment or Job. The fields are typed as
+ * plain values rather than Pulumi inputs, so callers can read them without a cast.
  */
 export interface WorkloadSummary {
   readonly name: string;

@@ -7,7 +7,8 @@ import * as random from "@pulumi/random";
 import { restoredOrGeneratedValue } from "./generatedValues.ts";
 
 /**
- * 32 letters and digits give 190 bits. Other characters are excluded, so that no file format or shell needs escaping.
+ * The length of a generated password, which gives 190 bits of entropy. Passwords contain only letters and digits, so
+ * that they need no escaping in any file format or shell.
  */
 const PASSWORD_LENGTH = 32;
 

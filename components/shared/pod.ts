@@ -30,9 +30,10 @@ export interface ContainerResources {
 const EPHEMERAL_STORAGE = "128Mi";
 
 /**
- * Completes the configured requests and limits. The memory limit defaults to the request. There is no CPU limit by
- * default, because throttling disturbs the timing of replication. Pass `ceiling` if a LimitRange would otherwise apply
- * its default limit.
+ * Returns a container's `resources` field for the configured requests and limits. The memory limit defaults to the
+ * memory request. There is no CPU limit by default, because throttling disturbs the timing of replication.
+ * @param ceiling the maximum of the namespace's LimitRange, if any. It becomes the default CPU limit, because the
+ * LimitRange would otherwise apply its own default.
  */
 export function containerResources(
   settings: ResourceSettings,
@@ -68,9 +69,9 @@ export interface Toleration {
 }
 
 /**
- * The update strategy of StatefulSets. Without `partition`, a pod that is lost during a rolling restart comes back with
- * the old template but the new ConfigMap. It then never starts, because the ConfigMap refers to files that the pod does
- * not mount.
+ * The update strategy of StatefulSets, with an explicit `partition: 0`. Without that field, a pod that is lost during a
+ * rolling restart comes back with the old template but the new ConfigMap. Such a pod never starts, because the new
+ * ConfigMap refers to files that the old template does not mount.
  */
 export const ROLLING_UPDATE_STRATEGY = { type: "RollingUpdate", rollingUpdate: { partition: 0 } } as const;
 
@@ -134,8 +135,8 @@ export function statelessPodPlacement({ nodeSelector, tolerations }: NodeSelecti
 }
 
 /**
- * Returns the brokers' scheduling settings with spreading only preferred, so that pods without data never wait for a
- * Kubernetes node of their own.
+ * Returns the scheduling settings for pods without data, given those of the brokers. Spreading over nodes and zones is
+ * preferred rather than required, so that such a pod never has to wait for a separate Kubernetes node.
  */
 export const withPreferredSpreading = (scheduling: SchedulingSettings): SchedulingSettings => ({
   ...scheduling,
@@ -173,7 +174,8 @@ export function podPlacement(
               topologyKey: ZONE_LABEL,
               whenUnsatisfiable: zoneSpread === "required" ? "DoNotSchedule" : "ScheduleAnyway",
               labelSelector: { matchLabels: selector },
-              // Otherwise a zone in which all nodes have taints that we do not tolerate would count as empty forever.
+              // Ignore nodes with taints that the pods do not tolerate. A zone with only such nodes would otherwise
+              // always count as empty, and the pods could never be spread evenly.
               nodeTaintsPolicy: "Honor",
             },
           ],

@@ -38,8 +38,8 @@ const RESOURCE_CLASS_BY_KIND = {
 type ResourceConstructor = new (name: string, args: object, opts: pulumi.CustomResourceOptions) => pulumi.Resource;
 
 /**
- * The values that deferred values resolve to, by the name of the resource that provides them. A program shares one such
- * map.
+ * Maps the name of a resource to the value that it provides, such as a password. Deferred values are looked up in this
+ * map, which all components of a program share.
  */
 export type DeferredValueMap = Map<string, StringInput>;
 
@@ -138,11 +138,11 @@ function readIssuedValue(
   issuer: pulumi.Resource | undefined,
   parent: pulumi.Resource,
 ): pulumi.Output<string> {
-  // Depend on the issuer's id, which is unknown in a preview until the certificate exists. Before that there is no
-  // Secret to read.
+  // Derive the Secret's id from the id of the object that fills it, so that Pulumi reads the Secret only after that
+  // object exists. Until then the id is unknown, and a preview skips the read.
   const id = issuer instanceof pulumi.CustomResource ? issuer.id : "";
   const secretId = pulumi.all([id, namespace]).apply(([, namespaceName]) => `${namespaceName}/${secret}`);
-  // Hide the metadata too, because `kubectl apply` copies the data into an annotation.
+  // Mark the Secret's metadata as secret too, because `kubectl apply` copies the Secret's data into an annotation.
   const hidden = isSecret ? { additionalSecretOutputs: ["metadata"] } : {};
   const { data } = k8s.core.v1.Secret.get(child, secretId, { parent, ...hidden });
   // The data is undefined if nothing is read from a cluster, as when manifests are only rendered.
@@ -158,8 +158,8 @@ function readIssuedValue(
 }
 
 /**
- * Patches the keys of a Secret that may already exist. The patch belongs to no component, so its name in the state
- * depends on no other resource.
+ * Creates a Pulumi resource that writes keys to a Secret, whether or not the Secret already exists. The resource is
+ * created outside any component, so its URN does not depend on a component.
  */
 export const createSecretPatch = (
   name: string,

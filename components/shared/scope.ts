@@ -3,8 +3,8 @@ import type * as pulumi from "@pulumi/pulumi";
 
 export interface ResourceScope {
   /**
-   * The prefix of each resource name. It is needed because a URN includes the types of a resource's parents, but not
-   * their names.
+   * The prefix of each resource name, which keeps the URNs of two platforms in one program distinct. Different parents
+   * are not enough, because a URN includes the types of a resource's parents but not their names.
    */
   readonly prefix: string;
   /** The options of the platform's top-level resources. */

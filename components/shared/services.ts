@@ -1,6 +1,6 @@
 /**
- * Lists the Services that other components connect to or refer to. If no other component needs a Service, its `{ app,
- * port }` stays in its own folder.
+ * Lists the Services that more than one component refers to. A Service that only one component uses is defined in that
+ * component's folder.
  */
 import { type NamespaceDnsSettings, serviceHostname } from "../../kafka/listeners.ts";
 

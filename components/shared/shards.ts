@@ -4,7 +4,10 @@
  */
 import { createHash } from "node:crypto";
 
-/** A ConfigMap holds 1 MiB, which must also fit its metadata and the managed fields of server-side apply. */
+/**
+ * The target size of the files in one ConfigMap. It is well below the 1 MiB limit, to leave room for the metadata and
+ * the managed fields of server-side apply.
+ */
 const MAX_SHARD_BYTES = 600_000;
 
 /**

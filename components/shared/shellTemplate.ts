@@ -1,7 +1,7 @@
 /**
  * Renders the shell scripts that pods run from .sh templates. Each template is a valid script, so editors and
- * shellcheck can read it. The scripts of running pods must stay identical to the byte, so an included line keeps the
- * indentation that it has in its own file.
+ * shellcheck can read it. Included lines are not re-indented, because the rendered scripts must stay identical, byte
+ * for byte, to those that existing pods run.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -34,7 +34,7 @@ interface TemplateLine {
   readonly sourceCommand: RegExpExecArray | null;
 }
 
-/** The parsed templates by path. One check of the settings renders the same files many times. */
+/** Caches the parsed templates by path, because checking the settings renders the same files many times. */
 const templates = new Map<string, readonly TemplateLine[]>();
 
 /**

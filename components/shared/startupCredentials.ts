@@ -1,15 +1,21 @@
-/** Tells Java clients of the brokers when they must restart, because they read their password and trust store only at startup. */
+/**
+ * Determines when Java clients of the brokers, such as Kafka Connect, must restart. They read their password and trust
+ * store only at startup, so they need a restart whenever either changes.
+ */
 import { currentPasswordRotation } from "../../kafka/security/modes.ts";
 import type { BaseSettings } from "./componentContext.ts";
 
-/** A program that uses a component class alone may omit `certificates`. */
+/**
+ * The settings that determine a client's credentials. `certificates` is optional, because a program that uses a
+ * component class on its own may omit that section.
+ */
 type CredentialSettings = BaseSettings & {
   readonly certificates?: { readonly authority: { readonly generation: number } };
 };
 
 /**
- * Returns a value that changes with each step of a password or CA rotation. The first CA is left out, so that the pod templates
- * of stacks that never rotated it stay as they were released.
+ * Returns a value that changes with each step of a password or CA rotation, so that pods that depend on it restart. The
+ * value omits the CA until the first CA rotation. That keeps the pod templates of existing stacks unchanged.
  */
 export function credentialsRevision(stack: CredentialSettings): unknown {
   const passwords = currentPasswordRotation(stack);

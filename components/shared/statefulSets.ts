@@ -28,8 +28,8 @@ export function statefulSetResourceOptions(
   const times = nodeSetTimeouts(args);
   return {
     protect: deletionProtection,
-    // Claim templates cannot be changed in place, and replacing the StatefulSet would stop every node at once. Volumes
-    // are therefore expanded in a separate step.
+    // Ignore changes to the claim templates. Kubernetes cannot update them in place, so Pulumi would replace the
+    // StatefulSet and stop every node at once. A separate Job expands the volumes instead.
     ignoreChanges: ["spec.volumeClaimTemplates"],
     customTimeouts: {
       create: `${toSecondsRoundedUp(times.create)}s`,
@@ -83,8 +83,8 @@ export function listVolumeSizes(storage: NodeStorageSettings): (readonly [name: 
 export const nodeSetConfigMapName = (statefulSet: string): string => `${statefulSet}-config`;
 
 /**
- * Returns the name of the ConfigMap that lists the pods that have been voters, given the name of the brokers'
- * StatefulSet.
+ * Returns the name of the ConfigMap that lists the pods that have been voters of the metadata quorum.
+ * @param brokers the name of the brokers' StatefulSet
  */
 export const votersConfigMapName = (brokers: string): string => `${brokers}-voters`;
 

@@ -24,7 +24,10 @@ export const teamCatalogues = {
     }),
 } satisfies ComponentDefinition;
 
-/** A server creates the topics and users that teams request in their own namespaces, and answers the teams there. */
+/**
+ * The component for the server that creates the topics and users that teams request. Teams put their requests in their
+ * own namespaces, and the server writes its answers to the same namespaces.
+ */
 export const teamRequests = {
   id: "team-requests",
   type: "KafkaTeamRequests",

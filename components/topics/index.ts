@@ -12,7 +12,10 @@ import { rebalanceOptions } from "../rollout/rebalanceOptions.ts";
 import { type TopicsObjectsResult, topicsObjects } from "./objects.ts";
 import { TOPIC_RULES } from "./rules.ts";
 
-/** The objects come through the context, because other components mount the ConfigMaps with the declared topics. */
+/**
+ * The component that deploys the reconcile Job and the ConfigMaps that list the declared topics. Its objects are built
+ * in advance by `describeTopics`, because other components mount those ConfigMaps too.
+ */
 export const topics = {
   id: "topics",
   type: "KafkaTopics",
@@ -21,14 +24,18 @@ export const topics = {
   dependsOn: ({ stack, rollout, overrides }) => {
     const isNew =
       rollout.number === 1 && !overrides.replicationChange && !migrationPhaseLayout(stack.coordination).ensemble;
-    // Wait for the settle Job, because both Jobs may move replicas. Also, if a topic grows while its first partition is
-    // being moved, the new partitions inherit that partition's temporary replica count.
+    // Unless the cluster is new, wait for the settle Job, so that it does not move replicas while the reconcile Job
+    // runs. The reconcile Job may move replicas too. It may also add partitions to a topic, and they would inherit the
+    // temporary replica count of a first partition that is being moved.
     return [brokersReadyComponentId(stack), "agent", ...(isNew ? [] : ["settle"])];
   },
   objects: (context) => context.topics.objects,
 } satisfies ComponentDefinition;
 
-/** @param componentTopics the topics that components need in addition to the topics in the stack file */
+/**
+ * Builds the reconcile Job and the ConfigMaps that list the topics.
+ * @param componentTopics the topics that components need in addition to the topics in the stack file
+ */
 export function describeTopics(
   { stack, labels, brokers, adminAgent, access, overrides }: Omit<PlatformContext, "topics" | "declared">,
   componentTopics: readonly TopicSpec[],

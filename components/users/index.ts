@@ -1,6 +1,7 @@
 /**
- * The components for SCRAM users. Their objects come through the context (components/access.ts), because other components need
- * the credentials. The reconcile Job of the topics creates the users and their ACLs in Kafka.
+ * The components that deploy the credentials of SCRAM users. Their objects are built in advance by `platformAccess`,
+ * because other components need the credentials too. The users and their ACLs are created in Kafka later, by the
+ * reconcile Job of the `topics` component.
  */
 
 import type { ComponentDefinition } from "../definition.ts";
@@ -9,7 +10,7 @@ import { OIDC_ISSUER_RULES } from "./rules/issuers.ts";
 import { TOKEN_AUTH_RULES } from "./rules/tokens.ts";
 import { KAFKA_USER_RULES } from "./rules/users.ts";
 
-/** The passwords of the brokers, the agent and the other components. platformLoginsObjects.ts describes the objects. */
+/** The component for the passwords with which the brokers, the agent and the other components authenticate. */
 export const platformLogins = {
   id: "logins",
   type: "KafkaPlatformLogins",
@@ -17,7 +18,7 @@ export const platformLogins = {
   objects: ({ access }) => access.objects.platformLogins,
 } satisfies ComponentDefinition;
 
-/** The passwords, ACLs and quotas of the users in the stack file. objects.ts describes the objects. */
+/** The component for the passwords, ACLs and quotas of the users that the stack file declares. */
 export const users = {
   id: "users",
   type: "KafkaUsers",

@@ -11,7 +11,7 @@ export const verify = {
   isEnabled: (stack) => stack.verify.enabled,
   dependsOn: ({ stack }) => {
     const registry = hasSchemasJob(stack) ? "schema-registry/schemas/register" : "schema-registry/pods";
-    // The reconcile Job of the topics also creates the verify Job's user and its ACLs.
+    // Wait for `topics`, because its reconcile Job creates not only the topics but also the verify Job's user and ACLs.
     return ["topics", "settle", "volumes", ...(stack.schemaRegistry.enabled ? [registry] : []), "connect"];
   },
   objects: ({ stack, labels, declared, brokers, agent, access }) =>

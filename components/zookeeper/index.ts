@@ -35,8 +35,9 @@ export const migration = {
 } satisfies ComponentDefinition;
 
 /**
- * A Job hands the cluster back to ZooKeeper. It runs before the brokers are updated. It shares its id with {@link migration},
- * because no phase has both.
+ * The component whose Job rolls back a KRaft migration by handing the cluster back to ZooKeeper. The Job runs before
+ * the brokers are updated. The component can share its id with {@link migration}, because the two are never enabled
+ * together.
  */
 export const migrationRollback = {
   id: migration.id,

@@ -19,7 +19,7 @@ export interface AgentRuntime {
   readonly serviceAccount: string;
   readonly image: string;
   readonly resources: ContainerResources;
-  /** The node selector and tolerations. Only the entries that apply to stateless pods are used. */
+  /** The stack's node selector and tolerations. Of the selector, only the OS and architecture labels are used. */
   readonly nodes: NodeSelection;
   /** The Secret with the `client.properties` that the agent authenticates with. By default it does not authenticate. */
   readonly login?: string | undefined;
@@ -27,8 +27,8 @@ export interface AgentRuntime {
 
 export interface AgentInvocation {
   /**
-   * The agent command, which is also the container's name. A command's `order()` returns this field and `args` (see
-   * components/shared/runtime/agentCommand.ts).
+   * The name of the agent command, which is also the container's name. A command's `withInput()` returns both `role`
+   * and `args` (see components/shared/runtime/agentCommand.ts).
    */
   readonly role: string;
   readonly args: readonly string[];
@@ -68,9 +68,9 @@ const PROGRAM_DIR = "/opt/agent";
 const CREDENTIALS_DIR = "/etc/kafka-platform/login";
 
 /**
- * Makes a Job try only once. The agent retries transient errors itself, and a second run would not fix other errors.
- * The Job then fails with BackoffLimitExceeded, which Pulumi's await logic recognizes, unlike the reasons from a pod
- * failure policy. An evicted pod does not count as a try.
+ * Makes a Job try only once, because the agent retries transient errors itself and a second run would not fix other
+ * errors. The limit is set with `backoffLimit`, because Pulumi recognizes a Job that fails with BackoffLimitExceeded,
+ * but not a Job that a pod failure policy fails. The policy here only keeps an evicted pod from counting as a try.
  */
 export const NO_RETRY_JOB_POLICY: Pick<types.input.batch.v1.JobSpec, "backoffLimit" | "podFailurePolicy"> = {
   backoffLimit: 0,

@@ -25,7 +25,10 @@ export interface RbacRoleArgs {
   readonly labels: Labels;
   /** The ServiceAccount that gets the permissions. Defaults to `name`. */
   readonly account?: string;
-  /** The ServiceAccount's namespace. Defaults to the platform's namespace, which the binding then waits for. */
+  /**
+   * The ServiceAccount's namespace. Defaults to the platform's namespace, in which case the RoleBinding is created
+   * after that namespace.
+   */
   readonly accountIn?: string;
   /** The namespace in which the permissions apply. Defaults to the platform's namespace. */
   readonly namespace?: string;

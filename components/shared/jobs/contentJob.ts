@@ -50,10 +50,11 @@ export const oneShotJobObject = ({
   body: { spec },
   ...(after === undefined ? {} : { after }),
   options: {
-    // The name depends on the content. Reverting a failed deployment needs the old name again, so that name must be
-    // free.
+    // Delete the old Job before creating its replacement, so that the old name is free again. Reverting a failed
+    // deployment restores the old content, and so needs the Job name with the old digest.
     deleteBeforeReplace: true,
-    // This is longer than the Job's own deadline, so that the Job's error message arrives first.
+    // Pulumi waits a minute longer than the Job's deadline, so that the user sees the Job's error instead of a Pulumi
+    // timeout.
     customTimeouts: { create: `${spec.activeDeadlineSeconds + 60}s` },
   },
 });
@@ -70,7 +71,8 @@ export interface AgentJobArgs extends Omit<OneShotJobArgs, "digest" | "spec"> {
 export function agentJobObject({ agent, run, subject, deadline, ...args }: AgentJobArgs): KubernetesObjectSpec<"Job"> {
   const buildSpec = (invocation: AgentInvocation) =>
     oneShotJobSpec(args.labels, agentPodSpec(agent, invocation), toSecondsRoundedUp(deadline));
-  // The digest omits the variables, because a preview must name the Job even if it does not know them yet.
+  // Leave the environment variables out of the digest. Their values may be unknown during a preview, which must still
+  // compute the Job's name.
   const digest = shortDigest({ spec: buildSpec({ ...run, variables: {} }), subject });
   return oneShotJobObject({ ...args, digest, spec: buildSpec(run) });
 }

@@ -6,8 +6,8 @@ import type { types } from "@pulumi/kubernetes";
 import type { oneShotJobSpec } from "./contentJob.ts";
 
 /**
- * The schedule for a suspended CronJob whose Jobs are only started by a command. A schedule is required, and February
- * 31 never comes.
+ * A schedule that never fires (February 31). It is for suspended CronJobs whose Jobs are only started by a command,
+ * because Kubernetes requires a schedule even for those.
  */
 export const NEVER_SCHEDULE = "0 0 31 2 *";
 
@@ -18,8 +18,8 @@ export const NEVER_SCHEDULE = "0 0 31 2 *";
 export const cronJobSpec = (schedule: string, job: ReturnType<typeof oneShotJobSpec>, suspend?: boolean) =>
   ({
     schedule,
-    // The default is the time zone of kube-controller-manager, which is the host's time zone if it runs as a plain
-    // process.
+    // Set the time zone explicitly. Otherwise the schedule would follow the time zone of kube-controller-manager, which
+    // differs between clusters.
     timeZone: "Etc/UTC",
     ...(suspend === undefined ? {} : { suspend }),
     concurrencyPolicy: "Forbid",

@@ -1,7 +1,7 @@
 /**
- * Defines the commands that the agent can run. A component exports its commands from its job/index.ts, where the agent
- * finds them. The agent loads every job/index.ts at startup, so a command must import the Kafka client and other large
- * modules inside `run`.
+ * Defines the commands that the agent can run. A component exports its commands from its job/index.ts, and the agent
+ * loads all of those files at startup. A command must therefore import the Kafka client and other large modules inside
+ * `run`, or every other command would load them too.
  */
 import type { Command } from "commander";
 import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
@@ -80,7 +80,7 @@ export const defineJsonCommand = <Input, Flags = never>(
 });
 
 /**
- * Defines a command that people start through a script such as `npm run backup`. It takes flags, which the agents of
- * earlier releases accept too.
+ * Defines a command that people start through a script such as `npm run backup`. Its input is flags rather than one
+ * JSON argument, because the agents of earlier releases accept those flags too.
  */
 export const defineCliCommand = <Flags>(command: AgentCommand<Flags>): AgentCommand<Flags> => command;

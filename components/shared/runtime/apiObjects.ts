@@ -33,7 +33,10 @@ export type RawObject<Model extends { spec?: object }, MetadataField extends key
   "spec"
 > & { readonly metadata: Raw<V1ObjectMeta, MetadataField> };
 
-/** The API server sets the number of replicas of a Deployment or a StatefulSet if the manifest omits it. */
+/**
+ * A Deployment or StatefulSet that was read from the API server. It always has `replicas`, because the server fills in
+ * a default.
+ */
 export interface WithReplicas {
   readonly spec: { readonly replicas: number };
 }

@@ -66,8 +66,8 @@ export function createInClusterApiClient(env: NodeJS.ProcessEnv, tokenDir = API_
     const { url, ...options } = buildApiServerRequest(env, tokenDir, objectPath(ref, namespace), {
       accept: ref.metadataOnly === true ? METADATA_ONLY_ACCEPT : "application/json",
       ...(contentType === undefined ? {} : { "content-type": contentType }),
-      // Node.js sends no content length for a DELETE. The server would then ignore the body, including its
-      // preconditions.
+      // Set the content length explicitly, because Node.js omits it for a DELETE. Without it the API server would
+      // ignore the request body, including any preconditions.
       ...(payload === undefined ? {} : { "content-length": String(Buffer.byteLength(payload)) }),
     });
     const { code, text } = await sendHttpsRequest(url, {

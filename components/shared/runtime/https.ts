@@ -25,7 +25,8 @@ export async function sendHttpsRequest(
   requestOptions: HttpsRequest,
 ): Promise<{ code: number; text: string }> {
   const { body, longest = Infinity, ...options } = requestOptions;
-  // The module is loaded on first use, because it takes about 10 MB of memory in every broker's sidecar.
+  // Import node:https only when a request is sent, because the module would otherwise take about 10 MB of memory in
+  // every broker's sidecar.
   const { request } = await import("node:https");
   return new Promise((resolve, reject) => {
     const call = request(url, options, (response) => {

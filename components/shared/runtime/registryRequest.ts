@@ -1,6 +1,6 @@
 /**
- * Sends requests to a schema registry. A resource only counts as missing if the registry itself says so, not on any
- * 404.
+ * Sends requests to a schema registry. A 404 response only counts as "not found" if its body contains one of the
+ * registry's error codes. Any other 404 is an error.
  */
 
 import { TransientError } from "../../../kafka/client/retry.ts";

@@ -1,7 +1,7 @@
 /**
- * Marks the settings that all nodes, or clients and brokers, must agree on until every one of them has been updated. If
- * a deployment that changes such a setting is interrupted, nodes may have either value. The next change must then be
- * valid from both (see stacks/state/interrupted.ts).
+ * Marks the settings on which all Kafka nodes, or clients and brokers, must agree, such as the security mode. If a
+ * deployment that changes such a setting is interrupted, some nodes have the old value and others the new value. The
+ * next change must then be valid starting from either value (see stacks/state/interrupted.ts).
  */
 import * as z from "zod";
 

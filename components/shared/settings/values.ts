@@ -29,7 +29,7 @@ function patternSchema(
     .meta({ pattern: pattern.source });
 }
 
-/** A smaller size almost certainly means that the user left out the unit and did not mean bytes. */
+/** Checks that a size is at least 1 MiB. A smaller size almost certainly means that the user forgot the unit. */
 const isAtLeastOneMiB = (value: string): boolean => (parseQuantityBytes(value) ?? 0) >= 2 ** 20;
 const isPositiveOrUnlimited = (value: string): boolean =>
   value === "unlimited" || (parseQuantityBytes(value) ?? parseDurationMs(value) ?? 0) > 0;
@@ -121,11 +121,14 @@ export const byteRateSchema = numberOrPatternSchema(
 });
 
 /**
- * Java's largest long, which Kafka uses for "no limit". As a YAML number it is rounded to the nearest value that
- * JavaScript can represent.
+ * Java's largest long, which Kafka uses for "no limit". JavaScript rounds this number when it parses the YAML, so
+ * `propertyText` restores the exact digits.
  */
 const JAVA_LONG_MAX = "9223372036854775807";
-/** Converts a value to text and trims it, as Kafka does, because a YAML block scalar ends with a newline. */
+/**
+ * Converts a property value to text and trims it, as Kafka does. Trimming removes the newline at the end of a YAML
+ * block scalar.
+ */
 const propertyText = (value: string | number | boolean): string =>
   value === Number(JAVA_LONG_MAX) ? JAVA_LONG_MAX : String(value).trim();
 
