@@ -32,7 +32,7 @@ export function median(values: readonly number[]): number {
  * Runs the functions in turn and returns the results of each. The order is reversed in every other round, so that noise
  * affects all of them equally.
  */
-export async function runAlternating<Sides extends readonly ((round: number) => Promise<unknown>)[]>(
+export async function runContendersInTurns<Sides extends readonly ((round: number) => Promise<unknown>)[]>(
   rounds: number,
   ...sides: Sides
 ): Promise<{ [Index in keyof Sides]: Awaited<ReturnType<Sides[Index]>>[] }> {

@@ -2,7 +2,7 @@
 import { globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { groupBy } from "../kafka/values/lists.ts";
-import type { ReleasedName } from "./table.ts";
+import type { ReleasedExportEntry } from "./table.ts";
 
 /** The folder that `exports` in package.json maps `./components/*` to. */
 export const GENERATED_FOLDER = "compat/generated";
@@ -10,7 +10,7 @@ export const GENERATED_FOLDER = "compat/generated";
 const COMMAND_ADAPTER = "compat/adapters/commands.ts";
 const DEPRECATED = "/** @deprecated This name is not part of the supported API. See docs/package.md. */";
 
-function renderModule(path: string, rows: readonly ReleasedName[]): string {
+function renderModule(path: string, rows: readonly ReleasedExportEntry[]): string {
   const specifier = (module: string) => `"${posix.relative(posix.dirname(`${GENERATED_FOLDER}/${path}`), module)}"`;
   const statements = rows.map(({ name, kind, module, currentName, isSupported }) => {
     const comment = isSupported ? "" : `${DEPRECATED}\n`;
@@ -30,11 +30,11 @@ function renderModule(path: string, rows: readonly ReleasedName[]): string {
 }
 
 /** Returns the TypeScript source of each released module, by its path. */
-export const renderModules = (rows: readonly ReleasedName[]): Map<string, string> =>
+export const renderCompatModules = (rows: readonly ReleasedExportEntry[]): Map<string, string> =>
   new Map([...groupBy(rows, ({ path }) => path)].map(([path, names]) => [path, renderModule(path, names)]));
 
-export function writeModules(root: string, rows: readonly ReleasedName[]): void {
-  const modules = renderModules(rows);
+export function writeCompatModules(root: string, rows: readonly ReleasedExportEntry[]): void {
+  const modules = renderCompatModules(rows);
   // A module that is left over from an earlier build would be published. The compiled files of listed paths stay, because a
   // program that links this checkout imports them.
   for (const folder of [GENERATED_FOLDER, `types/${GENERATED_FOLDER}`]) {

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-export interface ReleasedName {
+export interface ReleasedExportEntry {
   /** The import path, without `kafka-platform/components/`. */
   readonly path: string;
   readonly name: string;
@@ -19,8 +19,8 @@ const PATH_LINE = /^\[(\w+(?:\/\w+)*)\]$/;
 const MODULE_LINE = /^from (\S+\.ts)$/;
 const NAME_LINE = /^ {2}(value|type|command) (\w+)(?: = (\w+))?( supported)?$/;
 
-export function parseTable(text: string): ReleasedName[] {
-  const rows: ReleasedName[] = [];
+export function parseReleasedNamesTable(text: string): ReleasedExportEntry[] {
+  const rows: ReleasedExportEntry[] = [];
   let path: string | undefined;
   let module: string | undefined;
   for (const [index, line] of text.split(/\r?\n/).entries()) {
@@ -32,7 +32,7 @@ export function parseTable(text: string): ReleasedName[] {
       rows.push({
         path,
         name,
-        kind: kind as ReleasedName["kind"],
+        kind: kind as ReleasedExportEntry["kind"],
         module,
         currentName: currentName ?? name,
         isSupported: supported !== undefined,
@@ -45,4 +45,5 @@ export function parseTable(text: string): ReleasedName[] {
   return rows;
 }
 
-export const readTable = (): ReleasedName[] => parseTable(readFileSync(join(import.meta.dirname, "table.txt"), "utf8"));
+export const readReleasedNamesTable = (): ReleasedExportEntry[] =>
+  parseReleasedNamesTable(readFileSync(join(import.meta.dirname, "table.txt"), "utf8"));

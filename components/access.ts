@@ -20,7 +20,7 @@ import type { ReconcileUserArgs } from "./topics/objects.ts";
 import { kafkaUsersObjects, type UserLoginSpec } from "./users/objects.ts";
 import { platformLoginsObjects } from "./users/platformLoginsObjects.ts";
 
-export interface PlatformAccess {
+export interface PlatformCertsAndLogins {
   /** The connection details for applications that have no credentials. */
   readonly connection: ClientConnection;
   /**
@@ -62,7 +62,7 @@ export function platformAccess(
   settings: Settings,
   componentUsers: ComponentUsers,
   previousBrokers = 0,
-): PlatformAccess {
+): PlatformCertsAndLogins {
   const endpoint = defaultClientEndpoint(settings);
   const connection = {
     brokers: brokerAddresses(settings, endpoint.port),

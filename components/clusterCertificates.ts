@@ -2,7 +2,7 @@
 
 import { migrationPhaseLayout } from "../kafka/coordination.ts";
 import { certificateDnsNames } from "../kafka/security/tls.ts";
-import { certificateResources } from "./certificates/objects.ts";
+import { nodeCertificateObjectsAndRefs } from "./certificates/objects.ts";
 import { externalCertificateObjects } from "./externalAccess/certificate.ts";
 import { allExternalHosts } from "./externalAccess/listener.ts";
 import { hasControllerStatefulSet, stackLabels } from "./nodeSets.ts";
@@ -17,10 +17,10 @@ import { hasZooKeeperCertificate } from "./zookeeper/ensembleTls.ts";
 export function clusterCertificates(
   settings: Settings,
   previousBrokers: number,
-): ReturnType<typeof certificateResources> {
+): ReturnType<typeof nodeCertificateObjectsAndRefs> {
   const labels = stackLabels(settings, "kafka");
   const servingBrokers = Math.max(settings.kafka.replicas, previousBrokers);
-  const certificates = certificateResources({
+  const certificates = nodeCertificateObjectsAndRefs({
     prefix: settings.names.brokers,
     labels,
     // Protect the CA from deletion only if TLS is the main security mode. During a change of mode, TLS may be used only

@@ -1,10 +1,10 @@
 /** The context from which every component in the table builds its objects. stacks/context.ts creates it. */
 
-import type { PlatformAccess } from "./access.ts";
+import type { PlatformCertsAndLogins } from "./access.ts";
 import type { Settings } from "./settings.ts";
 import type { ComponentContext, ComponentPods, InClusterProgramBundles } from "./shared/componentContext.ts";
 import type { AgentRuntime } from "./shared/jobs/agentPod.ts";
-import type { TopicsObjectsResult } from "./topics/objects.ts";
+import type { TopicJobObjects } from "./topics/objects.ts";
 
 /**
  * Describes what this deployment changes compared with the previous one, such as the number of brokers. The Pulumi
@@ -48,11 +48,11 @@ export interface PlatformContext extends ComponentContext<Settings> {
   /** Returns a digest that differs with every change to the settings. */
   readonly settingsDigest: () => string;
   /** The endpoints, certificates and credentials that follow from the security mode. */
-  readonly access: PlatformAccess;
+  readonly access: PlatformCertsAndLogins;
   /** The agent with the admin's credentials, for Jobs that change the cluster. */
   readonly adminAgent: AgentRuntime;
   /** The declared topics and the objects that reconcile them. */
-  readonly topics: TopicsObjectsResult;
+  readonly topics: TopicJobObjects;
   /** The pods of all enabled components. */
   readonly pods: readonly ComponentPods[];
 }

@@ -12,10 +12,10 @@ import { type Labels, platformLabels } from "./shared/labels.ts";
 import { containerResources, type ResourceSettings } from "./shared/pod.ts";
 
 /** The settings that can affect pods. */
-export type PodRelevantSettings = Omit<Settings, "kubernetes">;
+export type PodAffectingSettings = Omit<Settings, "kubernetes">;
 
 /** Returns the labels for the objects of one app in a stack. */
-export function stackLabels(settings: PodRelevantSettings, app: string): Labels {
+export function stackLabels(settings: PodAffectingSettings, app: string): Labels {
   const { preset, environment } = settings;
   return platformLabels(app, { system: preset === "none" ? "kafka" : preset, environment }, settings.labels);
 }
@@ -24,18 +24,18 @@ export function stackLabels(settings: PodRelevantSettings, app: string): Labels 
  * Returns the image and resources of the sidecar that runs in each Kafka pod, and the name of the ConfigMap that
  * contains its code.
  */
-export const sidecarRuntime = ({ names, agent, namespace }: PodRelevantSettings): SidecarRuntime => ({
+export const sidecarRuntime = ({ names, agent, namespace }: PodAffectingSettings): SidecarRuntime => ({
   configMap: `${names.brokers}-sidecar`,
   image: agent.image,
   resources: containerResources(agent.sidecarResources, namespace.limitRange?.max),
 });
 
 /** Whether the controllers run in a dedicated StatefulSet. */
-export const hasControllerStatefulSet = ({ controllers, coordination }: PodRelevantSettings): boolean =>
+export const hasControllerStatefulSet = ({ controllers, coordination }: PodAffectingSettings): boolean =>
   controllers.mode === "dedicated" && migrationPhaseLayout(coordination).controllers !== "none";
 
 /** Returns the arguments of each node set, or undefined for a set that the stack does not have. */
-export function nodeSetArguments(settings: PodRelevantSettings, firstVoters?: readonly number[]) {
+export function buildAllNodeSetArgs(settings: PodAffectingSettings, firstVoters?: readonly number[]) {
   const { agent, controllers, kafka, namespace, scheduling, zookeeper } = settings;
   // If the namespace has a LimitRange, use its maximum as the default CPU limit. A container without a CPU limit would
   // otherwise get the LimitRange's small default.
@@ -59,10 +59,10 @@ export function nodeSetArguments(settings: PodRelevantSettings, firstVoters?: re
 
 /** Returns the StatefulSets of the Kafka nodes, with the brokers first. */
 export function kafkaNodeSets(
-  settings: PodRelevantSettings,
+  settings: PodAffectingSettings,
   firstVoters?: readonly number[],
 ): ReturnType<typeof brokerNodeSetArgs>[] {
-  const { brokers, controllers } = nodeSetArguments(settings, firstVoters);
+  const { brokers, controllers } = buildAllNodeSetArgs(settings, firstVoters);
   return [brokerNodeSetArgs(brokers), ...(controllers ? [controllerNodeSetArgs(controllers)] : [])];
 }
 
@@ -71,6 +71,6 @@ export function kafkaNodeSets(
  * controllers lose this protection in a phase whose next step may delete them.
  */
 export const isNodeSetProtected = (
-  settings: PodRelevantSettings,
+  settings: PodAffectingSettings,
   set: "ensemble" | "controllers" | "brokers",
 ): boolean => settings.deletionProtection && migrationPhaseLayout(settings.coordination).expendable !== set;

@@ -6,7 +6,7 @@
 import { applyPodAdditions } from "./additions/objects.ts";
 import { brokerProperties, controllerProperties, splitStaticAndDynamic } from "./brokers/config/serverProperties.ts";
 import { brokerObjects, controllerObjects } from "./brokers/objects.ts";
-import { nodeSetArguments, type PodRelevantSettings } from "./nodeSets.ts";
+import { buildAllNodeSetArgs, type PodAffectingSettings } from "./nodeSets.ts";
 import { shortDigest } from "./shared/digest.ts";
 import { memoizeByValue } from "./shared/memoize.ts";
 import { listWorkloads } from "./shared/objects.ts";
@@ -25,8 +25,8 @@ export interface PodSet {
   readonly live: ReadonlyMap<string, string>;
 }
 
-export const describePodSets = memoizeByValue((settings: PodRelevantSettings): readonly PodSet[] => {
-  const { ensemble, controllers, brokers } = nodeSetArguments(settings);
+export const describePodSets = memoizeByValue((settings: PodAffectingSettings): readonly PodSet[] => {
+  const { ensemble, controllers, brokers } = buildAllNodeSetArgs(settings);
   const unprotected = { deletionProtection: false };
   const dynamicConfig = (properties: typeof brokerProperties) =>
     new Map(splitStaticAndDynamic(properties(settings), settings.kafka.version).dynamic);

@@ -42,7 +42,7 @@ export const topicSettingPath = (name: string, setting: string): string =>
   formatSettingPath(["topics", "items", name, setting]);
 
 /** Returns the topics that should exist. */
-export const listPresentTopics = (settings: Settings): readonly TopicSettings[] =>
+export const listNonAbsentTopics = (settings: Settings): readonly TopicSettings[] =>
   settings.topics.items.filter(({ state }) => state === "present");
 
 export interface NamedUser {
@@ -58,7 +58,7 @@ export const listUsers = ({ users }: Settings): NamedUser[] =>
   Object.entries(users.items).map(([name, user]) => ({ name, user }));
 
 /** Returns the users that should exist, including locked users. */
-export const listPresentUsers = (settings: Settings): NamedUser[] =>
+export const listNonAbsentUsers = (settings: Settings): NamedUser[] =>
   listUsers(settings).filter(({ user }) => user.state !== "absent");
 
 /** Returns the node set that forms the metadata quorum or the ZooKeeper ensemble. */

@@ -1,7 +1,7 @@
 /** Determines the endpoints that clients connect to, with and without authentication. */
 import type { SecurityProtocol } from "./listeners.ts";
 import {
-  enabledModeListeners,
+  listenersPerSecurityMode,
   modeRequiresSasl,
   protocolsForSecurityMode,
   type SecurityModeListeners,
@@ -39,7 +39,7 @@ const toClientEndpoint = (
 export function findSaslEndpoint(
   input: Pick<SecuritySettingsView, "security" | "listeners">,
 ): SaslEndpoint | undefined {
-  const found = enabledModeListeners(input).find(({ mode }) => modeRequiresSasl(mode));
+  const found = listenersPerSecurityMode(input).find(({ mode }) => modeRequiresSasl(mode));
   return found && { ...toClientEndpoint(found, input), used: found.mode === input.security.mode };
 }
 
@@ -48,6 +48,6 @@ export function findSaslEndpoint(
  * so that applications that have not migrated yet can still restart. Otherwise it is the active listener.
  */
 export function defaultClientEndpoint(input: Pick<SecuritySettingsView, "security" | "listeners">): ClientEndpoint {
-  const open = enabledModeListeners(input);
+  const open = listenersPerSecurityMode(input);
   return toClientEndpoint(open.find(({ mode }) => !modeRequiresSasl(mode)) ?? open[0], input);
 }

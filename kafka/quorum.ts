@@ -115,7 +115,7 @@ export function quorumBootstrapServers(input: QuorumSettingsView): string {
 }
 
 /** Returns the host name of the pod after the last voter. The name resolves if voters are about to be removed. */
-export function hostAfterLastVoter(input: QuorumSettingsView): string {
+export function nextVoterHostname(input: QuorumSettingsView): string {
   return listVoterCandidates(input, listQuorumVoters(input).length + 1).at(-1)?.host ?? "";
 }
 

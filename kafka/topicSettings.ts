@@ -6,13 +6,13 @@ import { tieredTopicConfig } from "./tieredStorage.ts";
 import { parseQuantityBytes } from "./values/units.ts";
 
 /** Documentation about a topic, which is never sent to Kafka. */
-export interface TopicNotes {
+export interface TopicDocumentationFields {
   readonly purpose?: string | undefined;
   readonly contact?: string | undefined;
 }
 
 /** A topic with every inherited value filled in. */
-export interface TopicSettings extends TopicNotes {
+export interface TopicSettings extends TopicDocumentationFields {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor: number;
@@ -25,7 +25,7 @@ export interface TopicSettings extends TopicNotes {
 }
 
 /** An entry of `topics.items`. */
-export interface TopicInput extends TopicNotes {
+export interface TopicInput extends TopicDocumentationFields {
   readonly partitions?: number | undefined;
   readonly replicationFactor?: number | undefined;
   readonly minInSyncReplicas?: number | undefined;

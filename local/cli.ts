@@ -5,7 +5,7 @@ import { Listr } from "listr2";
 import { cacheFolder, type ProgressCallback, withCacheLock } from "./cache.ts";
 import { deleteContainerCluster, findContainerCluster } from "./containers.ts";
 import { loadEmbeddedModule } from "./embeddedPackage.ts";
-import { LocalSetupError, readLastLines, thrownMessage } from "./errors.ts";
+import { LocalSetupError, messageFromThrownValue, readLastLines } from "./errors.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine, findLocalCluster } from "./index.ts";
 import { CLUSTER_RUNTIME_FOLDER, embeddedClusterPaths } from "./layout.ts";
 
@@ -145,6 +145,6 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => process.exit(error.
 try {
   await program.parseAsync();
 } catch (error) {
-  process.stderr.write(`${thrownMessage(error)}\n`);
+  process.stderr.write(`${messageFromThrownValue(error)}\n`);
   process.exitCode = 1;
 }

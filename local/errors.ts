@@ -27,6 +27,6 @@ export function errorWithLogTail(message: string, log: string): LocalSetupError 
 }
 
 /** Returns the message of a thrown value. */
-export function thrownMessage(error: unknown): string {
+export function messageFromThrownValue(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

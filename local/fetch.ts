@@ -3,7 +3,7 @@
  * building them takes minutes.
  */
 import type { ProgressCallback } from "./cache.ts";
-import { thrownMessage } from "./errors.ts";
+import { messageFromThrownValue } from "./errors.ts";
 import { runHostCommand } from "./run.ts";
 import { EMBEDDED_VERSIONS, pulumiSdkVersion } from "./versions.ts";
 
@@ -56,6 +56,6 @@ export async function downloadPulumiEngine(
       });
     }
   } catch (error) {
-    progress(`not fetched, so it is built: ${thrownMessage(error).split("\n")[0] ?? ""}`);
+    progress(`not fetched, so it is built: ${messageFromThrownValue(error).split("\n")[0] ?? ""}`);
   }
 }

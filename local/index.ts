@@ -13,7 +13,7 @@ import {
   startContainerCluster,
 } from "./containers.ts";
 import { loadEmbeddedModule } from "./embeddedPackage.ts";
-import { thrownMessage } from "./errors.ts";
+import { messageFromThrownValue } from "./errors.ts";
 import { EMBEDDED_NODE_NAME, embeddedClusterPaths } from "./layout.ts";
 
 export { type ProgressCallback } from "./cache.ts";
@@ -165,7 +165,7 @@ export async function startLocalCluster(
     try {
       return { kubeconfig: await startContainerCluster(tool, engine), origin: tool, ready: Promise.resolve() };
     } catch (error) {
-      progress(`${tool} did not bring up a cluster: ${thrownMessage(error).replaceAll("\n", " ")}`);
+      progress(`${tool} did not bring up a cluster: ${messageFromThrownValue(error).replaceAll("\n", " ")}`);
     }
   }
   const { goBinariesFolder } = await loadEmbeddedModule();

@@ -14,7 +14,7 @@ const SELF_MANAGED_ORGANIZATION = "organization";
  * Falls back to the organization of self-managed backends.
  * @throws RunError if the engine passed no organization and the backend uses real organizations
  */
-export async function ensureOrganization(): Promise<void> {
+export async function ensurePulumiOrganization(): Promise<void> {
   if (hasOrganization()) return;
   // The SDK has no public setter. The value applies only to the current `construct` call.
   (sdkSettings as unknown as { _setOrganization(name: string): void })._setOrganization(SELF_MANAGED_ORGANIZATION);

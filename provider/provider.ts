@@ -8,7 +8,7 @@ import { SettingsError } from "../components/shared/settings/problem.ts";
 import { KafkaPlatform } from "../index.ts";
 import { PLATFORM_RESOURCE_TYPE } from "../stacks/state/read.ts";
 import { parseProviderInputs } from "./inputs.ts";
-import { ensureOrganization } from "./organization.ts";
+import { ensurePulumiOrganization } from "./organization.ts";
 import { buildPulumiPackageSchema, PLATFORM_OUTPUT_SCHEMA, PLUGIN_VERSION } from "./schema.ts";
 
 /** The errors that were already returned to the engine from a `construct` call. */
@@ -24,7 +24,7 @@ export async function constructPlatform(
     throw new Error(`Found the type ${type}, expected ${PLATFORM_RESOURCE_TYPE}, the only one here.`);
   try {
     const settings = await parseProviderInputs(inputs);
-    await ensureOrganization();
+    await ensurePulumiOrganization();
     // Depending on the inputs ensures that a resource that a setting comes from, such as a bucket, is deleted after the
     // platform.
     const dependsOn = pulumi.output(inputs).apply(() => (options.dependsOn ?? []) as pulumi.Resource[]);

@@ -16,7 +16,7 @@ import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts"
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
 import { readRolledOutTemplates } from "./state/interruptedPods.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
-import { findLossNotices } from "./state/notices.ts";
+import { findDataAndAccessLosses } from "./state/notices.ts";
 import { formatLossNotices } from "./state/noticeText.ts";
 import { type PreviousUpdate, type RolloutRecord, readPreviousUpdate, readStackState } from "./state/read.ts";
 import { assertSafeChange } from "./state/rules/check.ts";
@@ -84,7 +84,7 @@ async function runChecks(
   const hasClaims = (claims?.length ?? 0) > 0;
   const stash = await beginPlatformState(previous, settings, identity.former, lookups.findBrokers, scope, hasClaims);
 
-  const notices = formatLossNotices(findLossNotices(previous, settings, identity.claims?.length !== 0));
+  const notices = formatLossNotices(findDataAndAccessLosses(previous, settings, identity.claims?.length !== 0));
   const problems = [...warnings, ...changeWarnings, ...ownerWarnings, ...manualChanges.warnings];
   for (const warning of [...notices, ...problems.map(formatProblem)])
     await pulumi.log.warn(warning, scope.options.parent);

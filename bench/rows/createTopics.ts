@@ -30,7 +30,7 @@ import {
   formatMsAsSeconds,
   formatTimeRatio,
   median,
-  runAlternating,
+  runContendersInTurns,
 } from "../row.ts";
 import { ensureKafkaHome, runTimedProcess, withTemporaryFolder } from "../tools.ts";
 
@@ -184,7 +184,7 @@ async function measure(folder: string, say: (line: string) => void): Promise<Ben
       await broker.stop();
     }
   };
-  const [jobRuns, javaRuns, requestRuns] = await runAlternating(
+  const [jobRuns, javaRuns, requestRuns] = await runContendersInTurns(
     ROUNDS,
     onNewBroker("Job", createWithJob),
     onNewBroker("Java", createWithJava(folder)),

@@ -18,7 +18,7 @@ import {
   formatMsAsSeconds,
   formatTimeRatio,
   median,
-  runAlternating,
+  runContendersInTurns,
 } from "../row.ts";
 import { runTimedProcess, withTemporaryFolder } from "../tools.ts";
 
@@ -59,7 +59,7 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
   // Run each once without measuring, to warm up the compile caches and the file system cache.
   await ours();
   await theirs();
-  const [prodMs, emptyMs] = (await runAlternating(ROUNDS, ours, theirs)).map(median) as [number, number];
+  const [prodMs, emptyMs] = (await runContendersInTurns(ROUNDS, ours, theirs)).map(median) as [number, number];
 
   const fullStackFile = join(folder, "whole.yaml");
   writeFileSync(fullStackFile, withSettings(readFileSync(options.configFile ?? "", "utf8"), FULL_PRODUCTION_SETTINGS));
@@ -67,7 +67,7 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
   const plain = () => timedPreview("the same by hand", byHand, []);
   await program();
   await plain();
-  const [programMs, baselineMs] = (await runAlternating(ROUNDS, program, plain)).map(median) as [number, number];
+  const [programMs, baselineMs] = (await runContendersInTurns(ROUNDS, program, plain)).map(median) as [number, number];
   return [
     {
       what: "The same of production with all parts on, against a program that registers the same objects one by one",

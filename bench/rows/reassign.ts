@@ -18,7 +18,7 @@ import {
   formatMsAsSeconds,
   formatTimeRatio,
   median,
-  runAlternating,
+  runContendersInTurns,
 } from "../row.ts";
 import {
   ensureKafkaHome,
@@ -95,7 +95,7 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
     }
   };
   const all: { readonly agent: Times[]; readonly tool: Times[] } = { agent: [], tool: [] };
-  await runAlternating(
+  await runContendersInTurns(
     ROUNDS,
     async () => all.agent.push(await round("agent", moveWithAgent)),
     async () => all.tool.push(await round("kafka-reassign-partitions.sh", moveWithKafkaTool)),

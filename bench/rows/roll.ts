@@ -14,7 +14,7 @@ import {
   formatMsAsSeconds,
   formatTimeRatio,
   median,
-  runAlternating,
+  runContendersInTurns,
 } from "../row.ts";
 
 const ROUNDS = 3;
@@ -50,7 +50,7 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
       log(`bare stops and starts: ${formatMsAsSeconds(sum)}`);
       return sum;
     };
-    const [rollingMs, bareMs] = (await runAlternating(ROUNDS, measureRollingRestart, measureBareRestarts)).map(
+    const [rollingMs, bareMs] = (await runContendersInTurns(ROUNDS, measureRollingRestart, measureBareRestarts)).map(
       median,
     ) as [number, number];
     return [

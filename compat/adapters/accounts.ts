@@ -7,24 +7,28 @@ import type { Labels } from "../../components/shared/labels.ts";
 import type { PodNamespaceArgs } from "../../components/shared/podAccount.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 
-export interface ApiAccountArgs extends PodNamespaceArgs {
+export interface ServiceAccountWithRoleArgs extends PodNamespaceArgs {
   readonly labels: Labels;
   readonly name: string;
 }
 
-export interface PodAccountArgs extends ApiAccountArgs {
+export interface PodServiceAccountArgs extends ServiceAccountWithRoleArgs {
   readonly annotations?: Readonly<Record<string, pulumi.Input<string>>>;
 }
 
-export function podAccount(name: string, args: PodAccountArgs, parent: pulumi.Resource): k8s.core.v1.ServiceAccount {
+export function createPodServiceAccount(
+  name: string,
+  args: PodServiceAccountArgs,
+  parent: pulumi.Resource,
+): k8s.core.v1.ServiceAccount {
   const account = serviceAccountObject(args.name, args.labels, args);
   return registerObjects(parent, name, args.namespace, [account]).one("ServiceAccount", account.id);
 }
 
 /** Returns the ServiceAccount, the Role and the RoleBinding, which must exist before a pod uses the account. */
-export function apiAccount(
+export function createServiceAccountWithRole(
   name: string,
-  args: ApiAccountArgs,
+  args: ServiceAccountWithRoleArgs,
   rules: readonly k8s.types.input.rbac.v1.PolicyRule[],
   parent: pulumi.Resource,
 ): pulumi.Resource[] {

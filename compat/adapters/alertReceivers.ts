@@ -5,7 +5,7 @@ import { alertReceiverObjects } from "../../components/monitoring/alerts/notify.
 import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 
-export function makeReceivers(
+export function createAlertReceivers(
   name: string,
   context: ComponentClassArgs<AlertSettingsView>,
   parent: pulumi.Resource,

@@ -5,6 +5,10 @@ import { prometheusRulesObject } from "../../components/monitoring/alerts/object
 import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 
-export function makeRules(name: string, context: ComponentClassArgs<AlertSettingsView>, parent: pulumi.Resource): void {
+export function createPrometheusRules(
+  name: string,
+  context: ComponentClassArgs<AlertSettingsView>,
+  parent: pulumi.Resource,
+): void {
   registerObjects(parent, name, context.namespace, [prometheusRulesObject(context)]);
 }

@@ -6,9 +6,13 @@ import { INFRASTRUCTURE_ALERTS } from "../../components/monitoring/alerts/infras
 const pickAlerts = <Name extends AlertName>(...names: readonly Name[]) =>
   Object.fromEntries(names.map((name) => [name, ALL_ALERTS[name]])) as Pick<typeof ALL_ALERTS, Name>;
 
-export const BACKUPS = pickAlerts("KafkaBackupJobFailed", "KafkaArchiveJobFailed", "KafkaRestoreNotProven");
+export const LEGACY_BACKUP_ALERTS = pickAlerts(
+  "KafkaBackupJobFailed",
+  "KafkaArchiveJobFailed",
+  "KafkaRestoreNotProven",
+);
 
-export const CONNECTORS = pickAlerts(
+export const LEGACY_CONNECTOR_ALERTS = pickAlerts(
   "KafkaConnectorFailed",
   "KafkaConnectorNotStarted",
   "KafkaConnectDown",
@@ -17,4 +21,4 @@ export const CONNECTORS = pickAlerts(
   "KafkaMirrorMakerLagHigh",
 );
 
-export const INFRASTRUCTURE = { ...INFRASTRUCTURE_ALERTS, ...BACKUPS };
+export const LEGACY_INFRASTRUCTURE_ALERTS = { ...INFRASTRUCTURE_ALERTS, ...LEGACY_BACKUP_ALERTS };

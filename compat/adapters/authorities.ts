@@ -4,7 +4,7 @@ import { clusterCaObjects, type IssuerRef, WAIT_FOR_READY } from "../../componen
 import { filterByKind } from "../../components/shared/objects.ts";
 
 /** Creates one cert-manager object. */
-export type MakeObject = (
+export type CertManagerObjectFactory = (
   suffix: string,
   kind: string,
   objectName: string,
@@ -19,7 +19,7 @@ export interface Issued {
   readonly certificate: pulumi.CustomResource;
 }
 
-export interface OwnAuthorities {
+export interface ClusterCaResources {
   readonly issuer: IssuerRef;
   /** For each trusted CA, newest first, the Certificate whose Secret contains that CA's certificate. */
   readonly anchors: readonly Issued[];
@@ -27,15 +27,15 @@ export interface OwnAuthorities {
 
 const waitFor = WAIT_FOR_READY.annotations["pulumi.com/waitFor"];
 
-/** One release spread this constant into the options of a {@link MakeObject}, and the other into an object. */
-export const READY = { ...WAIT_FOR_READY, waitFor } as const;
+/** One release spread this constant into the options of a {@link CertManagerObjectFactory}, and the other into an object. */
+export const LEGACY_WAIT_FOR_READY = { ...WAIT_FOR_READY, waitFor } as const;
 
-export function ownAuthorities(
+export function createClusterCas(
   prefix: string,
   caRotation: Parameters<typeof clusterCaObjects>[2],
   deletionProtection: boolean,
-  create: MakeObject,
-): OwnAuthorities {
+  create: CertManagerObjectFactory,
+): ClusterCaResources {
   const { objects, issuer, anchors } = clusterCaObjects(prefix, {}, caRotation, deletionProtection);
   const created = new Map<string, pulumi.CustomResource>();
   const find = (id: string) => created.get(id) as pulumi.CustomResource;

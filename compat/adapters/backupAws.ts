@@ -6,7 +6,7 @@ import type { BackupSettingsView } from "../../components/backup/settings.ts";
 import type { PlatformContext } from "../../components/context.ts";
 import type { ResourceContext } from "../../components/definition.ts";
 import type { Settings } from "../../components/settings.ts";
-import { DeferredValue, NAMESPACE_KEY_PREFIX, type StringInput } from "../../components/shared/deferred.ts";
+import { DeferredValue, NAMESPACE_DEFERRED_KEY_PREFIX, type StringInput } from "../../components/shared/deferred.ts";
 import type { Labels } from "../../components/shared/labels.ts";
 
 interface AwsContext extends Omit<ResourceContext, "providers"> {
@@ -15,11 +15,11 @@ interface AwsContext extends Omit<ResourceContext, "providers"> {
   readonly namespace: pulumi.Output<string>;
 }
 
-export function backupInAws(stack: BackupSettingsView, labels: Labels, context: AwsContext): void {
+export function createLegacyBackupAwsResources(stack: BackupSettingsView, labels: Labels, context: AwsContext): void {
   if (!backupBucket.isEnabled(stack as Settings)) return;
   // The caller passes the namespace separately, so its `text` need not know it.
   const text = (value: StringInput) =>
-    value instanceof DeferredValue && value.from === NAMESPACE_KEY_PREFIX + stack.namespace.name
+    value instanceof DeferredValue && value.from === NAMESPACE_DEFERRED_KEY_PREFIX + stack.namespace.name
       ? context.namespace
       : context.text(value);
   // The function reads only these members of its two contexts.

@@ -5,17 +5,19 @@ import {
   backupBucketName,
   GENERATED_BACKUP_NAME,
 } from "../../components/backup/bucketAccess.ts";
-import { withOutputs } from "./outputs.ts";
+import { deferredValuesToOutputs } from "./outputs.ts";
 
 interface ClusterIdArgs {
   readonly clusterId: pulumi.Output<string>;
 }
 
-export const ownName = ({ clusterId }: ClusterIdArgs): pulumi.Output<string> =>
-  pulumi.output(withOutputs(GENERATED_BACKUP_NAME, clusterId));
+export const generatedBackupBucketName = ({ clusterId }: ClusterIdArgs): pulumi.Output<string> =>
+  pulumi.output(deferredValuesToOutputs(GENERATED_BACKUP_NAME, clusterId));
 
 /** One release passed a component's context, and the other passed the settings. */
-export const bucketOf = (
+export const resolveBackupBucket = (
   source: Pick<BucketSettingsView, "backup"> | (ClusterIdArgs & { readonly stack: BucketSettingsView }),
 ): pulumi.Input<string> =>
-  "backup" in source ? backupBucketName(source) : withOutputs(backupBucketName(source.stack), source.clusterId);
+  "backup" in source
+    ? backupBucketName(source)
+    : deferredValuesToOutputs(backupBucketName(source.stack), source.clusterId);

@@ -14,7 +14,7 @@ type ChangeOverArgs = Parameters<typeof failoverObjects>[0] & {
   readonly connectors: string;
 };
 
-export function changeOverPods(name: string, args: ChangeOverArgs, parent: pulumi.Resource): void {
+export function createFailoverCronJobs(name: string, args: ChangeOverArgs, parent: pulumi.Resource): void {
   const { context, url, connectors } = args;
   // The current code always uses the platform's own names, so they are replaced by the caller's.
   const replacements = new Map<unknown, string>([

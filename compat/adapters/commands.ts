@@ -16,9 +16,10 @@ export const withOrder = <Command extends HasWithInput>(command: Command): WithO
   order: command.withInput,
 });
 
-export interface OrderedRole<Order, Flags = never> extends AgentCommand<Order, Flags> {
+export interface LegacyJsonAgentCommand<Order, Flags = never> extends AgentCommand<Order, Flags> {
   readonly order: JsonAgentCommand<Order, Flags>["withInput"];
 }
 
-export const orderedRole = <Order, Flags = never>(command: AgentCommand<Order, Flags>): OrderedRole<Order, Flags> =>
-  withOrder(defineJsonCommand(command));
+export const defineLegacyJsonCommand = <Order, Flags = never>(
+  command: AgentCommand<Order, Flags>,
+): LegacyJsonAgentCommand<Order, Flags> => withOrder(defineJsonCommand(command));

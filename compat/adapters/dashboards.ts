@@ -5,7 +5,7 @@ import type { MonitoringSettingsView } from "../../components/monitoring/setting
 import type { ComponentClassArgs } from "../../components/shared/componentContext.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 
-export function makeDashboards(
+export function createGrafanaDashboards(
   name: string,
   context: ComponentClassArgs<MonitoringSettingsView>,
   parent: pulumi.Resource,

@@ -8,7 +8,7 @@ import type { AgentInvocation } from "../../components/shared/jobs/agentPod.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 
 /** Returns the agent invocation that drills the given topics. */
-export function drillRun(
+export function restoreDrillInvocation(
   name: string,
   args: BackupArgs,
   topics: readonly string[],

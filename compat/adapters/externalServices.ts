@@ -7,12 +7,16 @@ import {
 } from "../../components/externalAccess/objects.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 
-export interface ExternalPlace extends ExternalServiceArgs {
+export interface ExternalServiceResourceArgs extends ExternalServiceArgs {
   readonly parent: pulumi.Resource;
   readonly namespace: pulumi.Input<string>;
 }
 
-export function externalServices(name: string, access: ExternalAccessConfig, place: ExternalPlace): pulumi.Resource[] {
+export function createExternalServices(
+  name: string,
+  access: ExternalAccessConfig,
+  place: ExternalServiceResourceArgs,
+): pulumi.Resource[] {
   const objects = externalAccessObjects(access, place);
   const { resource } = registerObjects(place.parent, name, place.namespace, objects);
   return objects.map(({ id }) => resource(id));

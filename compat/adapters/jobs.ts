@@ -6,10 +6,10 @@ import type { KubernetesObjectSpec } from "../../components/shared/objects.ts";
 
 type WithNamespace<Args> = Omit<Args, "id" | "after"> & { readonly namespace: pulumi.Input<string> };
 
-export type ContentJobArgs = WithNamespace<jobs.OneShotJobArgs>;
+export type OneShotJobResourceArgs = WithNamespace<jobs.OneShotJobArgs>;
 export type AgentJobArgs = WithNamespace<jobs.AgentJobArgs>;
 
-export interface ContentJob {
+export interface OneShotJobResource {
   readonly resource: k8s.batch.v1.Job;
   /** The Job's name in the cluster. */
   readonly name: pulumi.Output<string>;
@@ -20,14 +20,20 @@ function createJob(
   { name, labels, annotations = {}, body, options }: KubernetesObjectSpec<"Job">,
   namespace: pulumi.Input<string>,
   opts: pulumi.CustomResourceOptions,
-): ContentJob {
+): OneShotJobResource {
   const args = { ...body, metadata: { namespace, name, labels, annotations } } as k8s.batch.v1.JobArgs;
   const resource = new k8s.batch.v1.Job(resourceName, args, { ...opts, ...options });
   return { resource, name: resource.metadata.name };
 }
 
-export const contentJob = (name: string, args: ContentJobArgs, opts: pulumi.CustomResourceOptions): ContentJob =>
-  createJob(name, jobs.oneShotJobObject({ ...args, id: name }), args.namespace, opts);
+export const createOneShotJob = (
+  name: string,
+  args: OneShotJobResourceArgs,
+  opts: pulumi.CustomResourceOptions,
+): OneShotJobResource => createJob(name, jobs.oneShotJobObject({ ...args, id: name }), args.namespace, opts);
 
-export const agentJob = (name: string, args: AgentJobArgs, opts: pulumi.CustomResourceOptions): ContentJob =>
-  createJob(name, jobs.agentJobObject({ ...args, id: name }), args.namespace, opts);
+export const createAgentJob = (
+  name: string,
+  args: AgentJobArgs,
+  opts: pulumi.CustomResourceOptions,
+): OneShotJobResource => createJob(name, jobs.agentJobObject({ ...args, id: name }), args.namespace, opts);

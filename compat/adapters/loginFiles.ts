@@ -8,14 +8,14 @@ import {
   tokenClientProperties,
   trustStoreSecretFiles,
 } from "../../components/users/credentialFiles.ts";
-import { withOutputs } from "./outputs.ts";
+import { deferredValuesToOutputs } from "./outputs.ts";
 
-export const loginFiles = (args: CredentialFilesArgs): Record<string, StringInput> =>
-  withOutputs(credentialSecretFiles(args));
+export const legacyCredentialSecretFiles = (args: CredentialFilesArgs): Record<string, StringInput> =>
+  deferredValuesToOutputs(credentialSecretFiles(args));
 
 /** If `ca` is a deferred value, so is the result, because only `registerObjects` can resolve it. */
-export function tokenProperties(endpoint: KafkaClientEndpoint): pulumi.Output<string> {
-  const properties = withOutputs(tokenClientProperties(endpoint));
+export function tokenClientPropertiesOutput(endpoint: KafkaClientEndpoint): pulumi.Output<string> {
+  const properties = deferredValuesToOutputs(tokenClientProperties(endpoint));
   return (typeof properties === "string" ? pulumi.output(properties) : properties) as pulumi.Output<string>;
 }
 

@@ -6,18 +6,22 @@ import { filterByKind } from "../../components/shared/objects.ts";
 import type { PodNamespaceArgs } from "../../components/shared/podAccount.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 import type { NodeSetArgs } from "./nodeSets.ts";
-import { withOutputs } from "./outputs.ts";
+import { deferredValuesToOutputs } from "./outputs.ts";
 
-export interface NodeSetPlace extends PodNamespaceArgs {
+export interface NodeSetResourceContext extends PodNamespaceArgs {
   readonly parent: pulumi.ComponentResource;
   readonly deletionProtection: boolean;
   /** The resources that must exist before the first pod starts. */
   readonly before?: readonly pulumi.Resource[];
 }
 
-export function nodeSetResources(name: string, args: NodeSetArgs, place: NodeSetPlace): k8s.apps.v1.StatefulSet {
+export function createNodeSetResources(
+  name: string,
+  args: NodeSetArgs,
+  place: NodeSetResourceContext,
+): k8s.apps.v1.StatefulSet {
   const { parent, namespace, before = [] } = place;
-  const objects = withOutputs(nodeSetObjects(args, place), args.clusterId);
+  const objects = deferredValuesToOutputs(nodeSetObjects(args, place), args.clusterId);
   const prerequisites = objects.filter(({ kind }) => kind !== "StatefulSet");
   const { resource } = registerObjects(parent, name, namespace, prerequisites);
   // The StatefulSet is registered separately, because `after` cannot refer to the caller's resources.

@@ -5,7 +5,7 @@ import { kafkaPodSpec } from "../../components/brokers/nodePod.ts";
 import { kafkaStatefulSetSpec } from "../../components/brokers/nodeSet.ts";
 import type { KafkaNodeSetArgs } from "../../components/brokers/nodeSetArgs.ts";
 import { brokerNodeSetArgs, controllerNodeSetArgs } from "../../components/brokers/nodeSets.ts";
-import { withOutputs } from "./outputs.ts";
+import { deferredValuesToOutputs } from "./outputs.ts";
 
 interface ClusterIdArgs {
   readonly clusterId: pulumi.Input<string>;
@@ -24,11 +24,11 @@ const keepingClusterId = <Args>(build: (args: Args) => KafkaNodeSetArgs) =>
     ...(args.clusterId === undefined ? {} : { clusterId: args.clusterId }),
   })) as NodeSetBuilder<Args>;
 
-export const brokerNodes = keepingClusterId(brokerNodeSetArgs);
-export const controllerNodes = keepingClusterId(controllerNodeSetArgs);
+export const legacyBrokerNodeSetArgs = keepingClusterId(brokerNodeSetArgs);
+export const legacyControllerNodeSetArgs = keepingClusterId(controllerNodeSetArgs);
 
-export const nodePod = (args: NodeSetArgs): k8s.types.input.core.v1.PodSpec =>
-  withOutputs(kafkaPodSpec(args), args.clusterId);
+export const legacyKafkaPodSpec = (args: NodeSetArgs): k8s.types.input.core.v1.PodSpec =>
+  deferredValuesToOutputs(kafkaPodSpec(args), args.clusterId);
 
-export const nodeSetSpec = (args: NodeSetArgs): k8s.types.input.apps.v1.StatefulSetSpec =>
-  withOutputs(kafkaStatefulSetSpec(args), args.clusterId);
+export const legacyKafkaStatefulSetSpec = (args: NodeSetArgs): k8s.types.input.apps.v1.StatefulSetSpec =>
+  deferredValuesToOutputs(kafkaStatefulSetSpec(args), args.clusterId);

@@ -7,12 +7,15 @@ import {
   type RegisteredResources,
 } from "../../components/shared/register.ts";
 
-export interface RegisterOptions extends ComponentRegistryOptions {
+export interface RegisterComponentSpecsOptions extends ComponentRegistryOptions {
   /** Other resources that components can depend on, by id. */
   readonly others: Readonly<Record<string, pulumi.Resource>>;
 }
 
-export function registerGroups(specs: readonly ComponentSpec[], options: RegisterOptions): RegisteredResources {
+export function registerComponentSpecs(
+  specs: readonly ComponentSpec[],
+  options: RegisterComponentSpecsOptions,
+): RegisteredResources {
   const registry = createComponentRegistry(options);
   for (const [id, resource] of Object.entries(options.others)) registry.add(id, resource);
   for (const spec of specs) registry.register(spec);

@@ -10,23 +10,27 @@ interface ServiceArgs {
   readonly service: { readonly app: string; readonly port: number };
 }
 
-export interface PartServicesArgs extends ServiceArgs {
+export interface ComponentServicesArgs extends ServiceArgs {
   readonly aliases: readonly string[];
 }
 
-export function partServices(name: string, args: PartServicesArgs, parent: pulumi.Resource): void {
+export function createComponentServices(name: string, args: ComponentServicesArgs, parent: pulumi.Resource): void {
   const { context, service, aliases } = args;
   registerObjects(parent, name, context.namespace, httpServiceObjects(service, context.labels(service.app), aliases));
 }
 
-export interface FenceArgs extends ServiceArgs {
+export interface IngressNetworkPolicyArgs extends ServiceArgs {
   /** The `app` labels of the pods that may connect. */
   readonly from: readonly string[];
   /** The namespaces whose pods may connect. */
   readonly namespaces: readonly string[];
 }
 
-export function fence(name: string, args: FenceArgs, parent: pulumi.Resource): k8s.networking.v1.NetworkPolicy {
+export function fence(
+  name: string,
+  args: IngressNetworkPolicyArgs,
+  parent: pulumi.Resource,
+): k8s.networking.v1.NetworkPolicy {
   const { context, service, from, namespaces } = args;
   const policy = ingressPolicyObject(service, context.labels(service.app), from, namespaces);
   return registerObjects(parent, name, context.namespace, [policy]).one("NetworkPolicy", policy.id);

@@ -5,7 +5,7 @@ import type { Labels } from "../../components/shared/labels.ts";
 import type { PlatformObject } from "../../components/shared/objects.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 
-export interface ZoneAccess {
+export interface ZoneReaderRbacArgs {
   readonly parent: pulumi.Resource;
   readonly namespace: pulumi.Input<string>;
   /** The namespace as a plain string, for the names of the cluster-scoped objects. */
@@ -14,11 +14,11 @@ export interface ZoneAccess {
   readonly labels: Labels;
 }
 
-export function zoneAccess(name: string, access: ZoneAccess): pulumi.Resource[];
-export function zoneAccess(namespace: string, serviceAccount: string, labels: Labels): PlatformObject[];
-export function zoneAccess(
+export function createOrDescribeZoneRbac(name: string, access: ZoneReaderRbacArgs): pulumi.Resource[];
+export function createOrDescribeZoneRbac(namespace: string, serviceAccount: string, labels: Labels): PlatformObject[];
+export function createOrDescribeZoneRbac(
   name: string,
-  access: ZoneAccess | string,
+  access: ZoneReaderRbacArgs | string,
   labels: Labels = {},
 ): pulumi.Resource[] | PlatformObject[] {
   if (typeof access === "string") return zoneRbacObjects(name, access, labels);

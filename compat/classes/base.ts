@@ -4,7 +4,7 @@
  */
 
 import * as pulumi from "@pulumi/pulumi";
-import { CLUSTER_ID_KEY, type StringInput } from "../../components/shared/deferred.ts";
+import { CLUSTER_ID_DEFERRED_KEY, type StringInput } from "../../components/shared/deferred.ts";
 import type { PlatformObject } from "../../components/shared/objects.ts";
 import { type RegisteredResources, registerObjects } from "../../components/shared/register.ts";
 
@@ -38,7 +38,7 @@ export function defineComponentClass<Args, Outputs extends object = object>(
       super(`kafka:index:${type}`, name, {}, opts);
       const { place, objects, outputs, state } = describe(args, name);
       const { namespace = "", clusterId } = place ?? {};
-      const values = new Map(clusterId === undefined ? [] : [[CLUSTER_ID_KEY, clusterId]]);
+      const values = new Map(clusterId === undefined ? [] : [[CLUSTER_ID_DEFERRED_KEY, clusterId]]);
       const registered = registerObjects(this, name, namespace, objects, values);
       const fields = outputs?.(registered) ?? ({} as Outputs);
       Object.assign(this, fields);

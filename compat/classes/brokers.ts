@@ -9,7 +9,7 @@ import { type KafkaNodeMetricsArgs, nodeMetricsObjects } from "../../components/
 import { bootstrapAddress, brokerAddresses } from "../../components/brokers/nodeSets.ts";
 import { brokerObjects, controllerObjects } from "../../components/brokers/objects.ts";
 import { type KafkaSidecarArgs, sidecarObjects } from "../../components/brokers/sidecarObjects.ts";
-import { type KafkaVotersArgs, voterRecordObjects } from "../../components/brokers/votersObjects.ts";
+import { initialVotersConfigMapObjects, type KafkaVotersArgs } from "../../components/brokers/votersObjects.ts";
 import { externalBrokerAddresses } from "../../components/externalAccess/listener.ts";
 import { deferred } from "../../components/shared/deferred.ts";
 import { firstNodeId } from "../../kafka/quorum.ts";
@@ -81,6 +81,6 @@ export { votersConfigMapName } from "../../components/shared/statefulSets.ts";
 
 export class KafkaVoters extends defineComponentClass("KafkaVoters", (args: KafkaVotersArgs) => ({
   place: args,
-  objects: voterRecordObjects(args),
+  objects: initialVotersConfigMapObjects(args),
   state: () => ({ configMap: args.name }),
 })) {}

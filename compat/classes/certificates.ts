@@ -3,7 +3,7 @@ export * from "../../components/certificates/objects.ts";
 
 import type * as pulumi from "@pulumi/pulumi";
 import type * as described from "../../components/certificates/objects.ts";
-import { certificateResources, type KafkaCertificatesArgs } from "../../components/certificates/objects.ts";
+import { type KafkaCertificatesArgs, nodeCertificateObjectsAndRefs } from "../../components/certificates/objects.ts";
 import { defineComponentClass } from "./base.ts";
 
 /** The trust store for Java clients that do not support PEM. */
@@ -15,7 +15,7 @@ export interface JavaTrustStoreOutputs extends described.JavaTrustStoreData {
 export class KafkaCertificates extends defineComponentClass(
   "KafkaCertificates",
   (args: KafkaCertificatesArgs, name: string) => {
-    const { objects, ca, truststore } = certificateResources(args, name);
+    const { objects, ca, truststore } = nodeCertificateObjectsAndRefs(args, name);
     return {
       place: args,
       objects,

@@ -5,7 +5,7 @@
 
 import { type KafkaPreflightArgs, preflightObjects } from "../../components/rollout/preflightObjects.ts";
 import { certificateRestartObjects, type KafkaRenewalsArgs } from "../../components/rollout/renewalsObjects.ts";
-import { type KafkaSettleArgs, settleObjects } from "../../components/rollout/settleObjects.ts";
+import { type KafkaSettleArgs, postRolloutJobObjects } from "../../components/rollout/settleObjects.ts";
 import { type KafkaVolumesArgs, volumeExpansionObjects } from "../../components/rollout/volumesObjects.ts";
 import { defineComponentClass } from "./base.ts";
 
@@ -35,7 +35,7 @@ export * from "../../components/rollout/settleObjects.ts";
 
 export class KafkaSettle extends defineComponentClass("KafkaSettle", (args: KafkaSettleArgs) => ({
   place: args,
-  objects: settleObjects(args),
+  objects: postRolloutJobObjects(args),
   outputs: ({ one }) => ({
     /** The name of the settle Job that ran for the current configuration. */
     job: one("Job", "run").metadata.name,

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
 import type { BaseSettings } from "../shared/componentContext.ts";
-import { CLUSTER_ID_KEY, deferred, deriveString, type StringInput } from "../shared/deferred.ts";
+import { CLUSTER_ID_DEFERRED_KEY, combineDeferredStrings, deferred, type StringInput } from "../shared/deferred.ts";
 import type { AgentInvocation } from "../shared/jobs/agentPod.ts";
 import { type BackupSettings, backupKeyPrefix } from "./location.ts";
 
@@ -17,8 +17,8 @@ export interface BucketSettingsView extends BaseSettings {
  * The name of the bucket and the IAM role that the stack creates. It is unique to the stack and stays the same for the
  * life of its cluster. It does not come from AWS, so resources that use it do not wait for AWS.
  */
-export const GENERATED_BACKUP_NAME = deriveString(
-  [deferred(CLUSTER_ID_KEY)],
+export const GENERATED_BACKUP_NAME = combineDeferredStrings(
+  [deferred(CLUSTER_ID_DEFERRED_KEY)],
   (id = "") => `kafka-backups-${createHash("sha256").update(id).digest("hex").slice(0, 16)}`,
 );
 

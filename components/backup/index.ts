@@ -2,7 +2,7 @@
 
 import type { ComponentDefinition } from "../definition.ts";
 import { applicationDependencies } from "../dependencies.ts";
-import { deriveString } from "../shared/deferred.ts";
+import { combineDeferredStrings } from "../shared/deferred.ts";
 import { backupBucketName } from "./bucketAccess.ts";
 import {
   archiveAcls,
@@ -44,7 +44,7 @@ export const backup = {
   outputs: (stack) => {
     const url = (bucket?: string) =>
       [stack.backup.endpoint ?? "s3:/", bucket, backupKeyPrefix(stack.backup, stack)].join("/");
-    return isConfigured(stack) ? { backups: deriveString([backupBucketName(stack)], url) } : {};
+    return isConfigured(stack) ? { backups: combineDeferredStrings([backupBucketName(stack)], url) } : {};
   },
   dependsOn: applicationDependencies,
   objects: backupObjects,

@@ -5,7 +5,7 @@ import { metricsConfigMapNames } from "../../kafka/metrics.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
-import { isNodeSetProtected, nodeSetArguments, sidecarRuntime } from "../nodeSets.ts";
+import { buildAllNodeSetArgs, isNodeSetProtected, sidecarRuntime } from "../nodeSets.ts";
 import { votersConfigMapName } from "../shared/statefulSets.ts";
 import { CLUSTER_ID_COMPONENT, clusterIdObjects } from "./clusterIdObjects.ts";
 import { nodeMetricsObjects } from "./metricsObjects.ts";
@@ -20,7 +20,7 @@ import { SEGMENT_RULES } from "./rules/segments.ts";
 import { TIERED_STORAGE_RULES } from "./rules/tieredStorage.ts";
 import { ZONE_RULES } from "./rules/zones.ts";
 import { sidecarObjects } from "./sidecarObjects.ts";
-import { voterRecordObjects } from "./votersObjects.ts";
+import { initialVotersConfigMapObjects } from "./votersObjects.ts";
 import { voterPodNames } from "./votingPods.ts";
 
 const NODE_DEPENDENCIES = [
@@ -70,7 +70,7 @@ export const controllers = {
   rules: [...COORDINATION_RULES, ...QUORUM_RULES],
   dependsOn: [...NODE_DEPENDENCIES, "zookeeper"],
   objects: ({ stack, rollout, imagePullSecrets }) => {
-    const args = nodeSetArguments(stack, rollout.firstVoters).controllers;
+    const args = buildAllNodeSetArgs(stack, rollout.firstVoters).controllers;
     const deletionProtection = isNodeSetProtected(stack, "controllers");
     return args ? controllerObjects({ ...args, imagePullSecrets, deletionProtection }) : [];
   },
@@ -95,7 +95,7 @@ export const brokers = {
     return [...NODE_DEPENDENCIES, isRollingBack ? "migration" : metadataComponentId(stack)];
   },
   objects: ({ stack, rollout, imagePullSecrets }) => {
-    const args = nodeSetArguments(stack, rollout.firstVoters).brokers;
+    const args = buildAllNodeSetArgs(stack, rollout.firstVoters).brokers;
     const deletionProtection = isNodeSetProtected(stack, "brokers");
     return brokerObjects({ ...args, imagePullSecrets, deletionProtection }, rollout.formerBrokers);
   },
@@ -119,7 +119,7 @@ export const voters = {
     return isDynamicQuorum(stack) && rollout.growsFromOne === true ? ["preflight"] : ["settle"];
   },
   objects: ({ stack, labels }) =>
-    voterRecordObjects({
+    initialVotersConfigMapObjects({
       labels: labels("kafka"),
       name: votersConfigMapName(stack.names.brokers),
       pods: voterPodNames(stack),

@@ -9,7 +9,7 @@ import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
 import type { KafkaProperty } from "../../kafka/properties.ts";
 import { certificateVolume } from "../certificates/volume.ts";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
-import { CLUSTER_ID_KEY, deferred } from "../shared/deferred.ts";
+import { CLUSTER_ID_DEFERRED_KEY, deferred } from "../shared/deferred.ts";
 import { initContainerEnvironment, kafkaServerEnvironment } from "../shared/jvm.ts";
 import { emptyDirVolume, HARDENED_CONTAINER_SPEC, HARDENED_POD_SPEC, podPlacement } from "../shared/pod.ts";
 import { nodeConfigVolume, nodeSetConfigMapName } from "../shared/statefulSets.ts";
@@ -66,7 +66,7 @@ export function kafkaPodSpec(args: KafkaNodeSetArgs): types.input.core.v1.PodSpe
         ],
         lifecycle: stopGateLifecycle(args.terminationGrace),
         env: [
-          { name: "CLUSTER_ID", value: deferred(CLUSTER_ID_KEY) },
+          { name: "CLUSTER_ID", value: deferred(CLUSTER_ID_DEFERRED_KEY) },
           {
             name: "REVISION",
             valueFrom: { fieldRef: { fieldPath: `metadata.annotations['${CONFIG_REVISION_ANNOTATION}']` } },

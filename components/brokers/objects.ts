@@ -21,14 +21,14 @@ import { tokenValidatorJarData } from "./tokenKeys.ts";
 import { zoneRbacObjects } from "./zone.ts";
 
 /** The arguments that are known before a deployment starts, from which the objects are built. */
-export type PreDeploymentNodeArgs<Args> = Omit<Args, "namespace" | "clusterId">;
+export type NodeArgsWithoutDeployedValues<Args> = Omit<Args, "namespace" | "clusterId">;
 
 /**
  * Returns the objects for the brokers, or for combined nodes that are both brokers and voters.
  * @param previousBrokerCount the number of brokers before a scale-down
  */
 export function brokerObjects(
-  args: PreDeploymentNodeArgs<KafkaBrokersArgs>,
+  args: NodeArgsWithoutDeployedValues<KafkaBrokersArgs>,
   previousBrokerCount = 0,
 ): PlatformObject[] {
   const { cluster, labels } = args;
@@ -61,7 +61,7 @@ export function brokerObjects(
 }
 
 /** Returns the objects for the dedicated controllers. */
-export const controllerObjects = (args: PreDeploymentNodeArgs<KafkaControllersArgs>): PlatformObject[] =>
+export const controllerObjects = (args: NodeArgsWithoutDeployedValues<KafkaControllersArgs>): PlatformObject[] =>
   nodeSetObjects(controllerNodeSetArgs(args), args);
 
 /** @param extraObjects other objects that must exist before the first pod starts */

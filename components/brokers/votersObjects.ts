@@ -25,7 +25,7 @@ export interface KafkaVotersArgs {
  */
 export const AFTER_FIRST_START_ANNOTATION = "kafka-platform/after-first-start";
 
-export const voterRecordObjects = ({
+export const initialVotersConfigMapObjects = ({
   labels,
   name,
   pods,

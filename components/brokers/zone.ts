@@ -4,7 +4,7 @@
 
 import type { types } from "@pulumi/kubernetes";
 import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
-import { deferred, NAMESPACE_KEY } from "../shared/deferred.ts";
+import { deferred, NAMESPACE_DEFERRED_KEY } from "../shared/deferred.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { type ContainerResources, HARDENED_CONTAINER_SPEC } from "../shared/pod.ts";
@@ -69,7 +69,7 @@ export function zoneRbacObjects(namespace: string, serviceAccount: string, label
       labels,
       body: {
         roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "ClusterRole", name },
-        subjects: [{ kind: "ServiceAccount", name: serviceAccount, namespace: deferred(NAMESPACE_KEY) }],
+        subjects: [{ kind: "ServiceAccount", name: serviceAccount, namespace: deferred(NAMESPACE_DEFERRED_KEY) }],
       },
       after: ["zone-role"],
     },

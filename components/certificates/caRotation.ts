@@ -15,10 +15,10 @@ export type CaRotationPhase = (typeof CA_ROTATION_PHASES)[number];
 export type CaRotation = rotation.RotationState<"sign">;
 
 /** Returns the trusted CA generations, newest first. */
-export const trustedCaGenerations: (caRotation: CaRotation) => number[] = rotation.acceptedGenerations;
+export const trustedCaGenerations: (caRotation: CaRotation) => number[] = rotation.acceptedCredentialGenerations;
 
 /** Returns the CA generation that signs the nodes' certificates. */
-export const signingCaGeneration: (caRotation: CaRotation) => number = rotation.activeGeneration;
+export const signingCaGeneration: (caRotation: CaRotation) => number = rotation.activeCredentialGeneration;
 
 /** Returns the states that may follow, starting with the state that advances the rotation. */
 export const nextCaRotationStates = (caRotation: CaRotation): readonly CaRotation[] =>

@@ -7,7 +7,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { NODE_CERTIFICATE_COMMON_NAME, TLS_FILES } from "../../kafka/security/tls.ts";
 import { buildJavaTrustStore } from "../../kafka/security/trustStore.ts";
 import { ipVersion } from "../../kafka/values/ipVersion.ts";
-import { deferred, deriveString, type StringInput } from "../shared/deferred.ts";
+import { combineDeferredStrings, deferred, type StringInput } from "../shared/deferred.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { type CaRotation, generationSuffix, signingCaGeneration, trustedCaGenerations } from "./caRotation.ts";
@@ -99,7 +99,7 @@ export interface CertificateResources {
 }
 
 /** @param component the component's name, which is the prefix of its deferred values */
-export function certificateResources(
+export function nodeCertificateObjectsAndRefs(
   args: Omit<KafkaCertificatesArgs, "namespace">,
   component = "certificates",
 ): CertificateResources {
@@ -134,7 +134,7 @@ export function certificateResources(
   if (!first) throw new Error("expected a set of nodes to issue a certificate for");
   const anchors = clusterCa?.anchors ?? [first.anchor];
   const issued = anchors.map(({ suffix: of, ...anchor }) => ({ id: `issued${of}`, key: TLS_FILES.ca, ...anchor }));
-  const ca = deriveString(
+  const ca = combineDeferredStrings(
     issued.map(({ id }) => deferred(`${component}-${id}`)),
     (...certificates) => certificates.join(""),
   );
@@ -174,7 +174,7 @@ export function certificateResources(
     ],
     ca,
     truststore: {
-      jks: deriveString([ca, truststorePassword], (pem = "", key = "") =>
+      jks: combineDeferredStrings([ca, truststorePassword], (pem = "", key = "") =>
         buildJavaTrustStore(pem, key).toString("base64"),
       ),
       password: truststorePassword,

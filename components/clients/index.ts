@@ -2,7 +2,7 @@
 import { teamSecretName } from "../../kafka/access/secrets.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { externalClientConfig } from "../externalAccess/clientSettings.ts";
-import { listPresentTopics } from "../rule.ts";
+import { listNonAbsentTopics } from "../rule.ts";
 import { allClientNamespaces } from "./namespaces.ts";
 import { clientConfigObjects } from "./objects.ts";
 import { CLIENT_RULES } from "./rules.ts";
@@ -24,7 +24,7 @@ export const clients = {
       external: externalClientConfig(stack.externalAccess, stack.kafka.replicas),
       ca: access.ca,
       truststore: access.truststore,
-      topics: listPresentTopics(stack).map(({ name }) => name),
+      topics: listNonAbsentTopics(stack).map(({ name }) => name),
       producer: stack.clients.producer,
       consumer: stack.clients.consumer,
       namespaces: allClientNamespaces(stack),

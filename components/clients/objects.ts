@@ -8,7 +8,7 @@ import { formatPropertyLine } from "../../kafka/properties.ts";
 import type { JavaTrustStoreData } from "../certificates/objects.ts";
 import type { ExternalClientConfig } from "../externalAccess/clientSettings.ts";
 import { namespaceObjects } from "../namespace/objects.ts";
-import { deferredNamespace, deriveString, type StringInput } from "../shared/deferred.ts";
+import { combineDeferredStrings, deferredNamespaceName, type StringInput } from "../shared/deferred.ts";
 import type { KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
 import {
   connectionSecretFiles,
@@ -98,7 +98,7 @@ function externalFiles(
   if (external === undefined || password === undefined || !protocol.startsWith("SASL")) return {};
   const trusted = external.trustsClusterCa && protocol === "SASL_SSL" ? ca : undefined;
   const settings = external.properties.map((property) => `${formatPropertyLine(property)}\n`).join("");
-  const properties = deriveString(
+  const properties = combineDeferredStrings(
     [password.password, trusted ?? ""],
     (text = "", pem) =>
       settings + renderClientProperties({ protocol, ca: pem }, scramClientProperties(password.login, text)),
@@ -120,7 +120,7 @@ function clientNamespaceObjects(
 ): PlatformObject[] {
   const { labels, door: endpoint = args.connection, ca } = args;
   const isPlatformNamespace = name === args.platformNamespace;
-  const metadata = { namespace: isPlatformNamespace ? name : deferredNamespace(name), labels };
+  const metadata = { namespace: isPlatformNamespace ? name : deferredNamespaceName(name), labels };
   const trust = trustStoreSecretFiles(args.truststore);
   const topics = client.topics ?? args.topics;
   const topicMaps = topicConfigMapShards(topics);
@@ -188,7 +188,7 @@ export function clientConfigObjects(args: KafkaClientsArgs): PlatformObject[] {
   const { labels, name: role, platformNamespace } = args;
   const namespaces = Object.entries(args.namespaces);
   const accounts = namespaces.flatMap(([of, { serviceAccount: name }]) =>
-    name === undefined ? [] : [{ name, of, namespace: of === platformNamespace ? of : deferredNamespace(of) }],
+    name === undefined ? [] : [{ name, of, namespace: of === platformNamespace ? of : deferredNamespaceName(of) }],
   );
   return [
     ...namespaces.flatMap(([name, client]) => clientNamespaceObjects(name, client, args)),

@@ -3,14 +3,14 @@
  * missing key waits until the key exists.
  */
 import { formatPropertyLine } from "../../kafka/properties.ts";
-import { deriveString, type StringInput } from "../shared/deferred.ts";
+import { combineDeferredStrings, type StringInput } from "../shared/deferred.ts";
 import type { KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
 import { credentialSecretFiles, tokenClientProperties, type trustStoreSecretFiles } from "../users/credentialFiles.ts";
 import type { UserLoginSpec } from "../users/objects.ts";
 import type { ClientConnection } from "./files.ts";
 
 /** Takes over fields that the teams Job may have written before the team went back to being declared in a file. */
-export const FORCE_FIELD_OWNERSHIP = { annotations: { "pulumi.com/patchForce": "true" } } as const;
+export const FORCE_PATCH_METADATA = { annotations: { "pulumi.com/patchForce": "true" } } as const;
 
 interface Endpoint extends Pick<ClientConnection, "brokers" | "securityProtocol"> {
   readonly ca: StringInput | undefined;
@@ -52,7 +52,7 @@ export function teamCredentialsObjects(
     {
       kind: "Secret",
       ...metadata,
-      ...FORCE_FIELD_OWNERSHIP,
+      ...FORCE_PATCH_METADATA,
       name: first.secret,
       body: { stringData, ...trust.binary },
     },
@@ -66,4 +66,7 @@ export function teamCredentialsObjects(
 export const prependBootstrapServers =
   (brokers: string) =>
   (properties: StringInput = ""): StringInput =>
-    deriveString([properties], (text = "") => `${formatPropertyLine(["bootstrap.servers", brokers])}\n${text}`);
+    combineDeferredStrings(
+      [properties],
+      (text = "") => `${formatPropertyLine(["bootstrap.servers", brokers])}\n${text}`,
+    );

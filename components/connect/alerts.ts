@@ -10,7 +10,7 @@ import {
 import type { BaseSettings } from "../shared/componentContext.ts";
 import { SHARED_SERVICES } from "../shared/services.ts";
 import type { ConnectSettings } from "./settings.ts";
-import { hasTimeBoundSinks, longestSinkRotationMs, timeBoundSinksMatcher } from "./sinks.ts";
+import { hasTimeRotatedSinks, longestSinkRotationMs, timeRotatedSinksLabelMatcher } from "./sinks.ts";
 
 export interface ConnectWorkersSettingsView extends BaseSettings {
   readonly connect: Pick<ConnectSettings, "enabled" | "replicas" | "connectors">;
@@ -129,8 +129,8 @@ export const CONNECT_ALERTS = {
     unit: "hours",
     for: "10m",
     severity: "warning",
-    when: hasTimeBoundSinks,
+    when: hasTimeRotatedSinks,
     expr: ({ of, stack }, threshold) =>
-      `max by (consumergroup, topic) (${of("kafka_consumergroup_lag_seconds", timeBoundSinksMatcher(stack))}) > ${threshold * 3600}`,
+      `max by (consumergroup, topic) (${of("kafka_consumergroup_lag_seconds", timeRotatedSinksLabelMatcher(stack))}) > ${threshold * 3600}`,
   },
 } as const satisfies Readonly<Record<string, AlertDefinition<ConnectWorkersSettingsView>>>;

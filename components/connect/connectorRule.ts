@@ -10,7 +10,7 @@ export const connectorSettingPath = (connector: string, key: string): string =>
   `connect.connectors.${/^[\w-]+$/.test(connector) ? connector : `["${connector}"]`}.${key}`.replace(".[", "[");
 
 /** Returns a finding for a name that is not among the known names, and suggests the closest match. */
-export function unknownNameFinding(
+export function unknownReferenceFinding(
   path: string,
   found: string,
   known: readonly string[],

@@ -20,7 +20,7 @@ export const deployableConnectors = ({ connect }: ConnectSettingsView): [string,
   });
 
 /** Returns the deployable connectors whose state is not `absent`. */
-export const listPresentConnectors = (stack: ConnectSettingsView): [string, DeclaredConnector][] =>
+export const listNonAbsentConnectors = (stack: ConnectSettingsView): [string, DeclaredConnector][] =>
   deployableConnectors(stack).filter(([, { state }]) => state !== "absent");
 
 /**

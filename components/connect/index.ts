@@ -8,7 +8,7 @@ import { serviceUrl } from "../shared/services.ts";
 import { connectorAcls, connectorInternalTopics, exactlyOnceSourceAcls } from "./config/declared.ts";
 import { workerMetricsPorts } from "./config/workerMetrics.ts";
 import { connectWorkerAcls, connectWorkerTopicSpecs } from "./config/workers.ts";
-import { CONNECT_APP, CONNECT_USER, listPresentConnectors } from "./connectors.ts";
+import { CONNECT_APP, CONNECT_USER, listNonAbsentConnectors } from "./connectors.ts";
 import { connectObjects } from "./objects.ts";
 import { CONNECTOR_RECORD_RULES } from "./recordRules.ts";
 import { CONNECT_RULES } from "./rules.ts";
@@ -27,7 +27,7 @@ export const connect = {
     [CONNECT_USER]: [
       ...connectWorkerAcls(CONNECT_APP),
       ...exactlyOnceSourceAcls(CONNECT_APP),
-      ...listPresentConnectors(stack).flatMap(([name, declared]) => connectorAcls(name, declared, stack)),
+      ...listNonAbsentConnectors(stack).flatMap(([name, declared]) => connectorAcls(name, declared, stack)),
     ],
   }),
   topics: (stack) => [...connectWorkerTopicSpecs(CONNECT_APP, stack.kafka), ...undeclaredInternalTopics(stack)],
@@ -40,7 +40,7 @@ export const connect = {
 function undeclaredInternalTopics(stack: ConnectSettingsView): TopicSpec[] {
   const topicDefaults = { ...stack.kafka, logsIn: usesSasl(stack) };
   const declared = stack.topics.items.map(({ name }) => name);
-  const internalTopics = listPresentConnectors(stack).flatMap(([name, connector]) =>
+  const internalTopics = listNonAbsentConnectors(stack).flatMap(([name, connector]) =>
     connectorInternalTopics(name, connector, stack, topicDefaults),
   );
   // Remove duplicates, because connectors may share a topic, such as the signal topic.

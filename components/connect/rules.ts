@@ -5,13 +5,13 @@ import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_WARNING } from "../shared/rule.ts";
 import {
   connectorTopicReferences,
-  findForeignProviderReferences,
+  findUnresolvableProviderRefs,
   RESERVED_CONNECTOR_KEYS,
   referencedSecretNames,
 } from "./config/declared.ts";
 import { hasPluginSource } from "./config/plugins.ts";
 import { reservedWorkerKeyReason } from "./config/workerSettings.ts";
-import { connectorSettingPath, defineConnectorRule, unknownNameFinding } from "./connectorRule.ts";
+import { connectorSettingPath, defineConnectorRule, unknownReferenceFinding } from "./connectorRule.ts";
 import type { ConnectSettingsView } from "./settingsView.ts";
 
 export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
@@ -55,7 +55,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
       return connectorTopicReferences(connector)
         .filter(({ topic }) => !known.includes(topic))
         .map(({ topic, key }) =>
-          unknownNameFinding(
+          unknownReferenceFinding(
             connectorSettingPath(name, key),
             topic,
             known,
@@ -72,7 +72,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
       plugin === undefined || Object.hasOwn(connect.plugins, plugin)
         ? []
         : [
-            unknownNameFinding(
+            unknownReferenceFinding(
               connectorSettingPath(name, "plugin"),
               plugin,
               Object.keys(connect.plugins),
@@ -92,7 +92,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
         referencedSecretNames(value)
           .filter((secret) => !Object.hasOwn(secrets, secret))
           .map((secret) =>
-            unknownNameFinding(
+            unknownReferenceFinding(
               connectorSettingPath(name, `config["${key}"]`),
               secret,
               Object.keys(secrets),
@@ -111,7 +111,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     },
     (name, { config = {}, secrets = {} }) =>
       Object.entries(config).flatMap(([key, value]) =>
-        findForeignProviderReferences(value).map(({ reference, path, key: secretKey }) => {
+        findUnresolvableProviderRefs(value).map(({ reference, path, key: secretKey }) => {
           const secret = path.split("/").at(-1) ?? "";
           const [known] = Object.entries(secrets).find(([, object]) => object === secret) ?? [];
           const write = `write \${${known ?? "login"}:${secretKey || "<key>"}} here`;

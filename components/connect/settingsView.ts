@@ -1,12 +1,12 @@
 /** The settings that Kafka Connect and its rules read. */
 
 import type { BaseSettings } from "../shared/componentContext.ts";
-import type { StackClusterInfo } from "./config/debezium.ts";
+import type { StackKafkaClusterRef } from "./config/debezium.ts";
 import type { ConnectSettings } from "./settings.ts";
 
 export interface ConnectSettingsView extends BaseSettings {
   readonly environment: string;
-  readonly names: BaseSettings["names"] & StackClusterInfo["names"];
+  readonly names: BaseSettings["names"] & StackKafkaClusterRef["names"];
   readonly kafka: BaseSettings["kafka"] & {
     readonly config: Readonly<Record<string, string>>;
     readonly autoCreateTopics: boolean;

@@ -52,8 +52,8 @@ const timeBoundSinks = (stack: SinkSettingsView): Sink[] =>
       (rotationIntervalMs(connector) !== undefined || connector.config?.[FLUSH_SIZE_KEY] === undefined),
   );
 
-export const hasTimeBoundSinks = (stack: SinkSettingsView): boolean => timeBoundSinks(stack).length > 0;
-export const timeBoundSinksMatcher = (stack: SinkSettingsView): string =>
+export const hasTimeRotatedSinks = (stack: SinkSettingsView): boolean => timeBoundSinks(stack).length > 0;
+export const timeRotatedSinksLabelMatcher = (stack: SinkSettingsView): string =>
   `consumergroup=~"${groupPattern(timeBoundSinks(stack))}"`;
 
 /** Returns the time in milliseconds after which the slowest time-bound sink has closed its file. */

@@ -5,7 +5,7 @@
 
 import { allowAcls } from "../../kafka/access/acl.ts";
 import { workerMetricsPorts } from "../connect/config/workerMetrics.ts";
-import { connectWorkerAcls, connectWorkerTopicSpecs, stateTopicSpec } from "../connect/config/workers.ts";
+import { compactedStateTopicSpec, connectWorkerAcls, connectWorkerTopicSpecs } from "../connect/config/workers.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { applicationDependencies } from "../dependencies.ts";
 import { serviceUrl } from "../shared/services.ts";
@@ -52,7 +52,7 @@ export const mirrorMaker = {
     ...connectWorkerTopicSpecs(MIRROR_MAKER_NAME, stack.kafka),
     ...remoteClusterEntries(stack)
       .filter(([, cluster]) => isMirrorTarget(cluster))
-      .map(([alias]) => stateTopicSpec(offsetSyncsTopicName(alias), 1, stack.kafka)),
+      .map(([alias]) => compactedStateTopicSpec(offsetSyncsTopicName(alias), 1, stack.kafka)),
   ],
   outputs: ({ namespace }) => ({ mirrorMaker: serviceUrl("mirrorMaker", namespace) }),
   dependsOn: applicationDependencies,

@@ -14,7 +14,7 @@ import {
 } from "./flows.ts";
 import {
   intendedMirrorTopics,
-  listPresentMirrors,
+  listNonAbsentMirrors,
   mirrorSettingPath,
   mirrorTopicsSettingPath,
   uniqueFindings,
@@ -86,7 +86,7 @@ export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsV
       "Replicated topics retain records for at least a day: records that expire while replication is stalled are lost.",
     check: (stack) => {
       if (!stack.mirrorMaker.enabled) return [];
-      const findings = listPresentMirrors(stack).flatMap(([alias, cluster]) => {
+      const findings = listNonAbsentMirrors(stack).flatMap(([alias, cluster]) => {
         if (!isMirrorTarget(cluster)) return [];
         const topics = intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? stack.mirrorMaker.topics), true);
         return stack.topics.items.flatMap(({ name, config }) => {

@@ -22,7 +22,7 @@ import { MIRROR_DATA_LOSS_RULES } from "./lossRules.ts";
 import { SHARED_HOST_RULES } from "./sharedHostRules.ts";
 import {
   intendedMirrorTopics,
-  listPresentMirrors,
+  listNonAbsentMirrors,
   literalTopicNames,
   mirrorSettingPath,
   mirrorTopicsSettingPath,
@@ -172,7 +172,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     check: (stack) => {
       const { mirrorMaker, topics } = stack;
       const known = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
-      const findings = listPresentMirrors(stack).flatMap(([alias, cluster]) => {
+      const findings = listNonAbsentMirrors(stack).flatMap(([alias, cluster]) => {
         // The topics of a remote source are unknown to this stack, so their names cannot be checked.
         if (!mirrorMaker.enabled || isMirrorSource(cluster)) return [];
         return literalTopicNames(splitPatternList(cluster.topics ?? mirrorMaker.topics)).flatMap((name) => {
@@ -201,7 +201,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
       const { mirrorMaker, kafka } = stack;
       if (!mirrorMaker.enabled) return [];
       const version = requireKafkaVersionInfo(kafka.version);
-      const findings = listPresentMirrors(stack).flatMap(([alias, cluster]) => {
+      const findings = listNonAbsentMirrors(stack).flatMap(([alias, cluster]) => {
         const path = mirrorTopicsSettingPath(alias, cluster);
         const declared = isMirrorTarget(cluster) || isFailoverSource(cluster);
         const topics = intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? mirrorMaker.topics), declared);
@@ -243,7 +243,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
       const path = `kafka.config["${MAX_MESSAGE_BYTES_KEYS.brokers}"]`;
       const limit = stack.kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers];
       if (!stack.mirrorMaker.enabled || limit === undefined || Number(limit) <= DEFAULT_MAX_MESSAGE_BYTES) return [];
-      const topics = listPresentMirrors(stack).flatMap(([, cluster]) =>
+      const topics = listNonAbsentMirrors(stack).flatMap(([, cluster]) =>
         isMirrorTarget(cluster)
           ? intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? stack.mirrorMaker.topics), true)
           : [],

@@ -8,7 +8,7 @@ import { type MirrorMakerSettingsView, type RemoteClusterSettings, remoteCluster
 export const mirrorSettingPath = (alias: string, key: string): string => `mirrorMaker.clusters.${alias}.${key}`;
 
 /** Returns the remote clusters that are not marked absent, including paused ones. */
-export const listPresentMirrors = (stack: MirrorMakerSettingsView) =>
+export const listNonAbsentMirrors = (stack: MirrorMakerSettingsView) =>
   remoteClusterEntries(stack).filter(([, { state }]) => state !== "absent");
 
 /** Returns the topic names among the patterns, leaving out real regular expressions. */

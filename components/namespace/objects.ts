@@ -2,7 +2,7 @@
  * Builds a namespace for the platform or its clients, with labels for the service mesh and Pod Security Admission, a
  * quota and limits. An existing namespace is only read and deployed into, and is never labelled, changed or deleted.
  */
-import { deferredNamespace } from "../shared/deferred.ts";
+import { deferredNamespaceName } from "../shared/deferred.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 
 export interface KafkaNamespaceArgs {
@@ -33,7 +33,7 @@ type ContainerSize = Readonly<Partial<Record<"cpu" | "memory", string | undefine
 
 export function namespaceObjects(args: KafkaNamespaceArgs): PlatformObject[] {
   const { name, create, labels, deletionProtection: isProtected, quota, limitRange } = args;
-  const metadata = { name: "kafka-platform", namespace: deferredNamespace(name), labels };
+  const metadata = { name: "kafka-platform", namespace: deferredNamespaceName(name), labels };
   return [
     {
       kind: "Namespace",

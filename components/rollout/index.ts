@@ -6,7 +6,7 @@ import { formatVoterEndpoints } from "../brokers/config/voterEndpoints.ts";
 import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId } from "../dependencies.ts";
-import { kafkaNodeSets, nodeSetArguments } from "../nodeSets.ts";
+import { buildAllNodeSetArgs, kafkaNodeSets } from "../nodeSets.ts";
 import { describePodSets } from "../podSets.ts";
 import type { Settings } from "../settings.ts";
 import { shortDigest } from "../shared/digest.ts";
@@ -16,7 +16,7 @@ import type { NodeSetTemplate } from "./nodeCheckObjects.ts";
 import { preflightObjects } from "./preflightObjects.ts";
 import { rebalanceOptions } from "./rebalanceOptions.ts";
 import { certificateRestartObjects } from "./renewalsObjects.ts";
-import { settleObjects } from "./settleObjects.ts";
+import { postRolloutJobObjects } from "./settleObjects.ts";
 import { volumeExpansionObjects } from "./volumesObjects.ts";
 
 /** A Job checks that the cluster is healthy enough for the change, and drains the brokers that the change removes. */
@@ -66,7 +66,7 @@ export const certificateRestarts = {
   dependsOn: ["brokers", "agent"],
   objects: (context) => {
     const { stack, rollout, brokers } = context;
-    const { ensemble } = nodeSetArguments(stack, rollout.firstVoters);
+    const { ensemble } = buildAllNodeSetArgs(stack, rollout.firstVoters);
     // List ZooKeeper first, then the controllers, then the brokers. As in any rolling restart, servers then restart
     // before the nodes that connect to them.
     const sets = setsRestartedOnRenewal(stack, [
@@ -91,7 +91,7 @@ export const settle = {
   dependsOn: ({ stack }) => [brokersReadyComponentId(stack), "agent"],
   objects: (context) => {
     const { stack, rollout, brokers } = context;
-    return settleObjects({
+    return postRolloutJobObjects({
       ...rollingRestartJobArgs(context),
       name: stack.names.settleJob,
       replicas: stack.kafka.replicas,

@@ -25,7 +25,7 @@ import {
 } from "../shared/pod.ts";
 import { repairPodsCommand } from "./job/index.ts";
 import { imageSettingPath } from "./job/preflight/containerState.ts";
-import type { NodeCheckPlan } from "./job/preflight/nodeChecks.ts";
+import type { KubernetesPreflightPlan } from "./job/preflight/nodeChecks.ts";
 import type { PlannedStatefulSet } from "./job/preflight/nodePods.ts";
 import {
   type NodePodTemplate,
@@ -55,7 +55,7 @@ export interface NodeCheckArgs {
 }
 
 export interface NodeCheckObjects {
-  readonly planned: NodeCheckPlan;
+  readonly planned: KubernetesPreflightPlan;
   /** Objects that the preflight Job waits for. */
   readonly before: readonly PlatformObject[];
   readonly after: readonly PlatformObject[];

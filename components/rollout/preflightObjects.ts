@@ -8,7 +8,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { podHostname, serviceHostname } from "../../kafka/listeners.ts";
-import { hostAfterLastVoter, isDynamicQuorum, listQuorumVoters } from "../../kafka/quorum.ts";
+import { isDynamicQuorum, listQuorumVoters, nextVoterHostname } from "../../kafka/quorum.ts";
 import type { KafkaClusterSpec } from "../brokers/cluster.ts";
 import { brokerAddresses } from "../brokers/nodeSets.ts";
 import { type AgentRuntime, CLUSTER_ID_ENV } from "../shared/jobs/agentPod.ts";
@@ -66,7 +66,7 @@ function coordinationInput(cluster: KafkaClusterSpec) {
       members: [],
       voters: listQuorumVoters(cluster).map(({ id }) => id),
       dynamicQuorum: isDynamicQuorum(cluster),
-      leavingVoter: isDynamicQuorum(cluster) ? hostAfterLastVoter(cluster) : null,
+      leavingVoter: isDynamicQuorum(cluster) ? nextVoterHostname(cluster) : null,
       reads: defaultMetadataVersion(kafka.version),
     };
   }

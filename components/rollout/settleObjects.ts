@@ -15,7 +15,7 @@ import {
   throttleBytesPerSecond,
 } from "../shared/jobs/rebalance.ts";
 import type { PlatformObject } from "../shared/objects.ts";
-import { settleCommand } from "./job/index.ts";
+import { postRolloutCommand } from "./job/index.ts";
 
 export interface KafkaSettleArgs {
   readonly namespace: pulumi.Input<string>;
@@ -44,14 +44,14 @@ export interface KafkaSettleArgs {
   readonly joinedFrom?: number | undefined;
 }
 
-export const settleObjects = (args: Omit<KafkaSettleArgs, "namespace">): PlatformObject[] => [
+export const postRolloutJobObjects = (args: Omit<KafkaSettleArgs, "namespace">): PlatformObject[] => [
   agentJobObject({
     id: "run",
     labels: args.labels,
     name: args.name,
     agent: args.agent,
     run: {
-      ...settleCommand.withInput(
+      ...postRolloutCommand.withInput(
         {
           replicas: args.replicas,
           throttle: throttleBytesPerSecond(args.rebalance),

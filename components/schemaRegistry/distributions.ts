@@ -10,7 +10,7 @@ import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { TLS_FILES } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
-import { stateTopicSpec } from "../connect/config/workers.ts";
+import { compactedStateTopicSpec } from "../connect/config/workers.ts";
 import type { SchemaRegistryKind } from "../shared/services.ts";
 
 export const COMPATIBILITY_LEVELS = [
@@ -44,13 +44,13 @@ export interface RegistryDistribution {
   /** The ACLs of the registry's Kafka user. */
   readonly rights: readonly Acl[];
 }
-type Replication = Parameters<typeof stateTopicSpec>[2];
+type Replication = Parameters<typeof compactedStateTopicSpec>[2];
 
 /**
  * Returns an Apicurio topic. Apicurio does not start on a topic that may lose records, and it does not use compaction.
  */
 const journalTopic = (name: string, replication: Replication): TopicSpec => {
-  const topic = stateTopicSpec(name, 1, replication);
+  const topic = compactedStateTopicSpec(name, 1, replication);
   const keepForever = { "cleanup.policy": "delete", "retention.ms": "-1", "retention.bytes": "-1" };
   return { ...topic, config: { ...topic.config, ...keepForever } };
 };
@@ -77,7 +77,7 @@ export const REGISTRY_DISTRIBUTIONS: Readonly<Record<SchemaRegistryKind, Registr
   confluent: {
     image: (kafka) => `docker.io/confluentinc/cp-schema-registry:${requireKafkaVersionInfo(kafka).confluentPlatform}.0`,
     prefix: "",
-    topics: (replication) => [stateTopicSpec(CONFLUENT_TOPIC, 1, replication)],
+    topics: (replication) => [compactedStateTopicSpec(CONFLUENT_TOPIC, 1, replication)],
     rights: [
       ...allowAcls(["Read", "Write", "DescribeConfigs"], "topic", CONFLUENT_TOPIC),
       ...allowAcls(["Read"], "group", CONSUMER_GROUP),

@@ -8,9 +8,9 @@ import type { Input } from "@pulumi/pulumi";
 export type StringInput = Input<string>;
 
 /** The key of the deferred value that holds the id of the stack's Kafka cluster. */
-export const CLUSTER_ID_KEY = "cluster-id";
+export const CLUSTER_ID_DEFERRED_KEY = "cluster-id";
 /** The key of the deferred value that holds the platform's namespace. It resolves once the namespace exists. */
-export const NAMESPACE_KEY = "namespace";
+export const NAMESPACE_DEFERRED_KEY = "namespace";
 
 type Combine = (...values: string[]) => string;
 const firstValue: Combine = (...[value = ""]) => value;
@@ -41,20 +41,20 @@ export const deferred = (name: string): StringInput => new DeferredValue(name) a
  * Returns a placeholder for the name of a namespace that the program registers. Pulumi creates an object that uses the
  * placeholder only after the namespace exists.
  */
-export const deferredNamespace = (name: string): StringInput => deferred(`${NAMESPACE_KEY_PREFIX}${name}`);
-export const NAMESPACE_KEY_PREFIX = "namespace ";
+export const deferredNamespaceName = (name: string): StringInput => deferred(`${NAMESPACE_DEFERRED_KEY_PREFIX}${name}`);
+export const NAMESPACE_DEFERRED_KEY_PREFIX = "namespace ";
 
 /** Returns the plain name of a namespace, whether it is given as a string or as a placeholder. */
 export const plainNamespaceName = (namespace: StringInput): string => {
   const from = namespace instanceof DeferredValue ? namespace.from : namespace;
-  return (from as string).replace(NAMESPACE_KEY_PREFIX, "");
+  return (from as string).replace(NAMESPACE_DEFERRED_KEY_PREFIX, "");
 };
 
 /**
  * Derives a string from other strings. It is computed immediately if all inputs are plain strings, and deferred
  * otherwise.
  */
-export const deriveString = (from: readonly StringInput[], make: Combine): StringInput =>
+export const combineDeferredStrings = (from: readonly StringInput[], make: Combine): StringInput =>
   from.every((value) => typeof value === "string")
     ? make(...from)
     : (new DeferredValue(from, make) as unknown as string);
@@ -63,7 +63,7 @@ export const deriveString = (from: readonly StringInput[], make: Combine): Strin
 export const lazyString = (make: () => string): StringInput => new DeferredValue([], make) as unknown as string;
 
 /** Returns a deep copy of `value` in which each deferred value is replaced by its string. */
-export function substituteDeferred<T>(value: T, find: (name: string) => string): T {
+export function resolveDeferredValues<T>(value: T, find: (name: string) => string): T {
   const substitute = (node: unknown): unknown => {
     if (node instanceof DeferredValue) {
       const { from, make } = node;

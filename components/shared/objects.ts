@@ -70,7 +70,7 @@ export interface GeneratedIdSpec {
 
 /**
  * A namespace that the stack creates, or an existing namespace that it only uses. Objects refer to it with
- * `deferredNamespace(name)`.
+ * `deferredNamespaceName(name)`.
  */
 export interface NamespaceSpec {
   readonly kind: "Namespace";
@@ -85,7 +85,7 @@ export interface NamespaceSpec {
  * A value that something outside the program writes to a Secret. It is read once the Secret exists, and objects refer
  * to it with `deferred(id)`.
  */
-export interface IssuedSecretValueSpec {
+export interface ExternallyWrittenSecretValue {
   readonly kind: "Issued";
   readonly id: string;
   readonly secret: string;
@@ -110,7 +110,7 @@ export type PlatformObject =
   | GeneratedPasswordSpec
   | GeneratedIdSpec
   | NamespaceSpec
-  | IssuedSecretValueSpec
+  | ExternallyWrittenSecretValue
   | ComponentSpec;
 
 type PlatformObjectOfKind<K> = Extract<PlatformObject, { readonly kind: K }>;

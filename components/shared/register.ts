@@ -2,11 +2,11 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { DeferredValue, NAMESPACE_KEY, type StringInput } from "./deferred.ts";
+import { DeferredValue, NAMESPACE_DEFERRED_KEY, type StringInput } from "./deferred.ts";
 import { restoredOrGeneratedValue } from "./generatedValues.ts";
 import {
   type ComponentSpec,
-  type IssuedSecretValueSpec,
+  type ExternallyWrittenSecretValue,
   type KubernetesKind,
   type KubernetesObjectSpec,
   type NamespaceSpec,
@@ -65,7 +65,8 @@ export function registerObjects(
   prefix = "",
 ): RegisteredResources {
   const resources = new Map<string, pulumi.Resource>();
-  const find = (key: string) => values.get(`${name}-${key}`) ?? (key === NAMESPACE_KEY ? namespace : values.get(key));
+  const find = (key: string) =>
+    values.get(`${name}-${key}`) ?? (key === NAMESPACE_DEFERRED_KEY ? namespace : values.get(key));
   for (const object of objects) {
     const { id } = object;
     const child = `${name}-${id}`;
@@ -133,7 +134,7 @@ function registerNamespace(child: string, { name, create, labels, options }: Nam
 
 function readIssuedValue(
   child: string,
-  { secret, key, isSecret = false }: IssuedSecretValueSpec,
+  { secret, key, isSecret = false }: ExternallyWrittenSecretValue,
   namespace: StringInput,
   issuer: pulumi.Resource | undefined,
   parent: pulumi.Resource,

@@ -3,8 +3,8 @@
  * people can find topics.
  */
 import type * as pulumi from "@pulumi/pulumi";
-import type { TopicNotes } from "../../kafka/topicSettings.ts";
-import { FORCE_FIELD_OWNERSHIP } from "../clients/teamLogins.ts";
+import type { TopicDocumentationFields } from "../../kafka/topicSettings.ts";
+import { FORCE_PATCH_METADATA } from "../clients/teamLogins.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { shardConfigMapFiles } from "../shared/shards.ts";
@@ -27,7 +27,7 @@ export interface KafkaCataloguesArgs {
   readonly topics?: DescribedTopics;
 }
 
-type DescribedTopics = readonly (TopicNotes & { readonly name: string })[];
+type DescribedTopics = readonly (TopicDocumentationFields & { readonly name: string })[];
 
 /**
  * Splits the stack file's topic descriptions into as many ConfigMaps as their size requires. Returns none if no topic
@@ -38,7 +38,9 @@ function stackCatalogueShards(prefix: string, topics: DescribedTopics) {
     purpose === undefined && contact === undefined ? [] : [[name, JSON.stringify({ purpose, contact })] as const],
   );
   return (texts.length === 0 ? [] : shardConfigMapFiles(texts)).map((shard, index) => {
-    const notes = Object.entries(shard).map(([name, text]) => [name, JSON.parse(text) as TopicNotes] as const);
+    const notes = Object.entries(shard).map(
+      ([name, text]) => [name, JSON.parse(text) as TopicDocumentationFields] as const,
+    );
     const catalogue: StackCatalogue = { team: null, topics: Object.fromEntries(notes) };
     // The dot prevents a clash with a team's catalogue, because team names cannot contain dots.
     const id = `stack.${index + 1}`;
@@ -74,7 +76,7 @@ export const topicCatalogueObjects = ({
       ? { ...configMap, body: {}, options: { ignoreChanges: ["data"] } }
       : {
           ...configMap,
-          ...FORCE_FIELD_OWNERSHIP,
+          ...FORCE_PATCH_METADATA,
           body: { data: { [catalogueFileName(team)]: JSON.stringify(catalogue) } },
         };
   }),

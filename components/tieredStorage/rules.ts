@@ -8,7 +8,7 @@ import { findKafkaVersionInfo } from "../../kafka/versions.ts";
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
-  listPresentTopics,
+  listNonAbsentTopics,
   PRODUCTION_ONLY_WARNING,
   type SettingsRule,
   sizeInBytes,
@@ -152,7 +152,7 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     summary:
       "Local retention belongs to a tiered topic, and is shorter than its retention: otherwise it frees no disk.",
     check: (settings, { parsed }) =>
-      listPresentTopics(settings).flatMap(({ name, config }) => {
+      listNonAbsentTopics(settings).flatMap(({ name, config }) => {
         const { tiered, localRetention } = parsed.topics.items[name] ?? {};
         const path = topicSettingPath(name, "localRetention");
         const found = formatDuration(localRetention ?? settings.tieredStorage.localRetention);

@@ -9,7 +9,7 @@ import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId } from "../dependencies.ts";
 import { rebalanceOptions } from "../rollout/rebalanceOptions.ts";
-import { type TopicsObjectsResult, topicsObjects } from "./objects.ts";
+import { type TopicJobObjects, topicsObjects } from "./objects.ts";
 import { TOPIC_RULES } from "./rules.ts";
 
 /**
@@ -39,7 +39,7 @@ export const topics = {
 export function describeTopics(
   { stack, labels, brokers, adminAgent, access, overrides }: Omit<PlatformContext, "topics" | "declared">,
   componentTopics: readonly TopicSpec[],
-): TopicsObjectsResult {
+): TopicJobObjects {
   const { kafka } = stack;
   return topicsObjects({
     labels: labels("kafka-agent"),

@@ -91,7 +91,7 @@ const PLATFORM_USER_NAMES = Object.values(PLATFORM_USERS);
 const deadlineSeconds = (topics: readonly TopicSpec[]): number =>
   Math.max(900, 300 + Math.ceil(topics.reduce((sum, { partitions }) => sum + partitions, 0) / 10));
 
-export interface TopicsObjectsResult {
+export interface TopicJobObjects {
   readonly objects: readonly PlatformObject[];
   /** The names of the ConfigMaps that contain the topic list, with one key per topic. */
   readonly files: readonly string[];
@@ -99,7 +99,7 @@ export interface TopicsObjectsResult {
   readonly digest: string;
 }
 
-export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "clusterId">): TopicsObjectsResult {
+export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "clusterId">): TopicJobObjects {
   const { name, labels, users, copies, drift } = args;
   const shards = shardConfigMapFiles(args.topics.map((topic) => [topic.name, renderTopicFile(topic)]));
   const shardSuffix = (index: number) => (index === 0 ? "" : `-${index + 1}`);

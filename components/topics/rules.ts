@@ -9,7 +9,7 @@ import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
   findDuplicateGroups,
-  listPresentTopics,
+  listNonAbsentTopics,
   type SettingsRule,
   topicSettingPath,
 } from "../rule.ts";
@@ -126,7 +126,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     check: (settings) => {
       const value = settings.kafka.config[LOG_CLEANER_KEY];
       if (value?.trim().toLowerCase() !== "false") return [];
-      const compacted = listPresentTopics(settings).filter(({ config }) =>
+      const compacted = listNonAbsentTopics(settings).filter(({ config }) =>
         config["cleanup.policy"]?.includes("compact"),
       );
       const path = formatSettingPath(["kafka", "config", LOG_CLEANER_KEY]);
@@ -157,7 +157,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     summary:
       "A topic with a longer retention than the default also sets retentionBytes: the brokers' size limit may delete its records earlier.",
     check: (settings, { parsed }) =>
-      listPresentTopics(settings)
+      listNonAbsentTopics(settings)
         .filter(({ name, config }) => {
           const retention = parsed.topics.items[name]?.retention ?? 0;
           return (
@@ -181,7 +181,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary: "A topic with cleanup.policy=delete has a limit by time or size: without one it fills the disk.",
     check: (settings) =>
-      listPresentTopics(settings)
+      listNonAbsentTopics(settings)
         .filter(({ config }) => config["cleanup.policy"]?.includes("delete") && config["retention.ms"] === "-1")
         .filter(({ name }) => !historyTopics(settings).includes(name))
         .filter(

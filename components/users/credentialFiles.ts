@@ -8,7 +8,7 @@ import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { TLS_FILES, TRUST_STORE_KEY, TRUST_STORE_PASSWORD_KEY } from "../../kafka/security/tls.ts";
 import { oauthBearerClientProperties } from "../../kafka/security/tokens.ts";
 import type { JavaTrustStoreData } from "../certificates/objects.ts";
-import { deriveString, type StringInput } from "../shared/deferred.ts";
+import { combineDeferredStrings, type StringInput } from "../shared/deferred.ts";
 
 export interface KafkaClientEndpoint {
   /** The `host:port` addresses of all brokers, separated by commas. */
@@ -37,10 +37,10 @@ export function credentialSecretFiles({
   return {
     username,
     password,
-    "sasl.jaas.config": deriveString([password], (text = "") =>
+    "sasl.jaas.config": combineDeferredStrings([password], (text = "") =>
       formatJaasConfig(SCRAM_MECHANISM, { username, password: text }),
     ),
-    "client.properties": deriveString([password, ca ?? ""], (text = "", trusted) =>
+    "client.properties": combineDeferredStrings([password, ca ?? ""], (text = "", trusted) =>
       renderClientProperties({ protocol, ca: trusted }, scramClientProperties(username, text)),
     ),
     ...connectionSecretFiles({ brokers, ca }),
@@ -49,7 +49,7 @@ export function credentialSecretFiles({
 
 /** Returns the client properties for pods that authenticate with their ServiceAccount tokens. */
 export const tokenClientProperties = ({ protocol, ca }: KafkaClientEndpoint): StringInput =>
-  deriveString([ca ?? ""], (trusted) =>
+  combineDeferredStrings([ca ?? ""], (trusted) =>
     renderClientProperties({ protocol, ca: trusted }, oauthBearerClientProperties()),
   );
 

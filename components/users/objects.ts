@@ -10,9 +10,9 @@ import type { PlatformPasswordRotation } from "../../kafka/access/platformLogins
 import { teamSecretName, userSecretName } from "../../kafka/access/secrets.ts";
 import { renderUserFile, type UserQuotas, type UserState } from "../../kafka/access/userFile.ts";
 import { tokenPrincipals } from "../../kafka/security/tokens.ts";
-import { deferred, deriveString } from "../shared/deferred.ts";
+import { combineDeferredStrings, deferred } from "../shared/deferred.ts";
 import type { Labels } from "../shared/labels.ts";
-import type { IssuedSecretValueSpec, KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
+import type { ExternallyWrittenSecretValue, KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
 import { shardConfigMapFiles } from "../shared/shards.ts";
 import { platformUserAcls } from "./platformAcls.ts";
 import { deriveTeamPassword, TEAM_KEY_FILE, teamKeySecretName } from "./teamKey.ts";
@@ -120,11 +120,11 @@ export function kafkaUsersObjects(args: Omit<KafkaUsersArgs, "namespace">, compo
   };
   const hasTeams = sharesTeamKey || Object.values(args.users).some(({ team }) => team !== undefined);
   const teamKey = hasTeams ? generatePassword("team-key") : undefined;
-  const suppliedPasswords: IssuedSecretValueSpec[] = [];
+  const suppliedPasswords: ExternallyWrittenSecretValue[] = [];
   const userPassword = (user: string, generation: number, { team, passwordFrom: secret }: UserArgs) => {
     const login = usernameForGeneration(user, generation);
     if (teamKey && team !== undefined)
-      return deriveString([teamKey], (key) => deriveTeamPassword(key, login, generation));
+      return combineDeferredStrings([teamKey], (key) => deriveTeamPassword(key, login, generation));
     if (secret === undefined) return generatePassword(`${user}-${generation}`);
     suppliedPasswords.push({ kind: "Issued", id: `given-${login}`, secret, key: login, by: "", isSecret: true });
     return deferred(`${component}-given-${login}`);

@@ -5,7 +5,7 @@ import { listQuorumVoters } from "../../kafka/quorum.ts";
 import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
-import { isNodeSetProtected, kafkaNodeSets, nodeSetArguments } from "../nodeSets.ts";
+import { buildAllNodeSetArgs, isNodeSetProtected, kafkaNodeSets } from "../nodeSets.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { usesZooKeeperTls } from "./ensembleTls.ts";
 import { kraftMigrationObjects } from "./migrationObjects.ts";
@@ -19,7 +19,7 @@ export const zookeeper = {
   type: "ZooKeeperEnsemble",
   dependsOn: ["namespace", ...ACCESS_COMPONENT_IDS, "network-policies", ...PRE_CHANGE_COMPONENT_IDS],
   objects: ({ stack, rollout, imagePullSecrets }) => {
-    const args = nodeSetArguments(stack, rollout.firstVoters).ensemble;
+    const args = buildAllNodeSetArgs(stack, rollout.firstVoters).ensemble;
     const deletionProtection = isNodeSetProtected(stack, "ensemble");
     return args ? zookeeperObjects({ ...args, imagePullSecrets, deletionProtection }) : [];
   },

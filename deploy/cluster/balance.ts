@@ -14,7 +14,7 @@ import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import { type PodRunResult, runOneOffJob, waitForJobResult } from "./cluster.ts";
 import { splitJobLog } from "./jobReport.ts";
 
-export interface BalanceTarget {
+export interface BalanceJobLocation {
   readonly access: KubeconfigSource;
   readonly settings: Pick<Settings, "namespace">;
   /** Receives each log line once, as it is written. */
@@ -28,7 +28,10 @@ const PLAN_DEADLINE_SECONDS = 600;
  * Starts a balance Job and returns its report.
  * @throws Error if the stack is not deployed, or if the Job finishes without a report
  */
-export async function runBalanceJob(target: BalanceTarget, action: BalanceInput["action"]): Promise<BalanceReport> {
+export async function runBalanceJob(
+  target: BalanceJobLocation,
+  action: BalanceInput["action"],
+): Promise<BalanceReport> {
   const [namespace, name] = [target.settings.namespace.name, BALANCE_CRONJOB_NAME];
   const cronJob = await createKubernetesClient(target.access)
     .batch.readNamespacedCronJob({ namespace, name })
@@ -49,7 +52,10 @@ export async function runBalanceJob(target: BalanceTarget, action: BalanceInput[
 }
 
 /** Returns the unfinished balance Jobs, including scheduled Jobs. */
-async function listActiveBalanceJobs({ access, settings }: BalanceTarget): Promise<{ name: string; job: V1Job }[]> {
+async function listActiveBalanceJobs({
+  access,
+  settings,
+}: BalanceJobLocation): Promise<{ name: string; job: V1Job }[]> {
   const { items } = await createKubernetesClient(access).batch.listNamespacedJob({
     namespace: settings.namespace.name,
   });
@@ -60,7 +66,7 @@ async function listActiveBalanceJobs({ access, settings }: BalanceTarget): Promi
 }
 
 /** Follows the Job that an earlier command started. Returns undefined if no such Job is running. */
-export async function followBalanceJob(target: BalanceTarget): Promise<BalanceReport | undefined> {
+export async function followBalanceJob(target: BalanceJobLocation): Promise<BalanceReport | undefined> {
   // Scheduled Jobs, which the CronJob owns, are skipped because they write no report. A new run is then rejected with
   // that Job's name.
   const active = (await listActiveBalanceJobs(target)).find(
@@ -80,7 +86,7 @@ export async function followBalanceJob(target: BalanceTarget): Promise<BalanceRe
  * Deletes the running balance Jobs. Kafka still finishes the reassignments that are in progress.
  * @returns the names of the deleted Jobs
  */
-export async function stopBalanceJobs(target: BalanceTarget): Promise<string[]> {
+export async function stopBalanceJobs(target: BalanceJobLocation): Promise<string[]> {
   const names = (await listActiveBalanceJobs(target)).map(({ name }) => name);
   const place = { namespace: target.settings.namespace.name, propagationPolicy: "Background" };
   for (const name of names)
@@ -91,7 +97,7 @@ export async function stopBalanceJobs(target: BalanceTarget): Promise<string[]> 
 }
 
 async function streamBalanceJob(
-  { say }: BalanceTarget,
+  { say }: BalanceJobLocation,
   run: (watch: { heard: (log: string) => void; say: typeof say; tailLines: number }) => Promise<PodRunResult>,
 ): Promise<BalanceReport> {
   let printedLines = 0;

@@ -20,7 +20,7 @@ import { resolveStackAccess } from "./stackAccess.ts";
 const WAITING_RULE = /^\[(?:[a-z-]+-waits|mirror-maker-without-cluster)\] /;
 
 /** Returns the warnings about waiting components, which still apply after the deployment has finished. */
-export const filterWaitingWarnings = (warnings: readonly string[]): string[] =>
+export const selectBlockedComponentWarnings = (warnings: readonly string[]): string[] =>
   warnings.filter((text) => WAITING_RULE.test(text));
 
 interface ComponentProbe {

@@ -89,7 +89,7 @@ const hasPodIp = ({ spec }: V1Pod): boolean => spec?.hostNetwork !== true;
 const qualifiedName = ({ metadata }: V1Pod): string => `${metadata?.namespace ?? ""}/${metadata?.name ?? ""}`;
 
 /** Formats connections for the terminal, one per line. */
-export function formatConnections(found: readonly Connection[]): string {
+export function formatClientTcpConnections(found: readonly Connection[]): string {
   const lines = found.map(({ port, from, count, closes }) => `${port}  ${from}  ${count}${closes ? "  closes" : ""}`);
   return lines.length === 0 ? "Nobody is connected but the platform's own nodes." : lines.join("\n");
 }

@@ -10,7 +10,7 @@ import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { findRemediesForError } from "../engine/remedies.ts";
 import { diagnoseContainers } from "./failingContainers.ts";
-import { describeWaitingServers } from "./waitingNodes.ts";
+import { describeWaitingKafkaNodes } from "./waitingNodes.ts";
 
 export interface PodDiagnosis {
   /**
@@ -63,7 +63,7 @@ export async function diagnosePods(access: KubeconfigSource, namespaces: readonl
   const read = [...names].map((name) => core.readNode({ name }).catch(() => undefined));
   const nodes = (await Promise.all(read)).filter((node) => node !== undefined);
   // Some accounts are not allowed to read logs.
-  const waiting = await describeWaitingServers(access, namespaces).catch(() => []);
+  const waiting = await describeWaitingKafkaNodes(access, namespaces).catch(() => []);
   const failing = unready.filter(isPlatformPod).flatMap(diagnoseContainers);
   return {
     stuck: [

@@ -10,7 +10,7 @@ import { addResultsToVerifyLog } from "../../components/verify/job/results.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import { describeApiError } from "../../stacks/apiServer/retry.ts";
 import type { EngineOptions } from "../engine/engine.ts";
-import { filterWaitingWarnings, findFailingComponents } from "./blockedComponents.ts";
+import { findFailingComponents, selectBlockedComponentWarnings } from "./blockedComponents.ts";
 import { readJobPodSpec, runOneOffJob } from "./cluster.ts";
 import { checkKubernetesObjects } from "./objectChecks.ts";
 import { diagnosePods } from "./podDiagnosis.ts";
@@ -68,7 +68,7 @@ export async function verify(stack: string, options: EngineOptions = {}): Promis
     findFailingComponents(stack, options),
     expected ? checkKubernetesObjects(createKubernetesClient(access).core, namespace.name, expected) : [],
   ]);
-  const waiting = filterWaitingWarnings(warnings.map(formatProblem));
+  const waiting = selectBlockedComponentWarnings(warnings.map(formatProblem));
   // Routes are checked separately, because the checks run inside the cluster and do not go through the gateway.
   const routeProblems = settings.externalAccess.gateway ? await describeRejectedRoutes(access, [namespace.name]) : [];
   const lines = [...addResultsToVerifyLog(log.split("\n"), objects), ...routeProblems.map((line) => `failed: ${line}`)];

@@ -10,7 +10,7 @@ import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 const STARTUP_CONTAINERS = ["kafka", "prepare"];
 
 /** Returns one line for each pod whose server is waiting for an operator to act. */
-export async function describeWaitingServers(
+export async function describeWaitingKafkaNodes(
   access: KubeconfigSource,
   namespaces: readonly string[],
 ): Promise<string[]> {

@@ -4,7 +4,7 @@
  */
 import { type Command, Option } from "commander";
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
-import { type BalanceTarget, followBalanceJob, runBalanceJob, stopBalanceJobs } from "../cluster/balance.ts";
+import { type BalanceJobLocation, followBalanceJob, runBalanceJob, stopBalanceJobs } from "../cluster/balance.ts";
 import { printStderr } from "./arguments.ts";
 import { addClusterFlags, type ClusterFlags, resolveStackCluster } from "./clusterFlags.ts";
 import { EXIT_REFUSED } from "./exitCodes.ts";
@@ -57,7 +57,7 @@ export function addBalanceCommand(program: Command, confirm: (question: string, 
 }
 
 async function runBalanceFlow(
-  target: BalanceTarget,
+  target: BalanceJobLocation,
   flags: Flags,
   confirm: () => Promise<void>,
 ): Promise<BalanceReport> {

@@ -7,8 +7,12 @@ import { resolve } from "node:path";
 import { Command, Option } from "commander";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { filterWaitingWarnings, findFailingComponents, formatComponentProblems } from "../cluster/blockedComponents.ts";
-import { connections, formatConnections } from "../cluster/connections.ts";
+import {
+  findFailingComponents,
+  formatComponentProblems,
+  selectBlockedComponentWarnings,
+} from "../cluster/blockedComponents.ts";
+import { connections, formatClientTcpConnections } from "../cluster/connections.ts";
 import { verify } from "../cluster/verify.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import * as operations from "../engine/operations.ts";
@@ -25,7 +29,7 @@ import {
   type UpOptions,
 } from "../index.ts";
 import { startProgressDisplay } from "../plan/liveProgress.ts";
-import { formatPlanLosses, losses } from "../plan/notices.ts";
+import { formatPlanDataLosses, losses } from "../plan/notices.ts";
 import { planClosesListener } from "../plan/planParts.ts";
 import { formatDeployPlan, formatOperationSummary, formatStackOutputs } from "../plan/progress.ts";
 import { formatReleasePreview, previewRelease, releasePreviewToJson } from "../release/preview.ts";
@@ -131,7 +135,7 @@ async function describeCutOffClients(stack: string, plan: OperationResult, engin
   const found = await connections(stack, engine).catch(() => undefined);
   const closing = found?.filter(({ closes }) => closes);
   if (closing === undefined) return "\nWho is connected to what closes could not be seen.";
-  return `\nConnected to what closes:\n${formatConnections(closing)}`;
+  return `\nConnected to what closes:\n${formatClientTcpConnections(closing)}`;
 }
 
 /** Converts parsed flags back to arguments, for another release's command that runs in a different folder. */
@@ -189,7 +193,8 @@ async function previewAndConfirm(stack: string, flags: Flags, base: UpOptions): 
   const dangerous = losesData(plan.steps);
   if (dangerous.length > 0 && !flags.confirmReplace) throw new DataLossError(stack, dangerous);
   // The losses are repeated, because the beginning of a long plan has scrolled out of sight.
-  if (losses(plan).losesData) await confirmByTypingStackName(stack, ["", ...formatPlanLosses(plan)].join("\n"), flags);
+  if (losses(plan).losesData)
+    await confirmByTypingStackName(stack, ["", ...formatPlanDataLosses(plan)].join("\n"), flags);
   else if (plan.steps.length > 0) await requireConfirmation(`Bring stack "${stack}" to this?`, flags);
   return plan;
 }
@@ -218,12 +223,12 @@ async function confirmAndDeploy(stack: string, flags: Flags, base: UpOptions, on
   );
   // The warnings are printed last, because the start of a long run has scrolled out of sight.
   const warnings = [
-    ...filterWaitingWarnings(result.warnings.map(({ text }) => text)),
+    ...selectBlockedComponentWarnings(result.warnings.map(({ text }) => text)),
     ...(await findFailingComponents(stack, base)),
   ];
   printResult(
     { ...losses(result), ...result, waiting: warnings },
-    [formatOperationSummary(result), formatStackOutputs(result.outputs), ...formatPlanLosses(result)].join("\n") +
+    [formatOperationSummary(result), formatStackOutputs(result.outputs), ...formatPlanDataLosses(result)].join("\n") +
       formatComponentProblems(warnings),
     flags,
   );
@@ -365,7 +370,7 @@ addSimpleCommand("verify", "Check that the running platform is healthy; changes 
 });
 addSimpleCommand("connections", "Show who is connected to the brokers, by listener.", [], async (stack, flags) => {
   const found = await connections(stack, await resolveTarget(stack, flags));
-  printResult(found, formatConnections(found), flags);
+  printResult(found, formatClientTcpConnections(found), flags);
 });
 addSimpleCommand("outputs", "Print the stack's outputs; secrets stay hidden.", [], async (stack, flags) => {
   const result = await operations.outputs(stack, await buildUpOptions(stack, flags));

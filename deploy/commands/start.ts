@@ -24,7 +24,7 @@ import { withGracefulStop } from "../engine/gracefulStop.ts";
 import * as operations from "../engine/operations.ts";
 import { findRemediesForError } from "../engine/remedies.ts";
 import type { DeployEvent } from "../engine/results.ts";
-import { formatPlanLosses } from "../plan/notices.ts";
+import { formatPlanDataLosses } from "../plan/notices.ts";
 import { formatChangeCounts, formatDeployEvent } from "../plan/progress.ts";
 import { formatConnectionGuide } from "../start/connectionGuide.ts";
 import {
@@ -186,7 +186,7 @@ const createDeployTask =
       retryWithRefresh((refresh) => operations.up(flags.stack, { ...options, refresh, signal }), show),
     );
     context.platform = parsePlatformOutputs(result.outputs);
-    task.title += [`: ${formatChangeCounts(result.changes, false)}`, ...formatPlanLosses(result)].join("\n");
+    task.title += [`: ${formatChangeCounts(result.changes, false)}`, ...formatPlanDataLosses(result)].join("\n");
   };
 
 const deployStep: StartStep = {

@@ -48,7 +48,7 @@ const MISSING_ENGINE_HELP =
   "or run `npm start`, which finds or builds what it needs. What that has brought up, `--local` reaches.";
 
 /** Extracts the violated rules from the program's output. */
-export function parseRefusedProblems(text: string): RefusedProblem[] {
+export function parseBlockingRuleViolations(text: string): RefusedProblem[] {
   const problems = new Map<string, RefusedProblem>();
   let inWarnings = false;
   for (const line of text.split("\n")) {
@@ -111,7 +111,7 @@ export function classifyEngineFailure(cause: unknown, context: EngineFailureCont
   if (MISSING_ENGINE_PATTERNS.some((pattern) => pattern.test(stderr) || pattern.test(errors))) {
     return new EngineMissingError(stack, `${errors || stderr}\n${MISSING_ENGINE_HELP}`);
   }
-  const problems = parseRefusedProblems(`${errors}\n${stderr}`);
+  const problems = parseBlockingRuleViolations(`${errors}\n${stderr}`);
   if (problems.length > 0) return new RefusedByRuleError(stack, problems);
   const failed = failedResources(collected);
   if (failed.length > 0) return new ResourceFailedError(stack, failed, context.stuckPods?.map(clean));

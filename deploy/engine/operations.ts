@@ -26,7 +26,7 @@ import { readEscDefinition } from "./esc.ts";
 import { connectStackToProgram, type ProgramProcess, withProgramProcess } from "./programProcess.ts";
 import { redactEngineOutput } from "./redact.ts";
 import type { DeployEvent, Operation, OperationResult, Outputs, UpResult } from "./results.ts";
-import { forwardStopOnce } from "./stopOnce.ts";
+import { forwardFirstAbortSignal } from "./stopOnce.ts";
 
 export interface DeployOptions extends EngineOptions {
   /** Receives progress events as they happen. */
@@ -175,7 +175,7 @@ async function runOperation<T>(
     opened = true;
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
-    const { signal, onEvent: observeEvent } = forwardStopOnce(options.signal);
+    const { signal, onEvent: observeEvent } = forwardFirstAbortSignal(options.signal);
     const isPreview = operation === "preview";
     const planned = createPlanRecorder();
     const target = isPreview

@@ -18,7 +18,7 @@ export interface EngineStopForwarder {
   readonly onEvent: (event: EngineEvent) => void;
 }
 
-export function forwardStopOnce(callerSignal: AbortSignal | undefined): EngineStopForwarder {
+export function forwardFirstAbortSignal(callerSignal: AbortSignal | undefined): EngineStopForwarder {
   const controller = new AbortController();
   let isEngineStopping = false;
   const forward = () => {

@@ -7,8 +7,8 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
-import { type AppliedValues, formatSettingChange } from "../../stacks/state/appliedSettings.ts";
-import { isFinishedStashUrn, parseFinishedRecord } from "../../stacks/state/read.ts";
+import { type AppliedSettingsByPath, formatSettingChange } from "../../stacks/state/appliedSettings.ts";
+import { isFinishedStashUrn, parseFinishedUpdateRecord } from "../../stacks/state/read.ts";
 import { whyItMatters } from "./dataLoss.ts";
 
 /**
@@ -74,7 +74,7 @@ export interface PlanRecorder {
 export function createPlanRecorder(): PlanRecorder {
   const currentByUrn = new Map<string, unknown>();
   const plannedByUrn = new Map<string, unknown>();
-  let [before, after]: (AppliedValues | undefined)[] = [];
+  let [before, after]: (AppliedSettingsByPath | undefined)[] = [];
   return {
     onEvent: ({ resourcePreEvent }) => {
       if (resourcePreEvent === undefined) return;
@@ -87,8 +87,8 @@ export function createPlanRecorder(): PlanRecorder {
       const loses = whyItMatters(type) !== undefined && /delete|replace/.test(op);
       if (op !== "delete-replaced") plannedByUrn.set(urn, [digest(next?.inputs), loses]);
       if (!isFinishedStashUrn(urn)) return;
-      before = parseFinishedRecord(old?.inputs?.input)?.settings;
-      after = parseFinishedRecord(next?.inputs?.input)?.settings;
+      before = parseFinishedUpdateRecord(old?.inputs?.input)?.settings;
+      after = parseFinishedUpdateRecord(next?.inputs?.input)?.settings;
     },
     parts: () => ({ settings: after, state: toUnorderedObject(currentByUrn), steps: toUnorderedObject(plannedByUrn) }),
     settingsPlan: () => (before && after ? diffSettings(before, after) : []),
@@ -98,7 +98,7 @@ export function createPlanRecorder(): PlanRecorder {
 /** The order must not affect the digest, because the engine processes resources in parallel. */
 const toUnorderedObject = (map: ReadonlyMap<string, unknown>): unknown => Object.fromEntries(map);
 
-const diffSettings = (before: AppliedValues, after: AppliedValues): string[] =>
+const diffSettings = (before: AppliedSettingsByPath, after: AppliedSettingsByPath): string[] =>
   [...new Set([...Object.keys(before), ...Object.keys(after)])]
     .filter((path) => before[path] !== after[path])
     .sort()

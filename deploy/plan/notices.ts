@@ -1,9 +1,9 @@
 /** Collects what a plan removes, for all output formats: records, resources that hold data, access and safeguards. */
-import { isLossNotice, type LossNotices, parseLossNotices } from "../../stacks/state/noticeText.ts";
+import { type DataAndAccessLossWarnings, isLossNotice, parseLossNotices } from "../../stacks/state/noticeText.ts";
 import type { OperationResult, Step } from "../engine/results.ts";
 import { losesData, whyItMatters } from "./dataLoss.ts";
 
-export interface Losses extends LossNotices {
+export interface Losses extends DataAndAccessLossWarnings {
   /** Whether `lostData` has any line. People must confirm such a plan by typing the stack's name. */
   readonly losesData: boolean;
 }
@@ -21,7 +21,7 @@ export function losses({ steps, warnings }: Plan): Losses {
 }
 
 /** Returns the sections about losses that a plan begins with. Empty sections are omitted. */
-export function planLossSections(plan: Plan): { readonly title: string; readonly lines: readonly string[] }[] {
+export function planDataLossSections(plan: Plan): { readonly title: string; readonly lines: readonly string[] }[] {
   const { lostData, revokedAccess, disabledSafeguards } = losses(plan);
   return [
     { title: "Data that is lost", lines: lostData },
@@ -31,17 +31,17 @@ export function planLossSections(plan: Plan): { readonly title: string; readonly
 }
 
 /** Formats the sections about losses as lines for a terminal. */
-export const formatPlanLosses = (plan: Plan): string[] =>
-  planLossSections(plan).flatMap(({ title, lines }) => [`${title}:`, ...lines.map((line) => `  ${line}`)]);
+export const formatPlanDataLosses = (plan: Plan): string[] =>
+  planDataLossSections(plan).flatMap(({ title, lines }) => [`${title}:`, ...lines.map((line) => `  ${line}`)]);
 
 /**
- * Returns a plan's warnings, topic lines and user lines, except the lines that {@link planLossSections} already
+ * Returns a plan's warnings, topic lines and user lines, except the lines that {@link planDataLossSections} already
  * contains.
  */
-export function planLinesWithoutLosses(
+export function planLinesWithoutLossNotices(
   plan: OperationResult,
 ): Readonly<Record<"warnings" | "topics" | "users", string[]>> {
-  const listed = new Set(planLossSections(plan).flatMap(({ lines }) => lines));
+  const listed = new Set(planDataLossSections(plan).flatMap(({ lines }) => lines));
   return {
     warnings: plan.warnings.map(({ text }) => text).filter((text) => !isLossNotice(text)),
     topics: plan.topicPlan.filter((line) => !listed.has(line)),

@@ -5,7 +5,7 @@
 import type { Connection } from "../cluster/connections.ts";
 import type { RefusedProblem } from "../engine/errors.ts";
 import type { OperationResult } from "../engine/results.ts";
-import { planLinesWithoutLosses, planLossSections } from "./notices.ts";
+import { planDataLossSections, planLinesWithoutLossNotices } from "./notices.ts";
 import { formatStepLabel, isComponentStep } from "./progress.ts";
 
 export interface PlanPart {
@@ -28,7 +28,7 @@ export const planClosesListener = ({ warnings }: OperationResult): boolean =>
  * @param closing the connections that the plan closes, as returned by {@link connections}
  */
 export function planParts(plan: OperationResult, closing: readonly Connection[] | "unknown" = []): PlanPart[] {
-  const rest = planLinesWithoutLosses(plan);
+  const rest = planLinesWithoutLossNotices(plan);
   const shown = plan.steps.filter((step) => !isComponentStep(step));
   // Deletions come first, because a comment may have no room for the end of this list.
   const resources = [...shown.filter(({ op }) => op === "delete"), ...shown.filter(({ op }) => op !== "delete")].map(
@@ -46,7 +46,7 @@ export function planParts(plan: OperationResult, closing: readonly Connection[] 
   const isNew = plan.steps.some(({ op, type }) => op === "create" && type === "pulumi:pulumi:Stack");
   const newStackLines = isNew ? [`Its state is empty: all ${resources.length} resources are created`] : [];
   const parts: PlanPart[] = [
-    ...planLossSections(plan).map((section) => ({ kind: "danger" as const, ...section })),
+    ...planDataLossSections(plan).map((section) => ({ kind: "danger" as const, ...section })),
     { kind: "danger", title: "Clients that are cut off", lines: clients },
     { kind: "change", title: "New stack", lines: newStackLines },
     { kind: "change", title: "Pods", lines: plan.restartPlan },

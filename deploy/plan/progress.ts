@@ -2,7 +2,7 @@
 import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
 import { STATE_OUTPUT_NAMES } from "../../stacks/state/read.ts";
 import type { DeployEvent, OperationResult, Outputs, Step } from "../engine/results.ts";
-import { formatPlanLosses, planLinesWithoutLosses } from "./notices.ts";
+import { formatPlanDataLosses, planLinesWithoutLossNotices } from "./notices.ts";
 
 /** The verbs for each step type, while the step runs and after it has finished. */
 export const STEP_VERBS: Readonly<Record<string, readonly [during: string, after: string]>> = {
@@ -74,8 +74,8 @@ export function formatDeployPlan(result: OperationResult): string {
       const diff = step.op === "update" && step.diff.length > 0 ? `: ${step.diff.join(", ")}` : "";
       return `  ${SIGNS[step.op] ?? " "} ${formatStepLabel(step)}${diff}${why}`;
     });
-  const rest = planLinesWithoutLosses(result);
-  const lost = formatPlanLosses(result);
+  const rest = planLinesWithoutLossNotices(result);
+  const lost = formatPlanDataLosses(result);
   const warnings = rest.warnings.map((text) => `  ! ${text}`);
   const section = (title: string, plan: readonly string[]) =>
     plan.length > 0 ? [title, ...plan.map((line) => `  ${line}`)] : [];

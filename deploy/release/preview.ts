@@ -7,10 +7,10 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseRefusedProblems } from "../engine/classify.ts";
+import { parseBlockingRuleViolations } from "../engine/classify.ts";
 import { type ChangelogEntry, extractUpgradeNotes } from "./changelog.ts";
 import { runSubprocess, type SubprocessContext, type SubprocessResult, stripUrlCredentials } from "./run.ts";
-import { createUpgradedCopy } from "./updatedCopy.ts";
+import { createUpgradedProjectCopy } from "./updatedCopy.ts";
 
 export interface ReleasePreview extends SubprocessResult {
   readonly release: {
@@ -40,7 +40,7 @@ export async function previewRelease(
   process.once("exit", remove);
   try {
     say(`Installing ${stripUrlCredentials(release)} in a temporary copy of this project …`);
-    const { project: cwd, platform, installed, next } = await createUpgradedCopy(project, release, scratch);
+    const { project: cwd, platform, installed, next } = await createUpgradedProjectCopy(project, release, scratch);
     const changelog = join(platform, "CHANGELOG.md");
     const notes = existsSync(changelog) ? extractUpgradeNotes(readFileSync(changelog, "utf8"), installed) : undefined;
     say("Previewing with it …");
@@ -68,7 +68,7 @@ export function formatReleasePreview({ release: { installed, next, notes }, stdo
 export function releasePreviewToJson(stack: string, { release, code, stdout, stderr }: ReleasePreview): object {
   return {
     ...(code === 0 ? (JSON.parse(stdout) as object) : { stack }),
-    problems: code === 0 ? [] : parseRefusedProblems(stderr),
+    problems: code === 0 ? [] : parseBlockingRuleViolations(stderr),
     release,
   };
 }

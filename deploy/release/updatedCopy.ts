@@ -35,7 +35,7 @@ export interface UpgradedProjectCopy {
  * @param release a tag, a git URL with `#tag`, or the path or URL of an archive
  * @param scratch an empty folder, which the caller removes
  */
-export async function createUpgradedCopy(
+export async function createUpgradedProjectCopy(
   project: SubprocessContext,
   release: string,
   scratch: string,

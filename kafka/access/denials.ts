@@ -13,7 +13,7 @@ const isMarkerAcl = ({ permission, host }: Acl): boolean =>
   permission === "deny" && host.startsWith(MARKER_HOST_PREFIX);
 
 /** Adds a marker for each DENY ACL, which gives the list as it is stored in Kafka. */
-export const withDenyMarkers = (acls: readonly Acl[]): Acl[] =>
+export const addMarkerForEachDenyAcl = (acls: readonly Acl[]): Acl[] =>
   acls.flatMap((acl) => (acl.permission === "deny" ? [toMarkerAcl(acl), acl] : [acl]));
 
 /** Sorts ACLs into creation order, so that a DENY ACL never exists without its marker. */

@@ -16,7 +16,10 @@ export interface CredentialSettings {
 const ALTERNATE_SUFFIX = ".2";
 
 /** Returns the two usernames that a user alternates between. */
-export const alternatingUsernames = (user: string): readonly [string, string] => [user, `${user}${ALTERNATE_SUFFIX}`];
+export const passwordRotationUsernames = (user: string): readonly [string, string] => [
+  user,
+  `${user}${ALTERNATE_SUFFIX}`,
+];
 
 /** Users that only exist alongside another user and are deleted with it. */
 const DEPENDENT_USERS: Readonly<Record<string, readonly string[]>> = {
@@ -25,11 +28,11 @@ const DEPENDENT_USERS: Readonly<Record<string, readonly string[]>> = {
 
 /** Returns all usernames that are deleted when a user is deleted. */
 export const usernamesDeletedWithUser = (user: string): string[] =>
-  [user, ...(DEPENDENT_USERS[user] ?? [])].flatMap(alternatingUsernames);
+  [user, ...(DEPENDENT_USERS[user] ?? [])].flatMap(passwordRotationUsernames);
 
 /** Returns the username for a password generation. Odd generations use the user's plain name. */
 export function usernameForGeneration(user: string, generation: number): string {
-  const [primary, alternate] = alternatingUsernames(user);
+  const [primary, alternate] = passwordRotationUsernames(user);
   return generation % 2 === 1 ? primary : alternate;
 }
 

@@ -4,8 +4,8 @@
  * rolling restart: every node must accept the new password before any node presents it.
  */
 import {
-  acceptedGenerations,
-  activeGeneration,
+  acceptedCredentialGenerations,
+  activeCredentialGeneration,
   generationSuffix,
   nextRotationStates,
   type RotationState,
@@ -63,11 +63,11 @@ const loginForGeneration = (owner: string, generation: number): PlatformLogin =>
 
 /** Returns the credentials that a node, Job, tool or component currently authenticates with. */
 export const activePlatformLogin = (owner: string, passwords: PlatformPasswordRotation): PlatformLogin =>
-  loginForGeneration(owner, activeGeneration(passwords));
+  loginForGeneration(owner, activeCredentialGeneration(passwords));
 
 /** Returns all credentials that are currently valid, newest first. */
 export const acceptedPlatformLogins = (owner: string, passwords: PlatformPasswordRotation): PlatformLogin[] =>
-  acceptedGenerations(passwords).map((generation) => loginForGeneration(owner, generation));
+  acceptedCredentialGenerations(passwords).map((generation) => loginForGeneration(owner, generation));
 
 /** Returns the rotation steps that may come next, with the forward step first. */
 export const nextPasswordRotationSteps = (passwords: PlatformPasswordRotation): readonly PlatformPasswordRotation[] =>

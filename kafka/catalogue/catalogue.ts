@@ -10,11 +10,11 @@ import {
   type KafkaVersionLine,
   requireKafkaVersionInfo,
 } from "../versions.ts";
-import { BROKER_KEYS } from "./brokerKeys.ts";
-import { CONSUMER_KEYS } from "./consumerKeys.ts";
-import { PRODUCER_KEYS } from "./producerKeys.ts";
-import { TOPIC_KEYS } from "./topicKeys.ts";
-import { VALUE_TYPES } from "./valueTypes.ts";
+import { BROKER_CONFIG_CATALOGUE } from "./brokerKeys.ts";
+import { CONSUMER_CONFIG_CATALOGUE } from "./consumerKeys.ts";
+import { PRODUCER_CONFIG_CATALOGUE } from "./producerKeys.ts";
+import { TOPIC_CONFIG_CATALOGUE } from "./topicKeys.ts";
+import { KAFKA_CONFIG_VALUE_TYPES } from "./valueTypes.ts";
 
 /**
  * A `read-only` key needs a restart. The other modes can change at runtime, for one broker or for the whole cluster.
@@ -63,10 +63,13 @@ function parseCatalogue(table: Readonly<Record<string, string>>): ReadonlyMap<st
   return new Map(Object.entries(table).map(([key, text]) => [key, spans(text)]));
 }
 
-const BROKER_CATALOGUE = parseCatalogue(BROKER_KEYS);
-const TOPIC_CATALOGUE = parseCatalogue(TOPIC_KEYS);
-const VALUE_CATALOGUE = parseCatalogue(VALUE_TYPES);
-const CLIENT_CATALOGUES = { producer: parseCatalogue(PRODUCER_KEYS), consumer: parseCatalogue(CONSUMER_KEYS) };
+const BROKER_CATALOGUE = parseCatalogue(BROKER_CONFIG_CATALOGUE);
+const TOPIC_CATALOGUE = parseCatalogue(TOPIC_CONFIG_CATALOGUE);
+const VALUE_CATALOGUE = parseCatalogue(KAFKA_CONFIG_VALUE_TYPES);
+const CLIENT_CATALOGUES = {
+  producer: parseCatalogue(PRODUCER_CONFIG_CATALOGUE),
+  consumer: parseCatalogue(CONSUMER_CONFIG_CATALOGUE),
+};
 
 /** The kinds of Java client in the catalogue. */
 export type JavaClientKind = keyof typeof CLIENT_CATALOGUES;

@@ -72,7 +72,7 @@ export const enabledSecurityModes = ({ security }: SecuritySectionView): readonl
 ];
 
 /** Returns the mode and ports of all open listeners, with the active mode first. */
-export const enabledModeListeners = ({
+export const listenersPerSecurityMode = ({
   security: { mode, alongside },
   listeners,
 }: Pick<SecuritySettingsView, "security" | "listeners">): readonly [
@@ -88,7 +88,7 @@ export function buildListenerSets(input: SecuritySettingsView): ListenerSets {
     ports: listeners,
     protocols: PROTOCOLS[mode][input.security.betweenNodes],
   });
-  const [used, ...additional] = enabledModeListeners(input);
+  const [used, ...additional] = listenersPerSecurityMode(input);
   const externalPorts = enabled ? { external: port, mirror: mirrorPort ?? undefined } : {};
   return [{ ...toListenerSet(used), ...externalPorts }, ...additional.map(toListenerSet)];
 }

@@ -15,11 +15,11 @@ export interface RotationState<SwitchStep extends string> {
 }
 
 /** Returns the generations that are accepted, newest first. */
-export const acceptedGenerations = ({ generation, rotation }: RotationState<string>): number[] =>
+export const acceptedCredentialGenerations = ({ generation, rotation }: RotationState<string>): number[] =>
   rotation === "done" || generation === 1 ? [generation] : [generation, generation - 1];
 
 /** Returns the generation that nodes present. */
-export const activeGeneration = ({ generation, rotation }: RotationState<string>): number =>
+export const activeCredentialGeneration = ({ generation, rotation }: RotationState<string>): number =>
   rotation === "trust" ? Math.max(1, generation - 1) : generation;
 
 /**

@@ -1,7 +1,7 @@
 import { chmodSync, cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { cacheKey, type ProgressCallback } from "../cache.ts";
-import { LocalSetupError, thrownMessage } from "../errors.ts";
+import { LocalSetupError, messageFromThrownValue } from "../errors.ts";
 import { IMAGE_BUILD_PACKAGES, installDebianPackages } from "../host.ts";
 import { runHostCommand } from "../run.ts";
 import { EMBEDDED_IMAGE_NAMES, EMBEDDED_VERSIONS } from "../versions.ts";
@@ -49,7 +49,7 @@ export const kafkaVersionsInImages = (wanted: readonly string[] | undefined): re
 function imageBuildError(version: string, error: unknown): unknown {
   if (EMBEDDED_VERSIONS.kafka.includes(version)) return error;
   return new LocalSetupError(
-    `${thrownMessage(error)}\nkafka.version: found ${version}, whose image could not be built, as above. Expected a release whose ` +
+    `${messageFromThrownValue(error)}\nkafka.version: found ${version}, whose image could not be built, as above. Expected a release whose ` +
       `jars Maven can fetch; this machine's cluster is tested with ${EMBEDDED_VERSIONS.kafka.join(" and ")}.`,
   );
 }

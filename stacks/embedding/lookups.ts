@@ -14,7 +14,7 @@ import { findGatewayResourcesInCluster, type GatewayResourceLookup } from "../st
 import { findBrokersInCluster, type RunningBrokersLookup } from "../state/runningPlatform.ts";
 
 /** The queries that the checks send to the cluster. */
-export interface ClusterLookups {
+export interface KubernetesClusterLookups {
   /** Finds the volumes that an earlier stack left, and the Secret that stores that stack's generated values. */
   readonly findVolumes: VolumeLookup;
   /** Finds the owners of objects that already exist. */
@@ -23,13 +23,18 @@ export interface ClusterLookups {
   readonly findResources: GatewayResourceLookup;
   readonly listLiveObjects: LiveObjectLookup;
 }
-export type LookupOverrides = { readonly [K in keyof ClusterLookups]?: ClusterLookups[K] | undefined };
+export type LookupOverrides = {
+  readonly [K in keyof KubernetesClusterLookups]?: KubernetesClusterLookups[K] | undefined;
+};
 
 /**
  * Returns the lookups for the cluster of `provider`, or for the cluster in the settings if there is no provider.
  * @param overrides lookups to use instead of querying the cluster
  */
-export function createClusterLookups(provider: ProviderConfig | undefined, overrides: LookupOverrides): ClusterLookups {
+export function createClusterLookups(
+  provider: ProviderConfig | undefined,
+  overrides: LookupOverrides,
+): KubernetesClusterLookups {
   const withProviderCluster = <S>(settings: S): S =>
     provider ? { ...settings, kubernetes: clusterSettings(provider) } : settings;
   return {

@@ -4,7 +4,7 @@
 import * as z from "zod";
 import { SettingsSchema } from "../../components/schema.ts";
 import { getAtPath, parseSettingPath, type SettingPathSegment } from "../../components/shared/settings/path.ts";
-import { SHARED_BY_NODES_REGISTRY } from "../../components/shared/settings/sharedByNodes.ts";
+import { NODE_SHARED_SETTINGS_REGISTRY } from "../../components/shared/settings/sharedByNodes.ts";
 
 /** Returns the sorted keys that the schema allows at a path. The list is empty for a map with free-form keys. */
 export function settingKeysAt(path: readonly SettingPathSegment[]): string[] {
@@ -56,9 +56,9 @@ export function isSharedByNodes(path: string, value: string): boolean {
   const keys = parseSettingPath(path);
   return keys.some((_, index) => {
     const mark = withWrappedSchemas(keys.slice(0, index + 1).reduce<unknown>(childSchema, SettingsSchema)).find(
-      (schema) => SHARED_BY_NODES_REGISTRY.has(schema),
+      (schema) => NODE_SHARED_SETTINGS_REGISTRY.has(schema),
     );
-    return mark !== undefined && (SHARED_BY_NODES_REGISTRY.get(mark)?.only ?? value) === value;
+    return mark !== undefined && (NODE_SHARED_SETTINGS_REGISTRY.get(mark)?.only ?? value) === value;
   });
 }
 

@@ -33,9 +33,9 @@ export type AppliedSettings = Omit<Settings, typeof EXCLUDED_SECTION>;
  * The values are text so that they keep the order of their keys. The Pulumi engine sorts the keys of stored objects,
  * and the same settings in a different order would produce different pods.
  */
-export type AppliedValues = Readonly<Record<string, string>>;
+export type AppliedSettingsByPath = Readonly<Record<string, string>>;
 
-export const toAppliedValues = memoize((settings: AppliedSettings): AppliedValues => {
+export const flattenAppliedSettings = memoize((settings: AppliedSettings): AppliedSettingsByPath => {
   const { topics, ...others } = settingsToJsonObject(settings);
   const { items, ...topicOptions } = topics as JsonObject;
   const values = [
@@ -46,7 +46,7 @@ export const toAppliedValues = memoize((settings: AppliedSettings): AppliedValue
 });
 
 /** Returns the applied value at a path, or null if it is missing or unreadable. */
-export function readAppliedValue(values: AppliedValues | undefined, path: string): unknown {
+export function readAppliedValue(values: AppliedSettingsByPath | undefined, path: string): unknown {
   try {
     return JSON.parse(values?.[path] ?? "null") as unknown;
   } catch {
@@ -55,8 +55,11 @@ export function readAppliedValue(values: AppliedValues | undefined, path: string
 }
 
 /** Formats a changed setting for a plan, for example `kafka.heap: "2g" → "3g"`. */
-export const formatSettingChange = (path: string, before: AppliedValues, after: AppliedValues): string =>
-  `${path}: ${displayValue(path, before[path])} → ${displayValue(path, after[path])}`;
+export const formatSettingChange = (
+  path: string,
+  before: AppliedSettingsByPath,
+  after: AppliedSettingsByPath,
+): string => `${path}: ${displayValue(path, before[path])} → ${displayValue(path, after[path])}`;
 
 function displayValue(path: string, value: string | undefined): string {
   if (value === undefined) return "none";
@@ -73,12 +76,12 @@ function displayValue(path: string, value: string | undefined): string {
  * preview would print YAML text in full instead of only the changed lines.
  */
 export const formatAppliedSettings = (settings: AppliedSettings): string =>
-  formatAppliedValues(toAppliedValues(settings));
+  formatAppliedValues(flattenAppliedSettings(settings));
 
 /** Returns a digest that changes whenever any setting changes. */
 export const settingsDigest = (settings: AppliedSettings): string => shortDigest(formatAppliedSettings(settings));
 
-export const formatAppliedValues = (values: AppliedValues): string =>
+export const formatAppliedValues = (values: AppliedSettingsByPath): string =>
   Object.entries(values)
     .map(([path, value]) => `${path} = ${value}\n`)
     .sort()
@@ -91,7 +94,7 @@ const LINE = /^((?:[^\s"]|"(?:[^"\\]|\\.)*")+) = (.+)$/;
  * Parses the `appliedShape` output, which is the only form in which the first two releases stored the settings. A
  * malformed line is kept, so that {@link toAppliedSettings} can reject it.
  */
-export function parseAppliedValues(text: string): AppliedValues {
+export function parseAppliedValues(text: string): AppliedSettingsByPath {
   const lines = text.split("\n").filter((line) => line !== "");
   return Object.fromEntries(lines.map((line) => [LINE.exec(line)?.[1] ?? line, LINE.exec(line)?.[2] ?? NO_VALUE]));
 }
@@ -101,7 +104,7 @@ const NO_VALUE = "";
  * Rebuilds the settings from their stored values.
  * @throws Error that quotes the first line that was not `path = JSON value`
  */
-export function toAppliedSettings(values: AppliedValues): AppliedSettings {
+export function toAppliedSettings(values: AppliedSettingsByPath): AppliedSettings {
   const tree: JsonObject = { topics: { items: {} } };
   for (const [path, value] of Object.entries(values)) {
     if (value === NO_VALUE) throw new Error(`${JSON.stringify(path)}, which is no "path = JSON value"`);
@@ -120,7 +123,10 @@ export function toAppliedSettings(values: AppliedValues): AppliedSettings {
  * `next`, so that it does not count as a change. The exception is a setting whose default is null, which is added as
  * null. Missing map entries and optional values are not added, because the user omitted them on purpose.
  */
-export function fillInNewSettings(values: AppliedValues, next: AppliedSettings): AppliedValues {
+export function addSettingsMissingFromState(
+  values: AppliedSettingsByPath,
+  next: AppliedSettings,
+): AppliedSettingsByPath {
   const before: JsonObject = {};
   for (const [path, value] of Object.entries(values)) setAtPath(before, parseSettingPath(path), value);
   const added = findNewValues(before, settingsToJsonObject(next));
@@ -170,9 +176,9 @@ const isNeverNew = ([first, second, , fourth, ...below]: readonly string[]): boo
  * Rebuilds the settings of a deployed stack from its stored values, and fills in the settings that newer releases have
  * introduced. Returns an Error if the stored values are unreadable.
  */
-export function restoreAppliedSettings(values: AppliedValues, next: AppliedSettings): AppliedSettings | Error {
+export function restoreAppliedSettings(values: AppliedSettingsByPath, next: AppliedSettings): AppliedSettings | Error {
   try {
-    return toAppliedSettings(fillInNewSettings(values, next));
+    return toAppliedSettings(addSettingsMissingFromState(values, next));
   } catch (error) {
     return error instanceof Error ? error : new Error(String(error));
   }

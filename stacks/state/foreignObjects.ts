@@ -14,7 +14,7 @@ import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
 import { componentSpecsForSettings, ignoreObjectGenerationError } from "../contents.ts";
 import { listNamedObjects, type NamedStackObject } from "../settings/rules/names.ts";
-import { restoreAppliedSettings, toAppliedValues } from "./appliedSettings.ts";
+import { flattenAppliedSettings, restoreAppliedSettings } from "./appliedSettings.ts";
 import type { PreviousUpdate } from "./read.ts";
 
 export type KubernetesObjectRef = Pick<NamedStackObject, "kind" | "namespace" | "name">;
@@ -90,7 +90,7 @@ export async function assertNoForeignObjects(
 }
 
 const hasSameValues = ({ applied = {} }: PreviousUpdate, next: Settings): boolean => {
-  const values = toAppliedValues(next);
+  const values = flattenAppliedSettings(next);
   const paths = Object.keys(values);
   return paths.length === Object.keys(applied).length && paths.every((path) => values[path] === applied[path]);
 };

@@ -8,13 +8,13 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { shortDigest } from "../../components/shared/digest.ts";
-import { type AppliedValues, formatAppliedValues, readAppliedValue } from "./appliedSettings.ts";
+import { type AppliedSettingsByPath, formatAppliedValues, readAppliedValue } from "./appliedSettings.ts";
 import type { PreviousUpdate, RolloutRecord } from "./read.ts";
 
 /** Marks a setting that an edit removes. It cannot be confused with a value, because JSON text is never empty. */
 const REMOVED = "";
 
-const valuesDigest = (values: AppliedValues): string => shortDigest(formatAppliedValues(values));
+const valuesDigest = (values: AppliedSettingsByPath): string => shortDigest(formatAppliedValues(values));
 
 /**
  * Whether the last deployment started but did not finish. Usually its record then has a different number than the last
@@ -27,26 +27,29 @@ function isInterrupted({ applied, record, stepsFinished }: PreviousUpdate): bool
   );
 }
 
-const unfinishedEdits = (previous: PreviousUpdate): readonly AppliedValues[] =>
+const unfinishedEdits = (previous: PreviousUpdate): readonly AppliedSettingsByPath[] =>
   isInterrupted(previous) ? (previous.record?.edits ?? []) : [];
 
 /**
  * Returns the settings of each deployment that was interrupted since the last finished deployment. Any of these
  * settings may already be in effect in the cluster.
  */
-export function interruptedDeploymentSettings(previous: PreviousUpdate): AppliedValues[] {
+export function interruptedDeploymentSettings(previous: PreviousUpdate): AppliedSettingsByPath[] {
   return unfinishedEdits(previous).map((edit) =>
     Object.fromEntries(Object.entries({ ...previous.applied, ...edit }).filter(([, value]) => value !== REMOVED)),
   );
 }
 
 /** Adds the topics that were removed from the settings but stayed in Kafka, each with its last declared settings. */
-export const withUnmanagedTopics = (values: AppliedValues, { record }: PreviousUpdate): AppliedValues => ({
+export const withUnmanagedTopics = (
+  values: AppliedSettingsByPath,
+  { record }: PreviousUpdate,
+): AppliedSettingsByPath => ({
   ...record?.leftOut,
   ...values,
 });
 
-function unmanagedTopics({ applied = {}, record }: PreviousUpdate, next: AppliedValues): AppliedValues {
+function unmanagedTopics({ applied = {}, record }: PreviousUpdate, next: AppliedSettingsByPath): AppliedSettingsByPath {
   const removed = Object.entries(applied).filter(([path]) => /^topics\.items[.[]/.test(path) && !(path in next));
   const all = { ...record?.leftOut, ...Object.fromEntries(removed) };
   const exists = (path: string): boolean =>
@@ -54,7 +57,11 @@ function unmanagedTopics({ applied = {}, record }: PreviousUpdate, next: Applied
   return Object.fromEntries(Object.entries(all).filter(([path]) => exists(path)));
 }
 
-function collectEdits(previous: PreviousUpdate, applied: AppliedValues, next: AppliedValues): readonly AppliedValues[] {
+function collectEdits(
+  previous: PreviousUpdate,
+  applied: AppliedSettingsByPath,
+  next: AppliedSettingsByPath,
+): readonly AppliedSettingsByPath[] {
   const paths = Object.keys({ ...applied, ...next }).filter((path) => applied[path] !== next[path]);
   const edit = Object.fromEntries(paths.map((path) => [path, next[path] ?? REMOVED]));
   const unfinished = unfinishedEdits(previous);
@@ -71,7 +78,7 @@ function collectEdits(previous: PreviousUpdate, applied: AppliedValues, next: Ap
 export function withDeploymentHistory(
   record: RolloutRecord,
   previous: PreviousUpdate,
-  next: AppliedValues,
+  next: AppliedSettingsByPath,
 ): RolloutRecord {
   const { applied } = previous;
   if (applied === undefined || (record === previous.record && record.settings === valuesDigest(next))) return record;

@@ -11,7 +11,7 @@ import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import { isSharedByNodes } from "../settings/schemaKeys.ts";
-import { type AppliedValues, readAppliedValue, toAppliedValues } from "./appliedSettings.ts";
+import { type AppliedSettingsByPath, flattenAppliedSettings, readAppliedValue } from "./appliedSettings.ts";
 import { withDeploymentHistory } from "./history.ts";
 import type { PreviousUpdate, RolloutRecord } from "./read.ts";
 import { formatPodSetLines } from "./restartPlan.ts";
@@ -26,12 +26,13 @@ const isUnfinished = ({ record, stepsFinished }: PreviousUpdate): boolean =>
 export const markAsUnfinished = (previous: PreviousUpdate): PreviousUpdate => ({ ...previous, stepsFinished: 0 });
 
 /** Returns the settings that all nodes must share or, if `shared` is false, all other settings. */
-const filterShared = (values: AppliedValues, shared: boolean): AppliedValues =>
+const filterShared = (values: AppliedSettingsByPath, shared: boolean): AppliedSettingsByPath =>
   Object.fromEntries(Object.entries(values).filter(([path, value]) => isSharedByNodes(path, value) === shared));
 
-const brokerCount = (values: AppliedValues | undefined): number => Number(readAppliedValue(values, "kafka.replicas"));
+const brokerCount = (values: AppliedSettingsByPath | undefined): number =>
+  Number(readAppliedValue(values, "kafka.replicas"));
 
-function voterCount(values: AppliedValues | undefined): number {
+function voterCount(values: AppliedSettingsByPath | undefined): number {
   if (readAppliedValue(values, "controllers.mode") !== "dedicated") return brokerCount(values);
   const controllers = Number(readAppliedValue(values, "controllers.replicas"));
   return readAppliedValue(values, "controllers.joining") === true ? controllers + brokerCount(values) : controllers;
@@ -41,7 +42,7 @@ function voterCount(values: AppliedValues | undefined): number {
  * Returns the settings that nodes may be running with after an interruption, in addition to the applied settings. Each
  * result is the applied settings plus the changes of one unfinished deployment.
  */
-export function unfinishedNodeSettings(previous: PreviousUpdate): AppliedValues[] {
+export function unfinishedNodeSettings(previous: PreviousUpdate): AppliedSettingsByPath[] {
   const { applied, record } = previous;
   if (applied === undefined || record === undefined || !isUnfinished(previous)) return [];
   return record.begun.map((begun) => ({ ...filterShared(applied, false), ...begun }));
@@ -69,7 +70,7 @@ const joinIds = (voters: readonly number[] = []): string => voters.join();
  */
 export function nextRolloutRecord(
   previous: PreviousUpdate,
-  settings: AppliedValues,
+  settings: AppliedSettingsByPath,
   pods: readonly string[],
   firstVoters?: readonly number[],
 ): RolloutRecord {
@@ -110,9 +111,9 @@ export const createRolloutRecord = (
   firstVoters?: readonly number[],
 ): RolloutRecord =>
   withDeploymentHistory(
-    nextRolloutRecord(previous, toAppliedValues(settings), formatPodSetLines(settings), firstVoters),
+    nextRolloutRecord(previous, flattenAppliedSettings(settings), formatPodSetLines(settings), firstVoters),
     previous,
-    toAppliedValues(settings),
+    flattenAppliedSettings(settings),
   );
 
 type Metadata = { readonly name?: string; readonly annotations?: Readonly<Record<string, string>> };

@@ -4,10 +4,10 @@ import { describePodSets, type PodSet } from "../../components/podSets.ts";
 import { getAtPath, isJsonObject } from "../../components/shared/settings/path.ts";
 import {
   type AppliedSettings,
-  type AppliedValues,
-  fillInNewSettings,
+  type AppliedSettingsByPath,
+  addSettingsMissingFromState,
+  flattenAppliedSettings,
   toAppliedSettings,
-  toAppliedValues,
 } from "./appliedSettings.ts";
 import { interruptedDeploymentSettings } from "./history.ts";
 import { type PlatformLocation, type PreviousUpdate, resourceNamePrefix, type StackState } from "./read.ts";
@@ -60,7 +60,7 @@ function hasChange(found: unknown, before: unknown, after: unknown): boolean {
  */
 interface RolloutAttempt {
   readonly digest: string;
-  readonly values?: AppliedValues;
+  readonly values?: AppliedSettingsByPath;
 }
 
 function interruptedAttempts(
@@ -71,7 +71,7 @@ function interruptedAttempts(
   const { record, stepsFinished } = previous;
   if (record === undefined || record.number === stepsFinished) return [];
   const known = interruptedDeploymentSettings(previous).flatMap((storedValues) => {
-    const values = fillInNewSettings(storedValues, next);
+    const values = addSettingsMissingFromState(storedValues, next);
     const digest = podTemplateDigest(values, role);
     return digest === undefined ? [] : [{ digest, values }];
   });
@@ -87,11 +87,11 @@ function interruptedAttempts(
  */
 export function planPodChangesWithHistory(
   previous: PreviousUpdate,
-  applied: AppliedValues,
+  applied: AppliedSettingsByPath,
   next: AppliedSettings,
   rolledOut: RolledOutTemplates = {},
 ): PodSetChange[] {
-  const before = describePodSets(toAppliedSettings(fillInNewSettings(applied, next)));
+  const before = describePodSets(toAppliedSettings(addSettingsMissingFromState(applied, next)));
   return planPodChanges(applied, next, previous.podTemplates).map((change): PodSetChange => {
     const { role, name } = change;
     const [oldSet, newSet] = [before, describePodSets(next)].map((sets) =>
@@ -112,7 +112,7 @@ export function planPodChangesWithHistory(
     if (others.length === 0) return change;
     const because = others.flatMap(({ digest, values }) =>
       values
-        ? findRestartCauses(values, toAppliedValues(next), role)
+        ? findRestartCauses(values, flattenAppliedSettings(next), role)
         : [`the interrupted deployment had another pod template (${digest} → ${newSet.digest})`],
     );
     return { ...change, restart: true, reasons: [...new Set(because)], interruption: "undone" };

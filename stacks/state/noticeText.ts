@@ -7,7 +7,7 @@
  */
 
 /** The things that a deployment takes away, one per line. These lists are never shortened. */
-export interface LossNotices {
+export interface DataAndAccessLossWarnings {
   /** Topics that are deleted or recreated, and lower retention. */
   readonly lostData: readonly string[];
   /** Users that are removed or locked, or that lose a password or permissions. They lose no records. */
@@ -17,15 +17,15 @@ export interface LossNotices {
 }
 
 /** The heading of each kind of notice, in the order in which they are printed. */
-const HEADINGS: Readonly<Record<keyof LossNotices, string>> = {
+const HEADINGS: Readonly<Record<keyof DataAndAccessLossWarnings, string>> = {
   lostData: "This deployment deletes data:",
   revokedAccess: "This deployment revokes access:",
   disabledSafeguards: "This deployment switches off safeguards:",
 };
-const KINDS = Object.keys(HEADINGS) as (keyof LossNotices)[];
+const KINDS = Object.keys(HEADINGS) as (keyof DataAndAccessLossWarnings)[];
 
 /** Returns one warning for each kind of notice that has lines. */
-export function formatLossNotices(notices: Partial<LossNotices>): string[] {
+export function formatLossNotices(notices: Partial<DataAndAccessLossWarnings>): string[] {
   return KINDS.flatMap((kind) => {
     const lines = notices[kind] ?? [];
     return lines.length === 0 ? [] : [[HEADINGS[kind], ...lines.map((line) => `  ${line}`)].join("\n")];
@@ -36,8 +36,8 @@ export function formatLossNotices(notices: Partial<LossNotices>): string[] {
 export const isLossNotice = (warning: string): boolean => KINDS.some((kind) => warning.startsWith(HEADINGS[kind]));
 
 /** Reads the notices back from all warnings of a run. A program with several platforms has several of each kind. */
-export function parseLossNotices(warnings: readonly string[]): LossNotices {
-  const readLines = (kind: keyof LossNotices): string[] =>
+export function parseLossNotices(warnings: readonly string[]): DataAndAccessLossWarnings {
+  const readLines = (kind: keyof DataAndAccessLossWarnings): string[] =>
     warnings
       .filter((warning) => warning.startsWith(HEADINGS[kind]))
       .flatMap((warning) => warning.split("\n").slice(1))

@@ -6,7 +6,7 @@ import type { Settings } from "../../components/settings.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import { type AppliedSettings, restoreAppliedSettings } from "./appliedSettings.ts";
 import { interruptedDeploymentSettings, withUnmanagedTopics } from "./history.ts";
-import type { LossNotices } from "./noticeText.ts";
+import type { DataAndAccessLossWarnings } from "./noticeText.ts";
 import type { PreviousUpdate } from "./read.ts";
 import { findBrokerConfigLosses } from "./recordLoss.ts";
 import { findTieredStoreChange } from "./rules/tieredStorage.ts";
@@ -38,7 +38,7 @@ function backupLosses({ backup: before }: AppliedSettings, { backup: after }: Se
  * Lists the data, access and safeguards that are lost when the settings change from `previous` to `next`.
  * @param previous undefined if the cluster may have topics and users, but the settings that created them are unknown
  */
-function noticesBetween(previous: AppliedSettings | undefined, next: Settings): LossNotices {
+function noticesBetween(previous: AppliedSettings | undefined, next: Settings): DataAndAccessLossWarnings {
   const otherLosses = previous
     ? [tieredStoreLosses, findBrokerConfigLosses, backupLosses].flatMap((findLosses) => findLosses(previous, next))
     : [];
@@ -58,7 +58,11 @@ function noticesBetween(previous: AppliedSettings | undefined, next: Settings): 
  * @param hasVolumes whether a first deployment found existing volumes, or could not check for them. The deployment
  * takes over the topics and users on such volumes, so it can delete them too.
  */
-export function findLossNotices(previousUpdate: PreviousUpdate, next: Settings, hasVolumes = false): LossNotices {
+export function findDataAndAccessLosses(
+  previousUpdate: PreviousUpdate,
+  next: Settings,
+  hasVolumes = false,
+): DataAndAccessLossWarnings {
   const { applied } = previousUpdate;
   const all = applied
     ? [applied, ...interruptedDeploymentSettings(previousUpdate)].map((values) => {
@@ -68,7 +72,9 @@ export function findLossNotices(previousUpdate: PreviousUpdate, next: Settings, 
     : hasVolumes || previousUpdate.record !== undefined
       ? [noticesBetween(undefined, next)]
       : [];
-  const merged = (kind: keyof LossNotices): string[] => [...new Set(all.flatMap((notices) => notices[kind]))];
+  const merged = (kind: keyof DataAndAccessLossWarnings): string[] => [
+    ...new Set(all.flatMap((notices) => notices[kind])),
+  ];
   return {
     lostData: merged("lostData"),
     revokedAccess: merged("revokedAccess"),

@@ -9,7 +9,7 @@ import type { QuorumKind } from "../../kafka/quorum.ts";
 import { defaultKafkaVersion, findKafkaVersionInfo } from "../../kafka/versions.ts";
 import { buildSettingsLayers } from "../settings/layers.ts";
 import { parseSettingsLayers } from "../settings/parse.ts";
-import { type AppliedValues, readAppliedValue } from "./appliedSettings.ts";
+import { type AppliedSettingsByPath, readAppliedValue } from "./appliedSettings.ts";
 import type { RolloutRecord } from "./read.ts";
 
 /**
@@ -20,7 +20,7 @@ import type { RolloutRecord } from "./read.ts";
  */
 export function pinKafkaReleaseLine(
   stackFile: JsonObject,
-  applied: AppliedValues | undefined,
+  applied: AppliedSettingsByPath | undefined,
 ): Readonly<Record<string, string>> {
   const running = String(readAppliedValue(applied, "kafka.version"));
   const { kafka, coordination } = parseSettingsLayers(buildSettingsLayers(stackFile)).parsed;
@@ -41,7 +41,7 @@ const withQuorumKind = (settings: Settings, quorum: QuorumKind | null): Settings
  * Keeps the kind of quorum that the stack was last deployed with, if the settings specify none.
  * @param applied undefined for a stack that was never deployed
  */
-export const keepAppliedQuorumKind = (settings: Settings, applied: AppliedValues | undefined): Settings =>
+export const keepAppliedQuorumKind = (settings: Settings, applied: AppliedSettingsByPath | undefined): Settings =>
   withQuorumKind(
     settings,
     settings.coordination.quorum ?? (readAppliedValue(applied, "coordination.quorum") as QuorumKind | null),

@@ -6,7 +6,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import { shortDigest } from "../../components/shared/digest.ts";
-import type { AppliedValues } from "./appliedSettings.ts";
+import type { AppliedSettingsByPath } from "./appliedSettings.ts";
 import type { PreviousUpdate } from "./read.ts";
 
 /**
@@ -21,7 +21,7 @@ export const CHANGED_SINCE_PREVIEW_RULE_ID = "changed-meanwhile";
  * Writes the digest during a preview, and compares it during a deployment.
  * @throws RunError if the state or the settings differ from those of the preview
  */
-export function assertUnchangedSincePreview(previous: PreviousUpdate, settings: AppliedValues): void {
+export function assertUnchangedSincePreview(previous: PreviousUpdate, settings: AppliedSettingsByPath): void {
   const path = process.env[PREVIEW_DIGEST_FILE_ENV];
   if (!path) return;
   const file = previous.name === undefined ? path : `${path}-${shortDigest(previous.name)}`;

@@ -20,7 +20,7 @@ import { CLUSTER_ID_COMPONENT, clusterIdResourceName } from "../../components/br
 import type { RolloutState } from "../../components/context.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
-import { type AppliedValues, parseAppliedValues } from "./appliedSettings.ts";
+import { type AppliedSettingsByPath, parseAppliedValues } from "./appliedSettings.ts";
 import {
   assertSupportedPulumi,
   fetchStackOutputs,
@@ -32,7 +32,7 @@ import {
 export const PLATFORM_RESOURCE_TYPE = "kafka-platform:index:KafkaPlatform";
 export const KUBERNETES_PROVIDER_NAME = "kubernetes";
 export const ROLLOUT_STASH_NAME = "steps";
-export const FINISHED_STASH_NAME = "applied";
+export const FINISHED_UPDATE_STASH_NAME = "applied";
 export const REUSED_VALUES_STASH_NAME = "identity-former";
 /** The Pulumi resource name of the identity Secret (see stacks/state/identity.ts). */
 export const IDENTITY_RESOURCE_NAME = "identity";
@@ -61,7 +61,7 @@ export interface RolloutRecord extends RolloutState {
    * Each combination of shared settings that some nodes may be running with. Shared settings are those on which all
    * nodes must agree.
    */
-  readonly begun: readonly AppliedValues[];
+  readonly begun: readonly AppliedSettingsByPath[];
   /**
    * The digest of all settings. If a plan was approved for different settings, the digest differs too, so Pulumi
    * rejects the deployment when it writes this record, before the cluster changes.
@@ -73,9 +73,9 @@ export interface RolloutRecord extends RolloutState {
    * The setting changes of earlier interrupted deployments, followed by those of this deployment (see
    * stacks/state/history.ts).
    */
-  readonly edits?: readonly AppliedValues[];
+  readonly edits?: readonly AppliedSettingsByPath[];
   /** The topics that were removed from the settings but stayed in Kafka, each with its last declared settings. */
-  readonly leftOut?: AppliedValues;
+  readonly leftOut?: AppliedSettingsByPath;
 }
 
 /**
@@ -92,7 +92,7 @@ export interface FinishedUpdateRecord {
   readonly format: 2;
   /** The number of the deployment's rollout record. */
   readonly number: number;
-  readonly settings: AppliedValues;
+  readonly settings: AppliedSettingsByPath;
   readonly podTemplates: PodTemplateDigests;
 }
 
@@ -110,7 +110,7 @@ export interface PreviousUpdate extends PlanOutputs {
   /** The name of the platform, if it has one. */
   readonly name?: string | undefined;
   /** The applied settings, or undefined if no deployment has finished. */
-  readonly applied?: AppliedValues | undefined;
+  readonly applied?: AppliedSettingsByPath | undefined;
   readonly podTemplates?: PodTemplateDigests | undefined;
   /** The record of the most recent rollout, even if it did not finish. */
   readonly record?: RolloutRecord | undefined;
@@ -187,9 +187,9 @@ export async function readPreviousUpdate(state: StackState, location: PlatformLo
   const { appliedShape, podTemplates, stepsFinished, ...others } = readStoredOutputs(state, location);
   // Ignore the state's resources if no deployment has finished, which means that there are neither outputs nor an
   // `applied` Stash. The stack then counts as new (see stacks/state/runningPlatform.ts).
-  const hasFinished = readStashInput(state.resources, location, FINISHED_STASH_NAME) !== undefined;
+  const hasFinished = readStashInput(state.resources, location, FINISHED_UPDATE_STASH_NAME) !== undefined;
   const resources = hasFinished || (appliedShape ?? others.clusterId) !== undefined ? state.resources : {};
-  const finished = parseFinishedRecord(readStashInput(resources, location, FINISHED_STASH_NAME));
+  const finished = parseFinishedUpdateRecord(readStashInput(resources, location, FINISHED_UPDATE_STASH_NAME));
   const applied = finished?.settings ?? parseAppliedOutput(appliedShape);
   await assertSupportedPulumi(applied !== undefined);
   const begun = parseRolloutRecord(
@@ -265,11 +265,11 @@ export function listStoredPlatforms({ resources }: StackState): StoredPlatform[]
 }
 
 /** Parses the output `appliedShape`, which CLI commands read too. Returns undefined if the stack does not have it. */
-export const parseAppliedOutput = (appliedShape: unknown): AppliedValues | undefined =>
+export const parseAppliedOutput = (appliedShape: unknown): AppliedSettingsByPath | undefined =>
   typeof appliedShape === "string" ? parseAppliedValues(appliedShape) : undefined;
 
 /** Parses the input of the `applied` Stash. Returns undefined if there is no input, or if it is older than format 2. */
-export const parseFinishedRecord = (stashInput: unknown): FinishedUpdateRecord | undefined =>
+export const parseFinishedUpdateRecord = (stashInput: unknown): FinishedUpdateRecord | undefined =>
   (stashInput as Partial<FinishedUpdateRecord> | null | undefined)?.format === 2
     ? (stashInput as FinishedUpdateRecord)
     : undefined;
@@ -309,5 +309,6 @@ const resourceUrn = ({ name, urnStart }: PlatformLocation, type: string, id: str
 const readStashInput = (resources: StateResources, location: PlatformLocation, name: string): unknown =>
   pulumi.runtime.unwrapRpcSecret(resources[resourceUrn(location, STASH_TYPE, name)]?.outputs?.["input"]);
 
-/** Whether a URN is that of the unnamed platform's `applied` Stash, which {@link parseFinishedRecord} reads. */
-export const isFinishedStashUrn = (urn: string): boolean => urn.endsWith(`::${STASH_TYPE}::${FINISHED_STASH_NAME}`);
+/** Whether a URN is that of the unnamed platform's `applied` Stash, which {@link parseFinishedUpdateRecord} reads. */
+export const isFinishedStashUrn = (urn: string): boolean =>
+  urn.endsWith(`::${STASH_TYPE}::${FINISHED_UPDATE_STASH_NAME}`);

@@ -2,7 +2,7 @@
 
 import { describePodSets } from "../../components/podSets.ts";
 import { parseSettingPath } from "../../components/shared/settings/path.ts";
-import { type AppliedValues, formatSettingChange, toAppliedSettings } from "./appliedSettings.ts";
+import { type AppliedSettingsByPath, formatSettingChange, toAppliedSettings } from "./appliedSettings.ts";
 
 const SECTIONS_WITHOUT_PODS: readonly string[] = ["topics", "users", "allowUnsafe"];
 
@@ -13,7 +13,7 @@ const PLACEHOLDERS: readonly string[] = ["{}", "null"];
  * Returns the digest of a pod set's template for unvalidated settings, or undefined if no template can be built from
  * them.
  */
-export function podTemplateDigest(values: AppliedValues, role: string): string | undefined {
+export function podTemplateDigest(values: AppliedSettingsByPath, role: string): string | undefined {
   try {
     return describePodSets(toAppliedSettings(values)).find((set) => set.role === role)?.digest;
   } catch {
@@ -22,7 +22,11 @@ export function podTemplateDigest(values: AppliedValues, role: string): string |
 }
 
 /** Returns the settings `after`, with the values from `before` at the given paths. */
-function revertPaths(before: AppliedValues, after: AppliedValues, paths: readonly string[]): AppliedValues {
+function revertPaths(
+  before: AppliedSettingsByPath,
+  after: AppliedSettingsByPath,
+  paths: readonly string[],
+): AppliedSettingsByPath {
   const mixed = { ...after, ...Object.fromEntries(paths.map((path) => [path, before[path]])) };
   const entries = Object.entries(mixed).filter((entry): entry is [string, string] => entry[1] !== undefined);
   const hasEntries = (path: string): boolean =>
@@ -35,7 +39,7 @@ function revertPaths(before: AppliedValues, after: AppliedValues, paths: readonl
  * reverting it leaves the new pod template the same. Whole sections are reverted before single keys, because some keys
  * only make sense together.
  */
-export function findRestartCauses(before: AppliedValues, after: AppliedValues, role: string): string[] {
+export function findRestartCauses(before: AppliedSettingsByPath, after: AppliedSettingsByPath, role: string): string[] {
   const digest = podTemplateDigest(after, role);
   const changed = Object.keys({ ...before, ...after })
     .filter((path) => before[path] !== after[path] && !SECTIONS_WITHOUT_PODS.includes(parseSettingPath(path)[0] ?? ""))

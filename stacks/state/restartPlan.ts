@@ -7,10 +7,10 @@ import { describePodSets, type PodSet } from "../../components/podSets.ts";
 import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import {
   type AppliedSettings,
-  type AppliedValues,
-  fillInNewSettings,
+  type AppliedSettingsByPath,
+  addSettingsMissingFromState,
+  flattenAppliedSettings,
   toAppliedSettings,
-  toAppliedValues,
 } from "./appliedSettings.ts";
 import type { PodTemplateDigests } from "./read.ts";
 import { findRestartCauses } from "./restartCauses.ts";
@@ -52,11 +52,11 @@ export const formatPodSetLines = (settings: AppliedSettings): string[] =>
  * this release.
  */
 export function planPodChanges(
-  applied: AppliedValues,
+  applied: AppliedSettingsByPath,
   next: AppliedSettings,
   templates?: PodTemplateDigests,
 ): PodSetChange[] {
-  const previous = fillInNewSettings(applied, next);
+  const previous = addSettingsMissingFromState(applied, next);
   const before = describePodSets(toAppliedSettings(previous));
   const after = describePodSets(next);
   const roles = [...new Set([...before, ...after].map(({ role }) => role))];
@@ -72,7 +72,7 @@ export function planPodChanges(
     const restart = running !== newSet.digest;
     const reasons = restart
       ? [
-          ...(oldSet.digest === newSet.digest ? [] : findRestartCauses(previous, toAppliedValues(next), role)),
+          ...(oldSet.digest === newSet.digest ? [] : findRestartCauses(previous, flattenAppliedSettings(next), role)),
           ...releaseCauses(running, oldSet),
         ]
       : [];

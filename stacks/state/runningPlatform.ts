@@ -18,7 +18,7 @@ import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
 import { isOutputKnown } from "./engineCalls.ts";
 import type { PreviousUpdate } from "./read.ts";
-import { writeReusedValues } from "./write.ts";
+import { stashReusedGeneratedValues } from "./write.ts";
 
 /** A platform's StatefulSet of brokers. */
 export interface RunningBrokerStatefulSet {
@@ -69,8 +69,8 @@ export async function beginPlatformState(
   };
   const brokerSets = isFirst ? await findBrokers(settings).catch(onLookupError) : [];
   const running = brokerSets.find(({ name }) => name === settings.names.brokers) ?? brokerSets[0];
-  if (running === undefined) return writeReusedValues(previousValues, scope);
-  const stash = writeReusedValues({ ...previousValues, [FOUND_BROKERS_KEY]: running.uid }, scope);
+  if (running === undefined) return stashReusedGeneratedValues(previousValues, scope);
+  const stash = stashReusedGeneratedValues({ ...previousValues, [FOUND_BROKERS_KEY]: running.uid }, scope);
   const originalInput = await readFirstInput(stash);
   if (originalInput === undefined || originalInput[FOUND_BROKERS_KEY] === running.uid)
     throw new SettingsError([alreadyRunningError(settings, running)]);

@@ -13,17 +13,17 @@ import type { Settings } from "../../components/settings.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { type ResourceScope, ROOT_RESOURCE_SCOPE } from "../../components/shared/scope.ts";
 import {
+  flattenAppliedSettings,
   formatAppliedSettings,
   formatAppliedValues,
   restoreAppliedSettings,
   settingsDigest,
-  toAppliedValues,
 } from "./appliedSettings.ts";
 import { isOutputKnown } from "./engineCalls.ts";
 import { withUnmanagedTopics } from "./history.ts";
 import { planPodChangesWithHistory, type RolledOutTemplates } from "./interruptedPods.ts";
 import {
-  FINISHED_STASH_NAME,
+  FINISHED_UPDATE_STASH_NAME,
   type FinishedUpdateRecord,
   PLAN_OUTPUT_NAMES,
   type PlanOutputs,
@@ -62,7 +62,7 @@ export interface CompletionOutputs {
  * @param rolloutStash the result of {@link writeRolloutRecord}
  * @param dependencies the resources that must be ready first, together with their own dependencies
  */
-export function writeFinishedRecord(
+export function writeFinishedUpdateRecord(
   record: RolloutRecord,
   settings: Settings,
   rolloutStash: pulumi.Stash,
@@ -74,10 +74,10 @@ export function writeFinishedRecord(
   const finished = {
     format: 2,
     number,
-    settings: toAppliedValues(settings),
+    settings: flattenAppliedSettings(settings),
     podTemplates: podTemplateDigests(settings),
   } as const;
-  const isApplied = stashWhenComplete(finished satisfies FinishedUpdateRecord, dependencies, scope);
+  const isApplied = stashAfterDeploymentCompletes(finished satisfies FinishedUpdateRecord, dependencies, scope);
   // Waiting for both Stashes here delays all of the stack's outputs until the deployment has finished, because Pulumi
   // writes the outputs together once the last one is known.
   const isFinished = pulumi.all([isRecorded, isApplied]).apply((both) => both.every(Boolean));
@@ -88,13 +88,13 @@ export function writeFinishedRecord(
  * Stores `finished` in the `applied` Stash once the dependencies are ready.
  * @returns whether it was stored. This is always true in a preview, in which nothing is skipped or fails.
  */
-export function stashWhenComplete(
+export function stashAfterDeploymentCompletes(
   finished: unknown,
   dependencies: readonly pulumi.Resource[],
   { prefix, options } = ROOT_RESOURCE_SCOPE,
 ): pulumi.Output<boolean> {
   const applied = new pulumi.Stash(
-    prefix + FINISHED_STASH_NAME,
+    prefix + FINISHED_UPDATE_STASH_NAME,
     { input: finished },
     { ...options, dependsOn: [...dependencies] },
   );
@@ -106,7 +106,7 @@ export function stashWhenComplete(
 }
 
 /** Stores the cluster id and passwords that a recreated stack reuses from before its state was destroyed. */
-export const writeReusedValues = (values: GeneratedValues, { prefix, options }: ResourceScope): pulumi.Stash =>
+export const stashReusedGeneratedValues = (values: GeneratedValues, { prefix, options }: ResourceScope): pulumi.Stash =>
   new pulumi.Stash(prefix + REUSED_VALUES_STASH_NAME, { input: pulumi.secret(values) }, options);
 
 export interface ChangeOutputs extends Partial<Record<keyof PlanOutputs, Lines>> {

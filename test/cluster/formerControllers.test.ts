@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type LocalBrokers, startLocalBrokers } from "../../bench/brokers.ts";
 import { ensureKafkaHome, SMALL_LOG_BROKER_CONFIG } from "../../bench/tools.ts";
-import { createClusterView } from "../../components/brokers/job/sidecar/clusterView.ts";
+import { createSidecarClusterReader } from "../../components/brokers/job/sidecar/clusterView.ts";
 import { parseLocalKafkaNode } from "../../components/brokers/job/sidecar/node.ts";
 import {
   featureLevelsRequest,
@@ -38,7 +38,7 @@ describe("a controller that has left the quorum", function () {
 
   it("keeps the metadata version down until the sidecar of the leader has registered it anew", async () => {
     const file = join(folder, "brokers", "0", "server.properties");
-    const clusterView = createClusterView(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
+    const clusterView = createSidecarClusterReader(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
     await clusterView.quorum();
     // As a node of Kafka 4.2 registers.
     const former = finalisedFeatureLevels("4.2-IV1")[METADATA_VERSION_FEATURE] ?? 0;

@@ -1,6 +1,6 @@
 /** Real controllers of a dynamic quorum that have all lost their volumes, prepared by the scripts of their pods. */
 import assert from "node:assert/strict";
-import { createClusterView } from "../../components/brokers/job/sidecar/clusterView.ts";
+import { createSidecarClusterReader } from "../../components/brokers/job/sidecar/clusterView.ts";
 import { parseLocalKafkaNode } from "../../components/brokers/job/sidecar/node.ts";
 import { addVoterRequest } from "../../components/brokers/job/sidecar/protocol/quorumRequests.ts";
 import { defaultKafkaVersion } from "../../kafka/versions.ts";
@@ -32,7 +32,7 @@ describe("a dynamic quorum that has lost all volumes", function () {
   };
   const view = () => {
     const { file, text } = loopback.properties(SET, 0);
-    return createClusterView(parseLocalKafkaNode(file, text));
+    return createSidecarClusterReader(parseLocalKafkaNode(file, text));
   };
 
   it("has no leader, and says what to do", async () => {

@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import type { LocalBrokers } from "../../bench/brokers.ts";
 import type { PreflightReport } from "../../components/rollout/job/preflight/preflight.ts";
-import type { SettleReport } from "../../components/rollout/job/settle/settle.ts";
+import type { PostRolloutReport } from "../../components/rollout/job/settle/settle.ts";
 import { preflightArgs, settleArgs } from "../support/agent/commandInputs.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { brokerSettings, topicFacts, withAdmin } from "../support/clients/kafkaAdmin.ts";
@@ -51,7 +51,7 @@ describe("reassignment on two real brokers", function () {
   it("R-OPS-02 settle spreads onto an empty broker under load, throttled, and takes the throttle away", async () => {
     const load = await startLoad({ ...client, topic: "one" });
     await load.more(300);
-    const { code, report, lines } = await agent<SettleReport>(...settleArgs(2, { throttle: 2 ** 20 }));
+    const { code, report, lines } = await agent<PostRolloutReport>(...settleArgs(2, { throttle: 2 ** 20 }));
     assert.equal(code, 0, lines.join("\n"));
     assert.ok(report.spread >= 5, `${report.spread} partitions`);
     // The internal topics, whose partitions were all on the first broker too, take part.
@@ -67,7 +67,7 @@ describe("reassignment on two real brokers", function () {
       for (const value of Object.values(await brokerSettings(client, id, RATES))) assert.equal(value, UNLIMITED);
     }
     assert.deepEqual((await topicFacts(client, ["one"]))["one"]?.config, {});
-    assert.equal((await agent<SettleReport>(...settleArgs(2))).report.spread, 0, "a second run moves nothing");
+    assert.equal((await agent<PostRolloutReport>(...settleArgs(2))).report.spread, 0, "a second run moves nothing");
   });
 
   it("R-OPS-02 a partition that fewer brokers cannot hold stops the drain before anything moves", async () => {
@@ -101,9 +101,9 @@ describe("reassignment on two real brokers", function () {
     const ended = once(gone, "exit");
     gone.kill("SIGTERM");
     await ended;
-    const { code, report, lines } = await agent<SettleReport>(...settleArgs(1));
+    const { code, report, lines } = await agent<PostRolloutReport>(...settleArgs(1));
     assert.deepEqual([code, report.unregistered], [0, [1]], lines.join("\n"));
-    assert.deepEqual((await agent<SettleReport>(...settleArgs(1))).report.unregistered, []);
+    assert.deepEqual((await agent<PostRolloutReport>(...settleArgs(1))).report.unregistered, []);
   });
 
   it("R-OPS-02 a broker that joins again with its old data gets its share", async () => {
@@ -111,7 +111,7 @@ describe("reassignment on two real brokers", function () {
     await pollUntil("two brokers", 30, () =>
       withAdmin(client, async (admin) => (await admin.metadata({ topics: [], forceUpdate: true })).brokers.size === 2),
     );
-    const { code, report, lines } = await agent<SettleReport>(...settleArgs(2));
+    const { code, report, lines } = await agent<PostRolloutReport>(...settleArgs(2));
     assert.equal(code, 0, lines.join("\n"));
     assert.ok(report.spread >= 5, lines.join("\n"));
   });

@@ -1,7 +1,7 @@
 /** Real servers take what is rendered where everybody logs in: a controller and a broker as processes on loopback. */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { createClusterView } from "../../components/brokers/job/sidecar/clusterView.ts";
+import { createSidecarClusterReader } from "../../components/brokers/job/sidecar/clusterView.ts";
 import { parseLocalKafkaNode } from "../../components/brokers/job/sidecar/node.ts";
 import { createScramCredential } from "../../components/users/job/apply.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
@@ -105,7 +105,7 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
 
     it("the sidecar logs in at its broker, and at the controller", async () => {
       const { file, text } = pods.properties("kafka", 0);
-      const clusterView = createClusterView(parseLocalKafkaNode(file, text));
+      const clusterView = createSidecarClusterReader(parseLocalKafkaNode(file, text));
       const { held, brokers } = await clusterView.metadata();
       assert.deepEqual([...(await clusterView.countedOn(brokers))], [[0, true]], "as at any other broker");
       assert.equal(held.filter(({ topic }) => topic === "events").length, 2);

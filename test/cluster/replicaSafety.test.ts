@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { IncrementalAlterConfigOperationTypes, Producer } from "@platformatic/kafka";
-import type { SettleInput } from "../../components/rollout/job/index.ts";
+import type { PostRolloutInput } from "../../components/rollout/job/index.ts";
 import { alterBrokerConfigs, readBrokerConfigs } from "../../components/rollout/job/reassign/configs.ts";
 import { cordonBrokers, findCordonedBrokers } from "../../components/rollout/job/reassign/cordon.ts";
 import { reassignAndWait } from "../../components/rollout/job/reassign/reassign.ts";
@@ -102,7 +102,7 @@ describe("replicas on three real brokers with tiered storage", function () {
   });
 
   describe("cordons", () => {
-    const settle = async (change: Partial<SettleInput> = {}) => {
+    const settle = async (change: Partial<PostRolloutInput> = {}) => {
       const { code, lines } = await kafka.agent(...settleArgs(3, { spread: false, ...change }));
       assert.equal(code, 0, lines.join("\n"));
       return lines.join("\n");

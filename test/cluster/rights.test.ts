@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { readClientQuotas, setGuardProducerRate } from "../../components/balance/job/guard/guard.ts";
-import { currentGuardRate, LEGACY_GUARD_RATES } from "../../components/balance/job/guard/quotas.ts";
+import { currentDiskGuardProducerRate, LEGACY_GUARD_RATES } from "../../components/balance/job/guard/quotas.ts";
 import { createReporter } from "../../components/shared/runtime/reporter.ts";
 import { readActualAccess } from "../../components/users/job/observe.ts";
 import { platformUserAcls } from "../../components/users/platformAcls.ts";
@@ -192,7 +192,7 @@ describe("rights and limits on a real broker", function () {
       await pollUntil(
         "the guard's quotas",
         20,
-        async () => currentGuardRate(await readClientQuotas(broker.admin)) === rate,
+        async () => currentDiskGuardProducerRate(await readClientQuotas(broker.admin)) === rate,
       );
     };
     await throttle(Math.min(...LEGACY_GUARD_RATES));

@@ -6,12 +6,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type LocalBrokers, startLocalBrokers } from "../../bench/brokers.ts";
 import { ensureKafkaHome } from "../../bench/tools.ts";
-import { type ClusterView, createClusterView } from "../../components/brokers/job/sidecar/clusterView.ts";
-import { createStopGate, type StopGate } from "../../components/brokers/job/sidecar/gate.ts";
+import {
+  createSidecarClusterReader,
+  type SidecarClusterReader,
+} from "../../components/brokers/job/sidecar/clusterView.ts";
+import { createSafeShutdownGate, type SafeShutdownGate } from "../../components/brokers/job/sidecar/gate.ts";
 import { parseLocalKafkaNode } from "../../components/brokers/job/sidecar/node.ts";
 import {
-  addingReplicasRequest,
   brokerMetadataRequest,
+  listAddingReplicasRequest,
   minIsrRequest,
   type SidecarRequest,
 } from "../../components/brokers/job/sidecar/protocol/requests.ts";
@@ -41,13 +44,13 @@ describe("sidecar beside real brokers", function () {
   this.timeout(120_000);
   let folder: string;
   let brokers: LocalBrokers;
-  let outlooks: readonly ClusterView[];
-  let gates: readonly StopGate[];
+  let outlooks: readonly SidecarClusterReader[];
+  let gates: readonly SafeShutdownGate[];
   const said: string[] = [];
 
-  const clusterView = (id: number): ClusterView => {
+  const clusterView = (id: number): SidecarClusterReader => {
     const file = join(folder, "brokers", String(id), "server.properties");
-    const own = createClusterView(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
+    const own = createSidecarClusterReader(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
     // Both on one host: they cannot have one port, so they ask each other in this process.
     const peers = async (hosts: ReadonlyMap<number, string>) => {
       const states = [...hosts.keys()].map(async (peer): Promise<[number, SidecarPeerState] | undefined> => {
@@ -60,10 +63,10 @@ describe("sidecar beside real brokers", function () {
   };
   const arm = (budget = 60_000) => {
     said.length = 0;
-    gates = outlooks.map((one) => createStopGate(one, { budget, log: (line) => said.push(line) }));
+    gates = outlooks.map((one) => createSafeShutdownGate(one, { budget, log: (line) => said.push(line) }));
   };
-  const at = (id: number): ClusterView => outlooks[id] as ClusterView;
-  const enter = (id: number) => (gates[id] as StopGate).enter();
+  const at = (id: number): SidecarClusterReader => outlooks[id] as SidecarClusterReader;
+  const enter = (id: number) => (gates[id] as SafeShutdownGate).enter();
   const own = (id: number) => at(id).node.broker ?? { host: "", port: 0 };
   const kill = async () => {
     const child = brokers.processes[1];
@@ -148,9 +151,9 @@ describe("sidecar beside real brokers", function () {
   it("tells which replicas a broker is only being given", async () => {
     await sendSidecarRequest(own(0), reassign("one", [0, 1]));
     await pollUntil("the reassignment waits for the dead broker", 20, async () =>
-      (await sendSidecarRequest(own(0), addingReplicasRequest(1))).has("one-0"),
+      (await sendSidecarRequest(own(0), listAddingReplicasRequest(1))).has("one-0"),
     );
-    assert.deepEqual([...(await sendSidecarRequest(own(0), addingReplicasRequest(0)))], []);
+    assert.deepEqual([...(await sendSidecarRequest(own(0), listAddingReplicasRequest(0)))], []);
   });
 
   it("R-BRK-28 lets a broker stop as soon as the other one is back in sync", async () => {

@@ -5,7 +5,7 @@
  */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { AlertFreePeriod, AlertLatency } from "../../tools/docs/alertTimes.ts";
+import type { AlertLatency, FalseAlarmCheckPeriod } from "../../tools/docs/alertTimes.ts";
 import { type RunningLoad, startLoad } from "../support/clients/load.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { alertCauses } from "../support/monitoring/alertCauses.ts";
@@ -30,7 +30,7 @@ describe("alerts of a whole stack", function () {
   this.timeout(3_600_000);
   let stack: MonitoredTestStack;
   let load: RunningLoad | undefined;
-  const quiet: AlertFreePeriod[] = [];
+  const quiet: FalseAlarmCheckPeriod[] = [];
   const times: AlertLatency[] = [];
 
   /** Fails where an alert has fired since a time, or where silence means nothing as nobody is asked. */

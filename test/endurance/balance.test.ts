@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
-import { type BalanceTarget, runBalanceJob } from "../../deploy/cluster/balance.ts";
+import { type BalanceJobLocation, runBalanceJob } from "../../deploy/cluster/balance.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
@@ -27,7 +27,7 @@ const UNLIMITED = "9223372036854775807";
 describe("balance of two uneven brokers under load", function () {
   this.timeout(600_000);
   let platform: PlatformUnderTest;
-  let target: BalanceTarget;
+  let target: BalanceJobLocation;
   let load: RunningLoad;
   const lines: string[] = [];
 

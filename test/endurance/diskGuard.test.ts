@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { readClientQuotas } from "../../components/balance/job/guard/guard.ts";
 import { DEFAULT_THROTTLE_PACING } from "../../components/balance/job/guard/pacing.ts";
-import { currentGuardRate, withoutGuardQuotas } from "../../components/balance/job/guard/quotas.ts";
+import { currentDiskGuardProducerRate, withoutGuardQuotas } from "../../components/balance/job/guard/quotas.ts";
 import { DiskMetrics } from "../../components/balance/job/metrics.ts";
 import {
   createKafkaClusterClient,
@@ -36,7 +36,7 @@ describe("the disk guard on a small volume", function () {
     const { brokers, sasl } = await platform.login(secret, platform.stack.namespace);
     return createKafkaClusterClient({ brokers, security: { sasl } } as KafkaClusterClientOptions);
   };
-  const rate = async () => currentGuardRate(await readClientQuotas(cluster));
+  const rate = async () => currentDiskGuardProducerRate(await readClientQuotas(cluster));
   const write = async (bytes: number) =>
     (writer = startBulkWriter(await platform.login("kafka-client-writer"), "bulk", 1, bytes));
   const guardPod = async () => (await platform.pods.untilReady(GUARD, 1))[0]?.metadata?.name ?? "";

@@ -8,7 +8,7 @@ import { ensureKafkaHome, SMALL_LOG_BROKER_CONFIG } from "../../bench/tools.ts";
 import { withShortRequestTimeout } from "../../components/balance/job/guard/connect.ts";
 import { DiskGuard } from "../../components/balance/job/guard/guard.ts";
 import { readClientQuotas, setGuardProducerRate } from "../../components/balance/job/guard/quotaRequests.ts";
-import { currentGuardRate, LEGACY_GUARD_RATES } from "../../components/balance/job/guard/quotas.ts";
+import { currentDiskGuardProducerRate, LEGACY_GUARD_RATES } from "../../components/balance/job/guard/quotas.ts";
 import {
   createKafkaClusterClient,
   type KafkaClusterClient,
@@ -75,11 +75,13 @@ describe("the disk guard beside a broker that hangs", function () {
         await pollUntil("the guard is Ready", 30, () => Promise.resolve(guard.isWatching()));
         hang();
         assert.equal(await setGuardProducerRate(healthy, [], LEGACY_GUARD_RATES[0]), 2);
-        await pollUntil("the quotas are set", 5, async () => currentGuardRate(await readClientQuotas(healthy)));
+        await pollUntil("the quotas are set", 5, async () =>
+          currentDiskGuardProducerRate(await readClientQuotas(healthy)),
+        );
         await pollUntil(
           "the guard has removed them",
           30,
-          async () => currentGuardRate(await readClientQuotas(healthy)) === undefined,
+          async () => currentDiskGuardProducerRate(await readClientQuotas(healthy)) === undefined,
         );
       } finally {
         stop.abort();

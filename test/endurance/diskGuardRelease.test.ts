@@ -17,7 +17,7 @@ import {
   readClientQuotas,
   removeGuardQuotas,
 } from "../../components/balance/job/guard/quotaRequests.ts";
-import { currentGuardRate } from "../../components/balance/job/guard/quotas.ts";
+import { currentDiskGuardProducerRate } from "../../components/balance/job/guard/quotas.ts";
 import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { type SteadyProducer, SteadyProducers } from "../support/clients/steadyProducers.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
@@ -68,7 +68,7 @@ describe("producers that the disk guard has throttled", function () {
         rate: 100 * MIB,
       })),
     );
-  const rate = async () => currentGuardRate(await readClientQuotas(cluster));
+  const rate = async () => currentDiskGuardProducerRate(await readClientQuotas(cluster));
   const progress = async () => {
     const all = [];
     for (const producer of producers) {

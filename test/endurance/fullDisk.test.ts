@@ -1,7 +1,7 @@
 /** A broker whose disk is full: it starts on its reserve once, then not before there is room, and has every record. */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { describeWaitingServers } from "../../deploy/cluster/waitingNodes.ts";
+import { describeWaitingKafkaNodes } from "../../deploy/cluster/waitingNodes.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";
 import { type LogRecord, readTopic } from "../support/clients/topicReader.ts";
@@ -55,7 +55,9 @@ describe("a broker on a full disk", function () {
     await pollUntil("its container is started again", 120, async () => (await restarts()) > before);
   };
   const waiting = () =>
-    describeWaitingServers({ kubeconfig: embeddedClusterPaths(cacheFolder()).kubeconfig }, [platform.stack.namespace]);
+    describeWaitingKafkaNodes({ kubeconfig: embeddedClusterPaths(cacheFolder()).kubeconfig }, [
+      platform.stack.namespace,
+    ]);
 
   it("starts once more on its reserve, with every record", async () => {
     await filled(false);

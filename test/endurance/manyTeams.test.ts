@@ -23,7 +23,7 @@ import { createTeamObjectsClient } from "../../components/teams/job/objects.ts";
 import { serveTeamRequests } from "../../components/teams/job/serve.ts";
 import { catalogueConfigMapName } from "../../components/teams/request/catalogue.ts";
 import { TEAM_REQUEST_DATA_KEY } from "../../components/teams/request/kubernetesObject.ts";
-import { answerConfigMapName, TEAM_REQUEST_LABEL } from "../../components/teams/request/serving.ts";
+import { TEAM_REQUEST_LABEL, teamReplyConfigMapName } from "../../components/teams/request/serving.ts";
 import { teamSecretName } from "../../kafka/access/secrets.ts";
 import { forEachConcurrently } from "../../kafka/client/parallel.ts";
 import { ensureEmbeddedCluster } from "../../local/index.ts";
@@ -62,7 +62,7 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
     await forEachConcurrently(TEAMS, 10, async (name) => {
       const namespace = namespaceOf(name);
       await core.createNamespace({ body: at(namespace) as V1Namespace });
-      await core.createNamespacedConfigMap({ namespace, body: at(answerConfigMapName("kafka")) as V1ConfigMap });
+      await core.createNamespacedConfigMap({ namespace, body: at(teamReplyConfigMapName("kafka")) as V1ConfigMap });
       await core.createNamespacedSecret({ namespace, body: at(teamSecretName("kafka")) as V1Secret });
       await core.createNamespacedConfigMap({
         namespace: PLACE,
@@ -94,7 +94,7 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
       .catch(() => core.createNamespacedConfigMap({ namespace, body }));
   };
   const answer = async (name: string): Promise<string> => {
-    const place = { name: answerConfigMapName("kafka"), namespace: namespaceOf(name) };
+    const place = { name: teamReplyConfigMapName("kafka"), namespace: namespaceOf(name) };
     return (await core.readNamespacedConfigMap(place)).data?.["all"] ?? "";
   };
   const isDone = async (name: string, topics: number) => (await answer(name)).includes(`: ${topics + 1} done`);

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { pathToFileURL } from "node:url";
-import { GENERATED_FOLDER, renderModules } from "../../compat/modules.ts";
-import { readTable } from "../../compat/table.ts";
+import { GENERATED_FOLDER, renderCompatModules } from "../../compat/modules.ts";
+import { readReleasedNamesTable } from "../../compat/table.ts";
 import { projectPath } from "./paths.ts";
 
 export const RELEASED_PREFIX = "kafka-platform/components/";
@@ -37,7 +37,9 @@ let sourceByUrl: ReadonlyMap<string, string> | undefined;
  * follow it, because these modules only resolve after `node compat/generate.ts`.
  */
 export async function importReleased<Module>(specifier: string): Promise<Module> {
-  sourceByUrl ??= new Map([...renderModules(readTable())].map(([path, source]) => [moduleUrl(path), source]));
+  sourceByUrl ??= new Map(
+    [...renderCompatModules(readReleasedNamesTable())].map(([path, source]) => [moduleUrl(path), source]),
+  );
   const hooks = registerHooks({
     resolve: (name, context, next) =>
       name.startsWith(RELEASED_PREFIX)

@@ -13,7 +13,7 @@ export interface AlertLatency {
 }
 
 /** A period in which the platform was healthy and no alert fired. */
-export interface AlertFreePeriod {
+export interface FalseAlarmCheckPeriod {
   readonly cause: string;
   readonly minutes: number;
 }
@@ -25,7 +25,7 @@ export interface AlertMeasurements {
   readonly backup: number;
   /** The scrape interval in seconds. */
   readonly interval: number;
-  readonly quiet: readonly AlertFreePeriod[];
+  readonly quiet: readonly FalseAlarmCheckPeriod[];
   readonly times: readonly AlertLatency[];
 }
 

@@ -4,32 +4,40 @@ import type { BackupArgs } from "../../../components/backup/agentRun.ts";
 import { backupKeyPrefix, findMissingBackupSetting } from "../../../components/backup/location.ts";
 import { OIDC_PROVIDER_ARN_PATTERN } from "../../../components/backup/values.ts";
 import { KafkaBackup, KafkaBackupAhead } from "../../classes/backup.ts";
-import { backupInAws } from "../backupAws.ts";
-import { bucketOf, ownName } from "../backupBucket.ts";
-import { withOutputs } from "../outputs.ts";
-import type { PartOutputs } from "../parts/types.ts";
+import { createLegacyBackupAwsResources } from "../backupAws.ts";
+import { generatedBackupBucketName, resolveBackupBucket } from "../backupBucket.ts";
+import { deferredValuesToOutputs } from "../outputs.ts";
+import type { LegacyComponentOutputs } from "../parts/types.ts";
 
 /** @param change differs for each change of the stack, so that each change gets a backup */
-export function beforeChange(context: BackupArgs["context"], change: string): pulumi.Resource[] {
+export function createPreChangeBackup(context: BackupArgs["context"], change: string): pulumi.Resource[] {
   const { backup } = context.stack;
   if (findMissingBackupSetting(backup)) return [];
   const [, partition = "", account = ""] = OIDC_PROVIDER_ARN_PATTERN.exec(backup.oidcProvider ?? "") ?? [];
   const role =
-    backup.secret === null ? pulumi.interpolate`arn:${partition}:iam::${account}:role/${ownName(context)}` : undefined;
+    backup.secret === null
+      ? pulumi.interpolate`arn:${partition}:iam::${account}:role/${generatedBackupBucketName(context)}`
+      : undefined;
   // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- defineComponentClass extends ComponentResource.
-  return [new KafkaBackupAhead("backup-ahead", { context, bucket: bucketOf(context), role, change }, context.options)];
+  return [
+    new KafkaBackupAhead(
+      "backup-ahead",
+      { context, bucket: resolveBackupBucket(context), role, change },
+      context.options,
+    ),
+  ];
 }
 
-export function make(context: BackupArgs["context"]): PartOutputs {
+export function make(context: BackupArgs["context"]): LegacyComponentOutputs {
   const { stack, namespace, clusterId, options } = context;
   const { backup } = stack;
   if (findMissingBackupSetting(backup)) return { outputs: {} };
-  const bucket = bucketOf(context);
+  const bucket = resolveBackupBucket(context);
   new KafkaBackup("backup", { context, bucket }, options);
-  backupInAws(stack, context.labels("kafka"), {
+  createLegacyBackupAwsResources(stack, context.labels("kafka"), {
     scope: { prefix: "", options: {} },
     provider: undefined,
-    text: (text) => pulumi.output(withOutputs(text, clusterId)),
+    text: (text) => pulumi.output(deferredValuesToOutputs(text, clusterId)),
     namespace,
     // Pulumi also accepts an Output of resources as an element of this list.
     dependsOn: [options.dependsOn ?? []].flat() as pulumi.Resource[],

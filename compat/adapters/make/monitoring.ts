@@ -1,8 +1,8 @@
 /** Creates KafkaMonitoring under the resource name that it has in a stack. */
 import { KafkaMonitoring } from "../../classes/monitoring.ts";
-import type { PartOutputs } from "../parts/types.ts";
+import type { LegacyComponentOutputs } from "../parts/types.ts";
 
-export function make(context: ConstructorParameters<typeof KafkaMonitoring>[1]): PartOutputs {
+export function make(context: ConstructorParameters<typeof KafkaMonitoring>[1]): LegacyComponentOutputs {
   const { exporter } = new KafkaMonitoring("monitoring", context, context.options);
   return { outputs: { exporter } };
 }

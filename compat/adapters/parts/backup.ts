@@ -6,11 +6,11 @@ import { archivedTopics, backupObjectNames, restoreDrillTopics } from "../../../
 import { ARCHIVE_USER, BACKUP_USER } from "../../../components/backup/names.ts";
 import { type BackupSettingsView, backupSettings } from "../../../components/backup/settings.ts";
 import type { Settings } from "../../../components/settings.ts";
-import { toPart, toWorkloads } from "./part.ts";
-import type { PartResources } from "./types.ts";
+import { toLegacyComponent, toLegacyComponentWorkloads } from "./part.ts";
+import type { LegacyComponentFactory } from "./types.ts";
 
 const logins = [BACKUP_USER, ARCHIVE_USER];
-const part = toPart(row, (stack: BackupSettingsView) => stack.backup.enabled);
+const part = toLegacyComponent(row, (stack: BackupSettingsView) => stack.backup.enabled);
 
 export const backup = {
   ...part,
@@ -21,7 +21,7 @@ export const backup = {
     row.possibleUsers(stack as Settings).filter((user) => !logins.includes(user)),
   workloads: (stack: BackupSettingsView) => {
     const names = backupObjectNames(stack.names.brokers);
-    return toWorkloads(part.pods(stack), {
+    return toLegacyComponentWorkloads(part.pods(stack), {
       // A backup and the archive may run at the same time.
       replicas: archivedTopics(stack).length > 0 ? 2 : 1,
       containers: [{ path: "agent.resources", resources: stack.agent.resources }],
@@ -32,5 +32,5 @@ export const backup = {
       },
     });
   },
-  resources: (): Promise<PartResources<BackupSettingsView>> => import("../make/backup.ts"),
+  resources: (): Promise<LegacyComponentFactory<BackupSettingsView>> => import("../make/backup.ts"),
 };

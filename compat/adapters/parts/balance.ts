@@ -3,6 +3,6 @@
 import { BALANCE_ALERTS } from "../../../components/balance/alerts.ts";
 import { balance as row } from "../../../components/balance/index.ts";
 import { hasBalanceSettings } from "../../../components/balance/settingsView.ts";
-import { toPart } from "./part.ts";
+import { toLegacyComponent } from "./part.ts";
 
-export const balance = { ...toPart(row, hasBalanceSettings), alerts: BALANCE_ALERTS };
+export const balance = { ...toLegacyComponent(row, hasBalanceSettings), alerts: BALANCE_ALERTS };

@@ -5,10 +5,10 @@ import { CONNECT_APP, CONNECT_USER } from "../../../components/connect/connector
 import { connect as row } from "../../../components/connect/index.ts";
 import { connectSettings } from "../../../components/connect/settings.ts";
 import type { ConnectSettingsView } from "../../../components/connect/settingsView.ts";
-import { toPart, toWorkloads } from "./part.ts";
-import type { PartResources } from "./types.ts";
+import { toLegacyComponent, toLegacyComponentWorkloads } from "./part.ts";
+import type { LegacyComponentFactory } from "./types.ts";
 
-const part = toPart(row, (stack: ConnectSettingsView) => stack.connect.enabled);
+const part = toLegacyComponent(row, (stack: ConnectSettingsView) => stack.connect.enabled);
 
 export const connect = {
   ...part,
@@ -17,7 +17,7 @@ export const connect = {
   logins: [CONNECT_USER],
   workloads: (stack: ConnectSettingsView) => {
     const { replicas, heap, resources, aliases } = stack.connect;
-    return toWorkloads(part.pods(stack), {
+    return toLegacyComponentWorkloads(part.pods(stack), {
       replicas,
       containers: [{ path: "connect.resources", resources, heap: { path: "connect.heap", size: heap } }],
       names: {
@@ -27,5 +27,5 @@ export const connect = {
       },
     });
   },
-  resources: (): Promise<PartResources<ConnectSettingsView>> => import("../make/connect.ts"),
+  resources: (): Promise<LegacyComponentFactory<ConnectSettingsView>> => import("../make/connect.ts"),
 };

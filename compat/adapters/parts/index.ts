@@ -18,11 +18,16 @@ import { ksqldb } from "./ksqldb.ts";
 import { mirrorMaker } from "./mirrorMaker.ts";
 import { monitoring } from "./monitoring.ts";
 import { monitoringObjects } from "./monitoringObjects.ts";
-import { isOn, podsOf } from "./part.ts";
+import { isOn, listEnabledLegacyPods } from "./part.ts";
 import { schemaRegistry } from "./schemaRegistry.ts";
 import { teamRequests } from "./teams.ts";
 import { tieredStorage } from "./tieredStorage.ts";
-import type { PartResources, PartWithObjects, PartWorkload, WorkloadPart } from "./types.ts";
+import type {
+  LegacyComponentFactory,
+  LegacyComponentWithObjects,
+  LegacyComponentWithWorkloads,
+  LegacyComponentWorkload,
+} from "./types.ts";
 import { ui } from "./ui.ts";
 
 export const COMPONENTS = [
@@ -38,42 +43,47 @@ export const COMPONENTS = [
 ] as const;
 
 /** Both releases published `PARTS`, so its entries have both shapes. */
-type ReleasedPart = PartWithObjects & WorkloadPart;
+type ReleasedPart = LegacyComponentWithObjects & LegacyComponentWithWorkloads;
 
-const ENTRIES: readonly PartWithObjects<Settings>[] = [{ ...monitoring, objects: monitoringObjects }, ...COMPONENTS];
+const ENTRIES: readonly LegacyComponentWithObjects<Settings>[] = [
+  { ...monitoring, objects: monitoringObjects },
+  ...COMPONENTS,
+];
 
 /** The components that 12e4443 did not have get no workloads and create nothing for its programs. */
-const WITHOUT_WORKLOADS: Pick<WorkloadPart, "workloads" | "resources"> = {
+const WITHOUT_WORKLOADS: Pick<LegacyComponentWithWorkloads, "workloads" | "resources"> = {
   workloads: () => [],
   resources: () => Promise.resolve({ make: () => ({ outputs: {} }) }),
 };
 
-export const PARTS = ENTRIES.map((part) => ({
+export const LEGACY_COMPONENTS = ENTRIES.map((part) => ({
   ...WITHOUT_WORKLOADS,
   ...part,
   // The settings of a program for 12e4443 lack the sections that were added later.
   isOn: (stack: BaseSettings) => isOn(part, stack),
-})) as readonly PartWithObjects<Settings>[] as readonly ReleasedPart[];
+})) as readonly LegacyComponentWithObjects<Settings>[] as readonly ReleasedPart[];
 
-export const partsOf = (stack: BaseSettings): ReleasedPart[] => PARTS.filter((part) => part.isOn(stack));
+export const enabledLegacyComponents = (stack: BaseSettings): ReleasedPart[] =>
+  LEGACY_COMPONENTS.filter((part) => part.isOn(stack));
 
-export const partPods = (stack: BaseSettings): ComponentPods[] => podsOf(PARTS, stack);
+export const legacyComponentPods = (stack: BaseSettings): ComponentPods[] =>
+  listEnabledLegacyPods(LEGACY_COMPONENTS, stack);
 
-export const partWorkloads = (stack: BaseSettings): PartWorkload[] =>
-  partsOf(stack).flatMap((part) => part.workloads(stack));
+export const legacyComponentWorkloads = (stack: BaseSettings): LegacyComponentWorkload[] =>
+  enabledLegacyComponents(stack).flatMap((part) => part.workloads(stack));
 
-export const partUsers = (stack: BaseSettings): Readonly<Record<string, readonly Acl[]>> =>
-  Object.fromEntries(partsOf(stack).flatMap((part) => Object.entries(part.users?.(stack) ?? {})));
+export const legacyComponentUserAcls = (stack: BaseSettings): Readonly<Record<string, readonly Acl[]>> =>
+  Object.fromEntries(enabledLegacyComponents(stack).flatMap((part) => Object.entries(part.users?.(stack) ?? {})));
 
 /** Returns the users that the stack does not use now, but may have used before or may use later. */
-export function idlePartUsers(stack: BaseSettings): string[] {
-  const used = partUsers(stack);
-  const all = PARTS.flatMap((part) => [...(part.logins ?? []), ...(part.furtherLogins?.(stack) ?? [])]);
+export function unusedLegacyComponentUsers(stack: BaseSettings): string[] {
+  const used = legacyComponentUserAcls(stack);
+  const all = LEGACY_COMPONENTS.flatMap((part) => [...(part.logins ?? []), ...(part.furtherLogins?.(stack) ?? [])]);
   return all.filter((name) => !(name in used));
 }
 
-export const partTopics = (stack: BaseSettings): TopicSpec[] =>
-  partsOf(stack).flatMap((part) => part.topics?.(stack) ?? []);
+export const legacyComponentTopics = (stack: BaseSettings): TopicSpec[] =>
+  enabledLegacyComponents(stack).flatMap((part) => part.topics?.(stack) ?? []);
 
-export const partMakers = (stack: BaseSettings): Promise<PartResources[]> =>
-  Promise.all(partsOf(stack).map((part) => part.resources()));
+export const loadLegacyComponentFactories = (stack: BaseSettings): Promise<LegacyComponentFactory[]> =>
+  Promise.all(enabledLegacyComponents(stack).map((part) => part.resources()));

@@ -3,10 +3,10 @@ import { ksqldb as row } from "../../../components/ksqldb/index.ts";
 import { KSQLDB_HEADLESS_SERVICE, KSQLDB_USER, KSQLDB_VOLUMES_JOB } from "../../../components/ksqldb/names.ts";
 import { type KsqldbSettingsView, ksqldbSettings } from "../../../components/ksqldb/settings.ts";
 import { SHARED_SERVICES } from "../../../components/shared/services.ts";
-import { toPart, toWorkloads } from "./part.ts";
-import type { PartResources } from "./types.ts";
+import { toLegacyComponent, toLegacyComponentWorkloads } from "./part.ts";
+import type { LegacyComponentFactory } from "./types.ts";
 
-const part = toPart(row, (stack: KsqldbSettingsView) => stack.ksqldb.enabled);
+const part = toLegacyComponent(row, (stack: KsqldbSettingsView) => stack.ksqldb.enabled);
 
 export const ksqldb = {
   ...part,
@@ -15,7 +15,7 @@ export const ksqldb = {
   workloads: (stack: KsqldbSettingsView) => {
     const { app } = SHARED_SERVICES.ksqldb;
     const { image, replicas, resources, storage, aliases } = stack.ksqldb;
-    return toWorkloads(part.pods(), {
+    return toLegacyComponentWorkloads(part.pods(), {
       replicas,
       containers: [{ path: "ksqldb.resources", resources, image: { path: "ksqldb.image", name: image } }],
       volumes: [storage.data],
@@ -26,5 +26,5 @@ export const ksqldb = {
       },
     });
   },
-  resources: (): Promise<PartResources<KsqldbSettingsView>> => import("../make/ksqldb.ts"),
+  resources: (): Promise<LegacyComponentFactory<KsqldbSettingsView>> => import("../make/ksqldb.ts"),
 };

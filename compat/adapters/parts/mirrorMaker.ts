@@ -6,10 +6,10 @@ import { isMirrorMakerEnabled } from "../../../components/mirrorMaker/flows.ts";
 import { mirrorMaker as row } from "../../../components/mirrorMaker/index.ts";
 import { FAILOVER_CRON_JOB_NAMES, MIRROR_MAKER_USER } from "../../../components/mirrorMaker/names.ts";
 import { type MirrorMakerSettingsView, mirrorMakerSettings } from "../../../components/mirrorMaker/settings.ts";
-import { toPart, toWorkloads } from "./part.ts";
-import type { PartResources } from "./types.ts";
+import { toLegacyComponent, toLegacyComponentWorkloads } from "./part.ts";
+import type { LegacyComponentFactory } from "./types.ts";
 
-const part = toPart(row, (stack: MirrorMakerSettingsView) => isMirrorMakerEnabled(stack));
+const part = toLegacyComponent(row, (stack: MirrorMakerSettingsView) => isMirrorMakerEnabled(stack));
 
 export const mirrorMaker = {
   ...part,
@@ -18,7 +18,7 @@ export const mirrorMaker = {
   logins: [MIRROR_MAKER_USER],
   workloads: (stack: MirrorMakerSettingsView) => {
     const { replicas, heap, resources } = stack.mirrorMaker;
-    return toWorkloads(part.pods(stack), {
+    return toLegacyComponentWorkloads(part.pods(stack), {
       replicas,
       containers: [{ path: "mirrorMaker.resources", resources, heap: { path: "mirrorMaker.heap", size: heap } }],
       names: {
@@ -29,5 +29,5 @@ export const mirrorMaker = {
       },
     });
   },
-  resources: (): Promise<PartResources<MirrorMakerSettingsView>> => import("../make/mirrorMaker.ts"),
+  resources: (): Promise<LegacyComponentFactory<MirrorMakerSettingsView>> => import("../make/mirrorMaker.ts"),
 };

@@ -7,10 +7,10 @@ import { exporterObjectName } from "../../../components/monitoring/job/endpoint.
 import { EXPORTER_USER } from "../../../components/monitoring/names.ts";
 import { monitoringSettings } from "../../../components/monitoring/settings.ts";
 import type { MonitoringSettingsView } from "../../../components/monitoring/settingsView.ts";
-import { toPart, toWorkloads } from "./part.ts";
-import type { PartResources } from "./types.ts";
+import { toLegacyComponent, toLegacyComponentWorkloads } from "./part.ts";
+import type { LegacyComponentFactory } from "./types.ts";
 
-const part = toPart(row, (stack: MonitoringSettingsView) => stack.monitoring.enabled);
+const part = toLegacyComponent(row, (stack: MonitoringSettingsView) => stack.monitoring.enabled);
 
 export const monitoring = {
   ...part,
@@ -21,7 +21,7 @@ export const monitoring = {
     const { exporter, operator } = stack.monitoring;
     const name = exporterObjectName(brokers);
     const dashboards = [...enabledDashboards(stack)].map((key) => dashboardConfigMapName(brokers, key));
-    return toWorkloads(part.pods(), {
+    return toLegacyComponentWorkloads(part.pods(), {
       replicas: 1,
       containers: [{ path: "monitoring.exporter.resources", resources: exporter.resources }],
       names: {
@@ -31,5 +31,5 @@ export const monitoring = {
       },
     });
   },
-  resources: (): Promise<PartResources<MonitoringSettingsView>> => import("../make/monitoring.ts"),
+  resources: (): Promise<LegacyComponentFactory<MonitoringSettingsView>> => import("../make/monitoring.ts"),
 };

@@ -11,10 +11,10 @@ import {
   schemaRegistrySettings,
 } from "../../../components/schemaRegistry/settings.ts";
 import { REGISTRY_KEY_SECRET, SHARED_SERVICES } from "../../../components/shared/services.ts";
-import { toPart, toWorkloads } from "./part.ts";
-import type { PartResources } from "./types.ts";
+import { toLegacyComponent, toLegacyComponentWorkloads } from "./part.ts";
+import type { LegacyComponentFactory } from "./types.ts";
 
-const part = toPart(row, (stack: SchemaRegistrySettingsView) => stack.schemaRegistry.enabled);
+const part = toLegacyComponent(row, (stack: SchemaRegistrySettingsView) => stack.schemaRegistry.enabled);
 
 export const schemaRegistry = {
   ...part,
@@ -24,7 +24,7 @@ export const schemaRegistry = {
     const { app } = SHARED_SERVICES.schemaRegistry;
     const { replicas, resources, aliases, applicationsRegister } = stack.schemaRegistry;
     const image = { path: "schemaRegistry.image", name: schemaRegistryImage(stack) };
-    return toWorkloads(part.pods(stack), {
+    return toLegacyComponentWorkloads(part.pods(stack), {
       replicas,
       containers: [
         { path: "schemaRegistry.resources", resources, image },
@@ -38,5 +38,5 @@ export const schemaRegistry = {
       },
     });
   },
-  resources: (): Promise<PartResources<SchemaRegistrySettingsView>> => import("../make/schemaRegistry.ts"),
+  resources: (): Promise<LegacyComponentFactory<SchemaRegistrySettingsView>> => import("../make/schemaRegistry.ts"),
 };

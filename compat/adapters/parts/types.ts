@@ -29,7 +29,7 @@ interface CommonPart<Stack> {
   topics?(stack: Stack): readonly TopicSpec[];
 }
 
-export interface Part<Stack = BaseSettings> extends CommonPart<Stack> {
+export interface LegacyComponent<Stack = BaseSettings> extends CommonPart<Stack> {
   readonly title: string;
   readonly resource: { readonly type: string; readonly id: string };
   readonly settings?: SettingsSection;
@@ -38,17 +38,17 @@ export interface Part<Stack = BaseSettings> extends CommonPart<Stack> {
   pods(stack: Stack): readonly ComponentPods[];
 }
 
-export interface PartWithObjects<Stack extends BaseSettings = BaseSettings> extends Part<Stack> {
+export interface LegacyComponentWithObjects<Stack extends BaseSettings = BaseSettings> extends LegacyComponent<Stack> {
   objects(input: ComponentContext<Stack>): PlatformObject[];
 }
 
-export interface WorkloadPart<Stack extends BaseSettings = BaseSettings> extends CommonPart<Stack> {
-  workloads(stack: Stack): readonly PartWorkload[];
-  resources(): Promise<PartResources<Stack>>;
+export interface LegacyComponentWithWorkloads<Stack extends BaseSettings = BaseSettings> extends CommonPart<Stack> {
+  workloads(stack: Stack): readonly LegacyComponentWorkload[];
+  resources(): Promise<LegacyComponentFactory<Stack>>;
 }
 
 /** The size of a component's pods, and the names of its objects. Each `path` is the path of a setting. */
-export interface WorkloadDetails {
+export interface WorkloadSizeAndNames {
   readonly replicas: number;
   readonly containers: readonly {
     readonly path: string;
@@ -63,24 +63,24 @@ export interface WorkloadDetails {
   };
 }
 
-export interface PartWorkload extends WorkloadDetails, ComponentPods {
+export interface LegacyComponentWorkload extends WorkloadSizeAndNames, ComponentPods {
   readonly usesBrokers: boolean;
 }
 
-export interface PartResources<Stack extends BaseSettings = BaseSettings> {
-  make(context: ComponentClassArgs<Stack>): PartOutputs;
+export interface LegacyComponentFactory<Stack extends BaseSettings = BaseSettings> {
+  make(context: ComponentClassArgs<Stack>): LegacyComponentOutputs;
   /** Creates the resources that must be ready before a deployment changes nodes, topics or users. */
   beforeChange?(context: ComponentClassArgs<Stack>, change: string): readonly pulumi.Resource[];
 }
 
-export interface PartOutputs {
+export interface LegacyComponentOutputs {
   /** The stack outputs that the component adds, such as its address. */
   readonly outputs: Readonly<Record<string, unknown>>;
   /** The resources that the verification waits for. */
   readonly ready?: readonly pulumi.Resource[];
 }
 
-export interface PartFinding {
+export interface LegacyComponentFinding {
   readonly path: string;
   readonly found: string;
   readonly expected: string;

@@ -12,7 +12,7 @@ import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from
 import { readClusterLoad } from "../../rollout/job/reassign/load.ts";
 import { readClusterState } from "../../rollout/job/reassign/state.ts";
 import { readThrottleRates } from "../../rollout/job/reassign/throttle.ts";
-import { ThrottleBudget } from "../../rollout/job/reassign/throttledWrites.ts";
+import { ReplicationThrottleBudget } from "../../rollout/job/reassign/throttledWrites.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import { describeNearlyFullDisk, findNearlyFullDisks, type NearlyFullDisk } from "./fullDisks.ts";
@@ -101,7 +101,7 @@ export async function rebalanceCluster(
 
   // Copies run one after another if the throttle is too low for all of them, so the rebalance fails only if a single
   // copy exceeds the throttle.
-  const writes = new ThrottleBudget(partitions);
+  const writes = new ReplicationThrottleBudget(partitions);
   const fitsThrottle = (together: readonly PartitionMove[]) =>
     throttle === null || writes.reaching(together, throttle).length === 0;
   const copies = moves

@@ -3,7 +3,7 @@
  * wrong on every new cluster.
  */
 
-export interface GrowingReplica {
+export interface ReplicaGrowthEstimate {
   readonly size: number;
   /** The write rate in bytes per second. */
   readonly write: number;
@@ -27,7 +27,7 @@ export const RETENTION_CONFIG_KEYS = [
  * Returns the size that a replica will grow to. That is unknown for a compacted replica, so its current size is used.
  */
 export function replicaSizeLimit(
-  { size, write }: Omit<GrowingReplica, "limit">,
+  { size, write }: Omit<ReplicaGrowthEstimate, "limit">,
   config: ReadonlyMap<string, string>,
 ): number {
   if (config.get("cleanup.policy")?.includes("compact")) return size;
@@ -47,7 +47,7 @@ export function replicaSizeLimit(
 }
 
 /** Returns the seconds until `free` bytes are used up, or infinity if retention stops the growth first. */
-export function secondsUntilDiskFull(free: number, replicas: readonly GrowingReplica[]): number {
+export function secondsUntilDiskFull(free: number, replicas: readonly ReplicaGrowthEstimate[]): number {
   const growing = replicas
     .filter(({ size, write, limit }) => write > 0 && size < limit)
     .map(({ size, write, limit }) => ({ write, end: (limit - size) / write }))

@@ -13,14 +13,14 @@ export const balanceCommand = defineJsonCommand<BalanceInput>({
     const signal = stopped();
     const { rebalanceCluster } = await import("./balance.ts");
     const { findConflictingJob, findRollingRestart } = await import("./otherJobs.ts");
-    const { bodyOrThrow, bodyOrUndefined, createInClusterApiClient } = await import(
+    const { responseBodyOrThrow, bodyOrUndefined, createInClusterApiClient } = await import(
       "../../shared/runtime/apiServer.ts"
     );
     const giveWay = async () => {
       if (signal.aborted) return "the pod was stopped";
       if (input.jobs === null) return undefined;
       const { send } = createInClusterApiClient(env);
-      const jobs = bodyOrThrow(
+      const jobs = responseBodyOrThrow(
         await send<{ items: JobSummary[] }>("GET", { api: "apis/batch/v1", plural: "jobs" }),
         "Jobs",
       );

@@ -11,7 +11,7 @@ import { formatTopicPartition, readClusterState } from "../../rollout/job/reassi
 import { RETENTION_CONFIG_KEYS, replicaSizeLimit, secondsUntilDiskFull } from "./forecast.ts";
 import { createBalanceGoals } from "./goals.ts";
 import { readClientQuotas } from "./guard/guard.ts";
-import { currentGuardRate } from "./guard/quotas.ts";
+import { currentDiskGuardProducerRate } from "./guard/quotas.ts";
 
 type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
 
@@ -43,7 +43,7 @@ export class DiskMetrics {
    */
   async look(cluster: KafkaClusterClient): Promise<void> {
     try {
-      this.#rate = [[{}, currentGuardRate(await readClientQuotas(cluster)) ?? 0]];
+      this.#rate = [[{}, currentDiskGuardProducerRate(await readClientQuotas(cluster)) ?? 0]];
       if (Date.now() - this.#forecastAt >= FORECAST_EVERY_MS) await this.#forecast(cluster);
     } catch (error) {
       if (describeError(error) !== this.#lastError) this.#log(`no metrics of disks: ${describeError(error)}`);

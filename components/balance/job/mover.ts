@@ -18,7 +18,7 @@ import { readThrottleRates, type ThrottleContext } from "../../rollout/job/reass
 import { readBrokerVolume } from "../../rollout/job/reassign/volumes.ts";
 import { electPreferredLeaders } from "../../rollout/job/settle/leaders.ts";
 import { findForeignThrottle } from "./otherThrottles.ts";
-import { MoveQueue } from "./queue.ts";
+import { PartitionMoveQueue } from "./queue.ts";
 
 export interface BalanceExecutionOptions {
   readonly retry: RetryOptions;
@@ -80,7 +80,7 @@ export async function executeBalancePlan(
   options: BalanceExecutionOptions,
 ): Promise<BalanceExecutionResult> {
   const { retry, tolerance = TOLERANCE_MS } = options;
-  const queue = new MoveQueue(moves, options.brokers, Date.now());
+  const queue = new PartitionMoveQueue(moves, options.brokers, Date.now());
   const finish = (outcome: BalanceExecutionResult["outcome"], reason?: string): BalanceExecutionResult => {
     if (queue.skipped.length > 0)
       retry.say(`left alone, as others changed them meanwhile: ${summarizeList(queue.skipped)}`);
@@ -141,7 +141,7 @@ async function catchTransientError(attempt: Promise<void>): Promise<string | und
 async function startNextMoves(
   cluster: KafkaClusterClient,
   state: ClusterState,
-  queue: MoveQueue,
+  queue: PartitionMoveQueue,
   options: BalanceExecutionOptions,
   run: ThrottleContext,
 ): Promise<void> {

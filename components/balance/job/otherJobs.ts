@@ -4,12 +4,12 @@
  */
 import type { V1Job, V1StatefulSet } from "@kubernetes/client-node";
 import type { PreflightInput } from "../../rollout/job/index.ts";
-import type { RawObject, WithReplicas } from "../../shared/runtime/apiObjects.ts";
+import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../shared/runtime/apiObjects.ts";
 import type { BalanceInput } from "./input.ts";
 
-export type JobSummary = RawObject<V1Job, "name" | "creationTimestamp">;
+export type JobSummary = KubernetesObjectJson<V1Job, "name" | "creationTimestamp">;
 
-export type StatefulSetSummary = RawObject<V1StatefulSet, "name" | "generation"> & WithReplicas;
+export type StatefulSetSummary = KubernetesObjectJson<V1StatefulSet, "name" | "generation"> & HasReplicaCountSpec;
 
 /** The name prefix of the Job that replaces the brokers' volumes one at a time. */
 const NEW_VOLUMES_JOB = "kafka-new-volumes";

@@ -45,7 +45,7 @@ export function splitMoveIntoSteps(move: PartitionMove, brokers: readonly Broker
   ];
 }
 
-export class MoveQueue {
+export class PartitionMoveQueue {
   readonly #pending: Map<string, Entry>;
   /** Partitions that somebody else has reassigned or deleted since the plan was made. */
   readonly skipped: string[] = [];

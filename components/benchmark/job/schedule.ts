@@ -9,7 +9,7 @@ const NS_PER_SECOND = 1e9;
  * The schedule of the records that go to one broker, evenly spaced in time. Times are in nanoseconds since the start of
  * the run.
  */
-export class SendSchedule {
+export class BenchmarkSendSchedule {
   /** The total number of records in this schedule. */
   readonly records: number;
   /** The number of records that have been sent. */

@@ -17,7 +17,7 @@ import { LatencyHistogram } from "./latencies.ts";
 import { type PartitionLeaders, readPartitionLeaders } from "./leaders.ts";
 import { THREAD_READY_MESSAGE } from "./names.ts";
 import { generateRecordValues } from "./payload.ts";
-import { SendSchedule, splitByWeight } from "./schedule.ts";
+import { BenchmarkSendSchedule, splitByWeight } from "./schedule.ts";
 
 /**
  * The work of one thread. The start time is sent separately, in nanoseconds on the monotonic clock that all threads
@@ -103,7 +103,7 @@ async function produceRecords(task: BenchmarkThreadTask): Promise<Omit<Benchmark
   const weights = partitionsByLeader.map(({ length }) => length);
   const laneRate = (index: number) => (rate * (weights[index] ?? 0)) / task.partitions.length;
   const lanes = splitByWeight(records, weights).map((count, index) => ({
-    lane: new SendSchedule(laneRate(index), count),
+    lane: new BenchmarkSendSchedule(laneRate(index), count),
     partitions: partitionsByLeader[index] ?? [],
     inFlight: 0,
     /** The time at which this lane last stopped being blocked by its broker. */
@@ -169,7 +169,7 @@ async function produceRecords(task: BenchmarkThreadTask): Promise<Omit<Benchmark
 }
 
 async function sleepUntilDue(
-  lanes: readonly { readonly lane: SendSchedule; readonly inFlight: number }[],
+  lanes: readonly { readonly lane: BenchmarkSendSchedule; readonly inFlight: number }[],
   begin: bigint,
   rate: number,
 ): Promise<void> {

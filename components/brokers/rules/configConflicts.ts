@@ -13,7 +13,7 @@ import {
 import { LOG_CLEANER_BUFFER } from "../../../kafka/sizing.ts";
 import { MIB } from "../../../kafka/values/units.ts";
 import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
-import { ALWAYS_ERROR, ALWAYS_WARNING, listPresentTopics, type SettingsRule } from "../../rule.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, listNonAbsentTopics, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
@@ -84,7 +84,7 @@ const COMPACTION_LAG_KEYS = ["min.compaction.lag.ms", "max.compaction.lag.ms"] a
 /** Checks the compaction lags of topics. A topic that sets only one of them inherits the other from the brokers. */
 function topicConflicts(settings: Settings): RuleFinding[] {
   const { config } = settings.kafka;
-  return listPresentTopics(settings).flatMap(({ name, config: own }) => {
+  return listNonAbsentTopics(settings).flatMap(({ name, config: own }) => {
     const [min, max] = COMPACTION_LAG_KEYS.map((key) => Number(own[key] ?? config[`log.cleaner.${key}`] ?? Number.NaN));
     const specifiedKey = COMPACTION_LAG_KEYS.find((key) => own[key] !== undefined);
     if (specifiedKey === undefined || min === undefined || max === undefined || !(min > max)) return [];

@@ -9,7 +9,13 @@ import { requiredDiskBytes } from "../../../kafka/sizing.ts";
 import { isTieredTopic } from "../../../kafka/tieredStorage.ts";
 import { sum } from "../../../kafka/values/lists.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
-import { ALWAYS_WARNING, coordinationNodeSets, listPresentTopics, type SettingsRule, sizeInBytes } from "../../rule.ts";
+import {
+  ALWAYS_WARNING,
+  coordinationNodeSets,
+  listNonAbsentTopics,
+  type SettingsRule,
+  sizeInBytes,
+} from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { maxLogFileBytes } from "../../shared/logging.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
@@ -35,7 +41,7 @@ interface TopicDiskUsage {
  * on the unknown number of keys.
  */
 function topicDiskUsage(settings: Settings): TopicDiskUsage[] {
-  const topics = listPresentTopics(settings).filter(({ config }) => config["cleanup.policy"]?.includes("delete"));
+  const topics = listNonAbsentTopics(settings).filter(({ config }) => config["cleanup.policy"]?.includes("delete"));
   const partitions = topics.reduce((all, topic) => all + topic.partitions, 0);
   const { load, retentionBytes, replicas: brokers } = settings.kafka;
   const inherited = retentionBytes === "unlimited" ? -1 : sizeInBytes(retentionBytes);

@@ -4,7 +4,7 @@ import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
   coordinationNodeSets,
-  listPresentTopics,
+  listNonAbsentTopics,
   PRODUCTION_ONLY_ERROR,
   PRODUCTION_ONLY_WARNING,
   quorumNodeSet,
@@ -118,7 +118,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary: "A broker holds at most 4,000 partition replicas: beyond that recovery and failover take minutes.",
     check: (settings) => {
-      const total = listPresentTopics(settings).reduce((sum, t) => sum + t.partitions * t.replicationFactor, 0);
+      const total = listNonAbsentTopics(settings).reduce((sum, t) => sum + t.partitions * t.replicationFactor, 0);
       const perBroker = Math.ceil(total / settings.kafka.replicas);
       if (perBroker <= PARTITIONS_PER_BROKER) return [];
       const enough = Math.ceil(total / PARTITIONS_PER_BROKER);

@@ -8,7 +8,7 @@ import { formatBytes } from "../../../kafka/values/units.ts";
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
-  listPresentTopics,
+  listNonAbsentTopics,
   PRODUCTION_ONLY_ERROR,
   PRODUCTION_ONLY_WARNING,
   type SettingsRule,
@@ -24,7 +24,7 @@ function replicationFactors(settings: Settings): { path: string; factor: number 
   const { replicationFactor } = settings.kafka;
   return [
     { path: SETTING_PATHS.replicationFactor, factor: replicationFactor },
-    ...listPresentTopics(settings)
+    ...listNonAbsentTopics(settings)
       .filter((topic) => topic.replicationFactor !== replicationFactor)
       .map((topic) => ({ path: topicSettingPath(topic.name, "replicationFactor"), factor: topic.replicationFactor })),
   ];
@@ -93,7 +93,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     check: (settings) => {
       const { replicationFactor, minInSyncReplicas } = settings.kafka;
       const inherited = { path: SETTING_PATHS.minInSyncReplicas, replicationFactor, minInSyncReplicas };
-      const overriding = listPresentTopics(settings)
+      const overriding = listNonAbsentTopics(settings)
         .filter((t) => t.replicationFactor !== replicationFactor || t.minInSyncReplicas !== minInSyncReplicas)
         .map((topic) => ({ ...topic, path: topicSettingPath(topic.name, "minInSyncReplicas") }));
       return [inherited, ...overriding]
@@ -133,7 +133,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     summary: "In production `min.insync.replicas` is at least 2: a record on one broker only can be lost with it.",
     check: (settings) => {
       const { replicationFactor, minInSyncReplicas } = settings.kafka;
-      const overriding = listPresentTopics(settings).filter((topic) => topic.minInSyncReplicas !== minInSyncReplicas);
+      const overriding = listNonAbsentTopics(settings).filter((topic) => topic.minInSyncReplicas !== minInSyncReplicas);
       return [
         { path: SETTING_PATHS.minInSyncReplicas, replicationFactor, minInSyncReplicas },
         ...overriding.map((topic) => ({ ...topic, path: topicSettingPath(topic.name, "minInSyncReplicas") })),
@@ -149,7 +149,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     summary:
       "In production a critical topic has three replicas and min.insync.replicas=2: exactly-once depends on them.",
     check: (settings) =>
-      listPresentTopics(settings)
+      listNonAbsentTopics(settings)
         .filter((topic) => topic.critical && (topic.replicationFactor < 3 || topic.minInSyncReplicas < 2))
         .map((topic) => ({
           path: topicSettingPath(topic.name, "critical"),

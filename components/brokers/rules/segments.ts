@@ -2,7 +2,7 @@
 
 import { configuredLogRoll, effectiveSegmentMs, segmentMsForRetention } from "../../../kafka/segments.ts";
 import { formatDuration } from "../../../kafka/values/units.ts";
-import { ALWAYS_WARNING, listPresentTopics, type SettingsRule } from "../../rule.ts";
+import { ALWAYS_WARNING, listNonAbsentTopics, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
@@ -19,7 +19,7 @@ function check(settings: Settings): RuleFinding[] {
   const brokerRoll = configuredLogRoll(kafka.config);
   const outlives = (retention: number, time: number) =>
     retention >= 0 && time > Math.max(retention, segmentMsForRetention(retention));
-  const affected = listPresentTopics(settings)
+  const affected = listNonAbsentTopics(settings)
     .filter(({ config }) => config["cleanup.policy"]?.includes("delete"))
     .map(({ name, config }) => ({ name, config, retention: Number(config["retention.ms"]) }))
     .filter(({ config, retention }) => outlives(retention, effectiveSegmentMs(config, kafka)));

@@ -12,7 +12,7 @@ import {
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
-  listPresentTopics,
+  listNonAbsentTopics,
   type SettingsRule,
   sizeInBytes,
   topicSettingPath,
@@ -56,7 +56,7 @@ export function localRetentionFindings(settings: Settings): RuleFinding[] {
     if (isOver(Number(inherited ?? FULL_LOCAL_RETENTION), total[setting]))
       return [finding(brokerPath(key), inherited, total[setting], `kafka.${setting}`)];
     const topicKey = key.slice("log.".length);
-    return listPresentTopics(settings)
+    return listNonAbsentTopics(settings)
       .filter(isTieredTopic)
       .map(({ name, config: own }) => ({
         name,
@@ -80,7 +80,7 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
     check: (settings, { parsed }) => {
       const { config } = settings.kafka;
       const [brokers, plugin] = [brokerPath(TIERED_STORAGE_KEYS.system), brokerPath(TIERED_STORAGE_KEYS.plugin)];
-      const tieredTopics = listPresentTopics(settings).filter(isTieredTopic);
+      const tieredTopics = listNonAbsentTopics(settings).filter(isTieredTopic);
       const refused = (name: string, expected: string, remedy: string) => ({
         path: parsed.topics.items[name]?.tiered
           ? topicSettingPath(name, "tiered")
@@ -160,7 +160,7 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
         Number(config[key] ?? FULL_LOCAL_RETENTION) !== FULL_LOCAL_RETENTION;
       return LOCAL_RETENTION_KEYS.flatMap(({ key, setting }) => {
         const topicKey = key.slice("log.".length);
-        const untiered = listPresentTopics(settings).filter(
+        const untiered = listNonAbsentTopics(settings).filter(
           (topic) => !isTieredTopic(topic) && isSet(topic.config, topicKey),
         );
         const finding = (path: string, value: string | undefined, system: string, limit: string): RuleFinding => ({

@@ -16,7 +16,7 @@ export interface ConnectorSpec {
  * The config key that marks the stack's connectors among all those on its workers. Connect keeps config keys that it
  * does not know.
  */
-export const DECLARED_CONNECTOR_KEY = "kafka-platform.declared";
+export const MANAGED_CONNECTOR_MARKER_KEY = "kafka-platform.declared";
 
 /**
  * The config key that marks connectors which were stopped because clients switched to the mirror's target cluster. A

@@ -12,8 +12,8 @@ import type { DeclaredConnector } from "../settings.ts";
 import {
   type ClusterConnection,
   clusterClientProperties,
+  compactedStateTopicSpec,
   type ReplicationSettings,
-  stateTopicSpec,
 } from "./workers.ts";
 
 const SOURCE_CLASS_PATTERN = /^io\.debezium\.connector\.(?!jdbc\.)(?!.*Sink)/;
@@ -27,7 +27,7 @@ const KAFKA_HISTORY = "io.debezium.storage.kafka.history.KafkaSchemaHistory";
 export const isDebeziumSource = (className: string): boolean => SOURCE_CLASS_PATTERN.test(className);
 
 /** The stack's own cluster, with the names under which connectors may refer to it. */
-export interface StackClusterInfo {
+export interface StackKafkaClusterRef {
   readonly names: { readonly bootstrap: string; readonly headless: string; readonly aliases?: readonly string[] };
   readonly namespace: NamespaceDnsSettings;
   readonly kafka: { readonly autoCreateTopics: boolean };
@@ -60,7 +60,7 @@ const listContains = (value: string | undefined, word: string): boolean =>
 function targetsStackCluster(
   prefix: string,
   { config = {} }: DeclaredConnector,
-  { names, namespace }: StackClusterInfo,
+  { names, namespace }: StackKafkaClusterRef,
 ): boolean {
   const configuredServers = config[`${prefix}.kafka.bootstrap.servers`];
   if (configuredServers === undefined) return true;
@@ -78,7 +78,7 @@ function targetsStackCluster(
 
 const defaultHistoryTopic = (connector: string): string => `kafka-connect-schema-history.${connector}`;
 
-function internalTopics(name: string, declared: DeclaredConnector, cluster: StackClusterInfo): InternalTopic[] {
+function internalTopics(name: string, declared: DeclaredConnector, cluster: StackKafkaClusterRef): InternalTopic[] {
   const { config = {} } = declared;
   const prefix = config["topic.prefix"];
   if (!isDebeziumSource(declared.class) || prefix === undefined || prefix.includes("${")) return [];
@@ -151,7 +151,7 @@ function internalTopics(name: string, declared: DeclaredConnector, cluster: Stac
 export const schemaHistoryTopic = (
   name: string,
   declared: DeclaredConnector,
-  cluster: StackClusterInfo,
+  cluster: StackKafkaClusterRef,
 ): string | undefined => internalTopics(name, declared, cluster).find(({ kind }) => kind === "history")?.topic;
 
 /**
@@ -162,7 +162,7 @@ export const schemaHistoryTopic = (
 export function debeziumClientConfig(
   name: string,
   declared: DeclaredConnector,
-  { own, home }: { readonly own: ClusterConnection; readonly home: StackClusterInfo },
+  { own, home }: { readonly own: ClusterConnection; readonly home: StackKafkaClusterRef },
 ): Readonly<Record<string, string>> {
   const { config = {} } = declared;
   const kinds = internalTopics(name, declared, home).map(({ kind }) => kind);
@@ -201,7 +201,7 @@ export function debeziumClientConfig(
 /**
  * Returns the ACLs that the workers' user needs for the internal topics, in addition to those derived from `writes`.
  */
-export const debeziumAcls = (name: string, declared: DeclaredConnector, cluster: StackClusterInfo): Acl[] =>
+export const debeziumAcls = (name: string, declared: DeclaredConnector, cluster: StackKafkaClusterRef): Acl[] =>
   internalTopics(name, declared, cluster).flatMap(({ topic, operations, group }) => [
     ...allowAcls(
       operations.filter((operation) => operation !== "Write" || declared.writes?.includes(topic) !== true),
@@ -224,7 +224,7 @@ export interface ConnectorTopicDefaults extends ReplicationSettings {
 export const debeziumTopics = (
   name: string,
   declared: DeclaredConnector,
-  cluster: StackClusterInfo,
+  cluster: StackKafkaClusterRef,
   { logsIn, defaultPartitions, ...replication }: ConnectorTopicDefaults,
 ): TopicSpec[] =>
   internalTopics(name, declared, cluster)
@@ -234,6 +234,10 @@ export const debeziumTopics = (
     .map(({ kind, topic, config }) => {
       // History and signals must be read in order, so they get one partition. The other topics get the brokers'
       // default, as they would if Connect created them.
-      const spec = stateTopicSpec(topic, kind === "history" || kind === "signals" ? 1 : defaultPartitions, replication);
+      const spec = compactedStateTopicSpec(
+        topic,
+        kind === "history" || kind === "signals" ? 1 : defaultPartitions,
+        replication,
+      );
       return { ...spec, config: { ...spec.config, "cleanup.policy": "delete", ...config } };
     });

@@ -15,7 +15,7 @@ import {
   debeziumAcls,
   debeziumClientConfig,
   debeziumTopics,
-  type StackClusterInfo,
+  type StackKafkaClusterRef,
 } from "./debezium.ts";
 import { icebergAcls, icebergControlConfig, icebergControlTopicSpec, isIcebergSink } from "./iceberg.ts";
 import { type ClusterConnection, CONNECT_WORKER_PATHS } from "./workers.ts";
@@ -48,7 +48,7 @@ const PROVIDER_REFERENCE = /\$\{([^:${}]+):([^${}]*):([^:${}]*)\}/g;
  * Returns the references that none of the workers' config providers resolves. Connect would leave such text unchanged
  * and use it as the password.
  */
-export const findForeignProviderReferences = (text: string): { reference: string; path: string; key: string }[] =>
+export const findUnresolvableProviderRefs = (text: string): { reference: string; path: string; key: string }[] =>
   [...text.matchAll(PROVIDER_REFERENCE)]
     .map(([reference, , path = "", key = ""]) => ({ reference, path, key }))
     .filter(
@@ -72,7 +72,7 @@ export const connectorSecretFolders = (name: string, { secrets = {} }: DeclaredC
 export function buildConnectorSpec(
   name: string,
   declared: DeclaredConnector,
-  cluster: { readonly own: ClusterConnection; readonly home: StackClusterInfo },
+  cluster: { readonly own: ClusterConnection; readonly home: StackKafkaClusterRef },
 ): ConnectorSpec {
   const { topics = [], config = {}, state = "running" } = declared;
   const resolved = Object.entries(config).map(([key, value]) => [
@@ -118,7 +118,7 @@ export function connectorTopicReferences({
 }
 
 /** Returns the ACLs that the workers' user needs for a connector. */
-export const connectorAcls = (name: string, declared: DeclaredConnector, cluster: StackClusterInfo): Acl[] => [
+export const connectorAcls = (name: string, declared: DeclaredConnector, cluster: StackKafkaClusterRef): Acl[] => [
   ...connectorTopicReferences(declared).flatMap(({ topic, key }) =>
     key === "topics"
       ? [...allowAcls(["Read"], "topic", topic), ...allowAcls(["Read"], "group", `connect-${name}`)]
@@ -132,7 +132,7 @@ export const connectorAcls = (name: string, declared: DeclaredConnector, cluster
 export const connectorInternalTopics = (
   name: string,
   declared: DeclaredConnector,
-  cluster: StackClusterInfo,
+  cluster: StackKafkaClusterRef,
   defaults: ConnectorTopicDefaults,
 ): TopicSpec[] => [
   ...(isIcebergSink(declared.class) ? [icebergControlTopicSpec(name, defaults)] : []),

@@ -6,7 +6,7 @@
 import type { Acl } from "../../../kafka/access/acl.ts";
 import { allowAcls } from "../../../kafka/access/acl.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { type ReplicationSettings, stateTopicSpec } from "./workers.ts";
+import { compactedStateTopicSpec, type ReplicationSettings } from "./workers.ts";
 
 const SINK_CLASS = "org.apache.iceberg.connect.IcebergSinkConnector";
 
@@ -30,6 +30,6 @@ export const icebergAcls = (connector: string): Acl[] => [
 
 /** Returns the control topic. It keeps records for one day, because the tasks' messages are useless after that. */
 export const icebergControlTopicSpec = (connector: string, replication: ReplicationSettings): TopicSpec => {
-  const topic = stateTopicSpec(controlTopic(connector), 1, replication);
+  const topic = compactedStateTopicSpec(controlTopic(connector), 1, replication);
   return { ...topic, config: { ...topic.config, "cleanup.policy": "delete", "retention.ms": "86400000" } };
 };

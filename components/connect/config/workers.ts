@@ -87,7 +87,11 @@ export interface ReplicationSettings {
 }
 
 /** Returns a compacted topic in which a platform component stores its state. */
-export const stateTopicSpec = (name: string, partitions: number, replication: ReplicationSettings): TopicSpec => ({
+export const compactedStateTopicSpec = (
+  name: string,
+  partitions: number,
+  replication: ReplicationSettings,
+): TopicSpec => ({
   name,
   partitions,
   replicationFactor: replication.replicationFactor,
@@ -104,9 +108,9 @@ export function connectWorkerTopicSpecs(group: string, replication: ReplicationS
   const names = connectWorkerTopicNames(group);
   return [
     // Connect rejects a config topic with more than one partition.
-    stateTopicSpec(names.configs, 1, replication),
-    stateTopicSpec(names.offsets, 25, replication),
-    stateTopicSpec(names.status, 5, replication),
+    compactedStateTopicSpec(names.configs, 1, replication),
+    compactedStateTopicSpec(names.offsets, 25, replication),
+    compactedStateTopicSpec(names.status, 5, replication),
   ];
 }
 

@@ -2,7 +2,7 @@
 
 import {
   type ConnectorSpec,
-  DECLARED_CONNECTOR_KEY,
+  MANAGED_CONNECTOR_MARKER_KEY,
   MOVED_GROUPS_CONNECTOR_KEY,
   SWITCHED_OVER_CONNECTOR_KEY,
 } from "../config/connector.ts";
@@ -42,7 +42,7 @@ export function planConnectors(
     const wanted = {
       ...configWithExclusions,
       name,
-      [DECLARED_CONNECTOR_KEY]: "true",
+      [MANAGED_CONNECTOR_MARKER_KEY]: "true",
       ...(switched ? { [SWITCHED_OVER_CONNECTOR_KEY]: "true" } : {}),
     };
     if (existing === undefined) return [{ kind: "create", name, config: wanted, state }];
@@ -55,12 +55,14 @@ export function planConnectors(
     ];
   });
   const undeclared = [...found].filter(([name]) => !declared.some((connector) => connector.name === name));
-  const left = undeclared.filter(([, { config }]) => config[DECLARED_CONNECTOR_KEY] === "true");
+  const left = undeclared.filter(([, { config }]) => config[MANAGED_CONNECTOR_MARKER_KEY] === "true");
   const running = left.filter(([, { state }]) => state !== "STOPPED");
   return {
     changes: [...changes, ...running.map(([name]) => ({ kind: "stop" as const, name }))],
     left: left.map(([name]) => name),
-    others: undeclared.filter(([, { config }]) => config[DECLARED_CONNECTOR_KEY] !== "true").map(([name]) => name),
+    others: undeclared
+      .filter(([, { config }]) => config[MANAGED_CONNECTOR_MARKER_KEY] !== "true")
+      .map(([name]) => name),
   };
 }
 

@@ -10,7 +10,7 @@ import { endsWithSameRecord, findRecordOffset, type MirrorProgress, readLastReco
 
 export type PartitionLogsByTopic = ReadonlyMap<string, readonly PartitionLog[]>;
 
-export const DR_CONCURRENCY = 16;
+export const FAILOVER_REQUEST_CONCURRENCY = 16;
 const POLL_INTERVAL_MS = 100;
 /** Source offsets are polled less often, because the workers read their offsets topic for each request. */
 const SOURCE_OFFSETS_POLL_MS = 1_000;
@@ -79,13 +79,13 @@ export async function waitForLastRecords(
   const checkedStates = new Map<string, string>();
   let [sourceOffsets, offsetsReadAt] = [await readValidSourceOffsets(sources, clusters), Date.now()];
   let pending = [...sources].flatMap(([topic, logs]) => logs.map((log) => ({ topic, log })));
-  await forEachConcurrently(pending, DR_CONCURRENCY, async ({ log }) => {
+  await forEachConcurrently(pending, FAILOVER_REQUEST_CONCURRENCY, async ({ log }) => {
     lastRecords.set(log.what, await readLastRecord(log));
   });
   for (;;) {
     const names = [...new Set(pending.map(({ topic }) => clusters.copyOf(topic)))];
     const copies = await openPartitionLogs(clusters.to, names, clusters.retry());
-    await forEachConcurrently(pending, DR_CONCURRENCY, async ({ topic, log }) => {
+    await forEachConcurrently(pending, FAILOVER_REQUEST_CONCURRENCY, async ({ topic, log }) => {
       const copy = copies.get(clusters.copyOf(topic))?.[log.index];
       const [last, nextToMirror] = [lastRecords.get(log.what), sourceOffsets.get(log.what) ?? 0];
       const state = `${copy?.end} ${nextToMirror}`;

@@ -12,11 +12,11 @@ import {
   createAclBindings,
   cutoverAclsToCreate,
   cutoverAclsToRemove,
-  type DenyResource,
+  type DenyAclTarget,
   deleteAclBindings,
   hasCutoverDenyAcl,
   readAllAclBindings,
-  waitUntilDenied,
+  waitForDenyAclsToApply,
 } from "./denyAcls.ts";
 import {
   commitTranslatedOffsets,
@@ -52,7 +52,7 @@ const QUIET_MS = { denied: 1_000, open: 10_000 } as const;
 const DRAIN_MS = 10_000;
 const COMMITS_MS = 1_000;
 
-export const toDenyResources = (resource: DenyResource["resource"], names: readonly string[]): DenyResource[] =>
+export const toDenyAclTargets = (resource: DenyAclTarget["resource"], names: readonly string[]): DenyAclTarget[] =>
   names.map((name) => ({ resource, name }));
 
 /** Returns the reasons why a cutover cannot start. It changes nothing. */
@@ -81,7 +81,7 @@ export interface CutoverResult {
 export async function runCutover(plan: CutoverPlan, out: Reporter): Promise<CutoverResult | undefined> {
   const { from, to, topics, retry, names, copiers } = plan;
   const acls = await readAllAclBindings(from, retry());
-  const closed = toDenyResources("topic", topics);
+  const closed = toDenyAclTargets("topic", topics);
   const began = Date.now();
   const elapsed = () => `${((Date.now() - began) / 1000).toFixed(1)} s`;
 
@@ -94,7 +94,7 @@ export async function runCutover(plan: CutoverPlan, out: Reporter): Promise<Cuto
     else {
       const newAcls = closed.flatMap((topic) => cutoverAclsToCreate(acls, topic, copiers.from));
       await createAclBindings(from, newAcls, retry());
-      await waitUntilDenied(from, closed, retry());
+      await waitForDenyAclsToApply(from, closed, retry());
       out.line(`${names.from} takes no more records of ${pluralize(topics.length, "topic")}`);
     }
     copyEnds = await waitUntilFullyMirrored(plan, acls ? QUIET_MS.denied : QUIET_MS.open, began + plan.limit);
@@ -125,7 +125,7 @@ export async function runCutover(plan: CutoverPlan, out: Reporter): Promise<Cuto
  */
 export async function removeDenyAcls(
   cluster: MirrorClusterPair["from"],
-  targets: readonly DenyResource[],
+  targets: readonly DenyAclTarget[],
   principal: string,
   { retry }: Pick<MirrorClusterPair, "retry">,
 ): Promise<number> {
@@ -154,7 +154,7 @@ async function moveGroups(
   // A group that also reads topics that are not moving must keep consuming those on the source.
   const readsMovedOnly = (name: string) =>
     Object.keys(before.all.find((group) => group.name === name)?.offsets ?? {}).every(isMoved);
-  const leaving = toDenyResources("group", before.own.map(({ name }) => name).filter(readsMovedOnly));
+  const leaving = toDenyAclTargets("group", before.own.map(({ name }) => name).filter(readsMovedOnly));
   const newlyDenied =
     currentAcls === undefined ? [] : leaving.filter((group) => !hasCutoverDenyAcl(currentAcls, group));
   await createAclBindings(
@@ -171,7 +171,7 @@ async function moveGroups(
   ]);
   await removeDenyAcls(
     to,
-    toDenyResources(
+    toDenyAclTargets(
       "group",
       own.map(({ name }) => name),
     ),

@@ -21,7 +21,7 @@ export interface AclBinding {
   readonly principal: string;
   readonly acl: Acl;
 }
-export interface DenyResource {
+export interface DenyAclTarget {
   readonly resource: "topic" | "group";
   readonly name: string;
 }
@@ -32,7 +32,7 @@ const MARKER_HOST = "kafka-platform-dr";
  * `deny` is the operation that clients use to change records or offsets, and `keep` lists the operations that
  * MirrorMaker still needs.
  */
-const OPERATIONS: Readonly<Record<DenyResource["resource"], { deny: AclOperation; keep: readonly AclOperation[] }>> = {
+const OPERATIONS: Readonly<Record<DenyAclTarget["resource"], { deny: AclOperation; keep: readonly AclOperation[] }>> = {
   topic: { deny: "Write", keep: ["Read", "DescribeConfigs"] },
   group: { deny: "Read", keep: ["Describe"] },
 };
@@ -40,7 +40,7 @@ const NO_AUTHORIZER = "SECURITY_DISABLED";
 const NOT_AUTHORIZED = "CLUSTER_AUTHORIZATION_FAILED";
 const ACLS_PER_REQUEST = 1_000;
 
-const literalAcl = ({ resource, name }: DenyResource, operation: AclOperation, rest: Partial<Acl>): Acl => ({
+const literalAcl = ({ resource, name }: DenyAclTarget, operation: AclOperation, rest: Partial<Acl>): Acl => ({
   permission: "deny",
   operation,
   resource,
@@ -49,15 +49,15 @@ const literalAcl = ({ resource, name }: DenyResource, operation: AclOperation, r
   host: "*",
   ...rest,
 });
-const denyBinding = (target: DenyResource): AclBinding => ({
+const denyBinding = (target: DenyAclTarget): AclBinding => ({
   principal: ALL_USERS,
   acl: literalAcl(target, OPERATIONS[target.resource].deny, {}),
 });
-const markerBinding = (target: DenyResource): AclBinding => ({
+const markerBinding = (target: DenyAclTarget): AclBinding => ({
   principal: ALL_USERS,
   acl: literalAcl(target, OPERATIONS[target.resource].deny, { host: MARKER_HOST }),
 });
-const mirrorExemptions = (target: DenyResource, principal: string): AclBinding[] =>
+const mirrorExemptions = (target: DenyAclTarget, principal: string): AclBinding[] =>
   OPERATIONS[target.resource].keep.map((operation) => ({
     principal,
     acl: literalAcl(target, operation, { permission: "allow" }),
@@ -67,11 +67,11 @@ const bindingText = ({ principal, acl }: AclBinding): string => `${principal} ${
 const includesBinding = (acls: readonly AclBinding[], binding: AclBinding): boolean =>
   acls.some((entry) => bindingText(entry) === bindingText(binding));
 
-const aclCovers = ({ resource, pattern, name }: Acl, target: DenyResource): boolean =>
+const aclCovers = ({ resource, pattern, name }: Acl, target: DenyAclTarget): boolean =>
   resource === target.resource &&
   (pattern === "prefixed" ? target.name.startsWith(name) : name === "*" || name === target.name);
 
-export const hasCutoverDenyAcl = (acls: readonly AclBinding[], target: DenyResource): boolean =>
+export const hasCutoverDenyAcl = (acls: readonly AclBinding[], target: DenyAclTarget): boolean =>
   includesBinding(acls, markerBinding(target));
 
 /**
@@ -81,7 +81,7 @@ export const hasCutoverDenyAcl = (acls: readonly AclBinding[], target: DenyResou
  */
 export function cutoverAclsToCreate(
   acls: readonly AclBinding[],
-  target: DenyResource,
+  target: DenyAclTarget,
   mirrorPrincipal: string,
 ): AclBinding[] {
   // An existing DENY ACL is not marked as ours, so that it stays when ours are removed.
@@ -93,7 +93,7 @@ export function cutoverAclsToCreate(
 /** Returns our DENY ACLs on a resource, plus MirrorMaker's ALLOW ACLs if no other ACL would remain. */
 export function cutoverAclsToRemove(
   acls: readonly AclBinding[],
-  target: DenyResource,
+  target: DenyAclTarget,
   mirrorPrincipal: string,
 ): AclBinding[] {
   if (!hasCutoverDenyAcl(acls, target)) return [];
@@ -127,9 +127,9 @@ async function describeAclsOnBroker(
 }
 
 /** Waits until every broker lists the DENY ACLs, because each broker enforces only the ACLs that it has received. */
-export async function waitUntilDenied(
+export async function waitForDenyAclsToApply(
   cluster: KafkaClusterClient,
-  targets: readonly DenyResource[],
+  targets: readonly DenyAclTarget[],
   retry: RetryOptions,
 ): Promise<void> {
   await retryUntilDeadline("ACLs at each broker", retry, async () => {

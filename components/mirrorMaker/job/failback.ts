@@ -12,7 +12,7 @@ import { joinPatternList } from "../../connect/config/patternLists.ts";
 import type { ConnectorSourceOffset } from "../../connect/job/rest.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { toLiteralPattern } from "../filters.ts";
-import { DR_CONCURRENCY, waitForLastRecords } from "./catchUp.ts";
+import { FAILOVER_REQUEST_CONCURRENCY, waitForLastRecords } from "./catchUp.ts";
 import {
   createConnectorAtOffsets,
   deleteConnectorAndOffsets,
@@ -24,7 +24,7 @@ import {
   resumeMirrorFlow,
   toMirrorSourceOffsets,
 } from "./connectorControl.ts";
-import { findCutoverBlockers, removeDenyAcls, runCutover, toDenyResources } from "./cutover.ts";
+import { findCutoverBlockers, removeDenyAcls, runCutover, toDenyAclTargets } from "./cutover.ts";
 import { clearCutoverPoints, readCutoverPoints } from "./cutoverPoints.ts";
 import { isClusterReachable } from "./dataLoss.ts";
 import {
@@ -144,7 +144,7 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
   const { all } = await readMirroredGroups({ ...change, from: here }, change.isCopiedGroup);
   await removeDenyAcls(
     here,
-    toDenyResources(
+    toDenyAclTargets(
       "group",
       all.map(({ name }) => name),
     ),
@@ -201,7 +201,7 @@ async function findForks(
   ];
   const forks: PartitionFork[] = [];
   const all = [...localLogs].flatMap(([topic, logs]) => logs.map((log) => ({ topic, log })));
-  await forEachConcurrently(all, DR_CONCURRENCY, async ({ topic, log }) => {
+  await forEachConcurrently(all, FAILOVER_REQUEST_CONCURRENCY, async ({ topic, log }) => {
     const originalLog = originalLogs.get(topic)?.[log.index];
     const { copied, next } = !originalLog
       ? { copied: 0, next: log.start }
@@ -258,7 +258,7 @@ async function allowMirrorMaker(
   { retry, out }: FailoverContext,
   name: string,
 ): Promise<void> {
-  const opened = await removeDenyAcls(cluster, toDenyResources("topic", topics), principal, { retry });
+  const opened = await removeDenyAcls(cluster, toDenyAclTargets("topic", topics), principal, { retry });
   if (opened > 0)
     out.line(`${name} takes records of ${pluralize(opened, "topic")} again, so that the copy can write there`);
 }

@@ -21,7 +21,7 @@ import {
 } from "./flow.ts";
 import { type FetchedRecord, openPartitionLogs } from "./partition.ts";
 import { readLastRecord } from "./recordSearch.ts";
-import type { SharedHostNames } from "./sharedHost.ts";
+import type { FailoverDnsNames } from "./sharedHost.ts";
 import { endOffsetsGroupName } from "./sourceEndOffsets.ts";
 
 export interface FailoverContext {
@@ -32,7 +32,7 @@ export interface FailoverContext {
   readonly copiers: { readonly from: string; readonly to: string };
   readonly workers: MirrorWorkersClient;
   /** The shared DNS name. It is set only if external clients move through DNS. */
-  readonly sharedHost?: SharedHostNames | undefined;
+  readonly sharedHost?: FailoverDnsNames | undefined;
   readonly retry: () => RetryOptions;
   readonly out: Reporter;
 }
@@ -140,7 +140,7 @@ export async function listWriteDeniedTopics(
   return topics.filter((name) => hasCutoverDenyAcl(entries, { resource: "topic", name }));
 }
 
-export const toClusterPair = (
+export const toMirrorClusterPair = (
   { flow, from, to, workers, retry }: FailoverContext,
   topics: readonly string[],
 ): MirrorClusterPair => ({
@@ -157,7 +157,13 @@ export function forwardCutoverPlan(failover: FailoverContext, topics: readonly s
   const { flow, copiers } = failover;
   const isCopied = mirroredGroupFilter(flow);
   const isCopiedGroup = (group: string): boolean => isCopied(group) && !group.startsWith(endOffsetsGroupName(""));
-  return { ...toClusterPair(failover, topics), names: { from: flow.from, to: flow.to }, copiers, isCopiedGroup, limit };
+  return {
+    ...toMirrorClusterPair(failover, topics),
+    names: { from: flow.from, to: flow.to },
+    copiers,
+    isCopiedGroup,
+    limit,
+  };
 }
 
 /**

@@ -6,7 +6,7 @@ import type { CommittedOffset, ConsumerGroupOffsets } from "../../../kafka/clien
 import { commitConsumerGroupOffsets, readConsumerGroups } from "../../../kafka/client/groupOffsets.ts";
 import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
 import { retryUntilDeadline } from "../../../kafka/client/retry.ts";
-import { DR_CONCURRENCY, type MirrorClusterPair } from "./catchUp.ts";
+import { FAILOVER_REQUEST_CONCURRENCY, type MirrorClusterPair } from "./catchUp.ts";
 import { openPartitionLogs, type PartitionLog } from "./partition.ts";
 import {
   findRecordNearOffset,
@@ -84,7 +84,7 @@ export async function waitForConsumersToDrain(
       return found;
     });
     const close = new Set<string>();
-    await forEachConcurrently(behind, DR_CONCURRENCY, async ({ name, source, offset }) => {
+    await forEachConcurrently(behind, FAILOVER_REQUEST_CONCURRENCY, async ({ name, source, offset }) => {
       const next = await readFirstRecord(source, offset);
       if (next) (next.time < startedAt - MAX_DRAIN_LAG_MS ? far : close).add(name);
     });
@@ -108,7 +108,7 @@ export async function translateGroupOffsets(
     const [source, copy] = [sources.get(topic)?.[Number(index)], copies.get(clusters.copyOf(topic))?.[Number(index)]];
     if (source && copy) wanted.set(`${source.what}@${offset}`, { source, copy, offset });
   });
-  await forEachConcurrently(wanted, DR_CONCURRENCY, async ([key, { source, copy, offset }]) => {
+  await forEachConcurrently(wanted, FAILOVER_REQUEST_CONCURRENCY, async ([key, { source, copy, offset }]) => {
     const ended = copyEnds.get(source.what) ?? { copied: source.end, next: copy.end };
     targetOffsets.set(key, await translateOffset(copy, source, offset, ended));
   });
@@ -168,7 +168,7 @@ function toTargetOffsets(
  * @param copyEnds the ends of the mirrored partitions, if the group moves in this run. Only an offset beyond such an
  * end counts as the group's progress, as happens in a topic that moved before the group's other topics.
  */
-export function withoutPassedOffsets(
+export function dropOffsetsBehindCommitted(
   wanted: ConsumerGroupOffsets,
   current: ConsumerGroupOffsets | undefined,
   copyEnds?: MirrorEndsByPartition,
@@ -201,9 +201,9 @@ export async function commitTranslatedOffsets(
     readConsumerGroups(to),
   );
   const problems: string[] = [];
-  await forEachConcurrently(entries, DR_CONCURRENCY, async (entry) => {
+  await forEachConcurrently(entries, FAILOVER_REQUEST_CONCURRENCY, async (entry) => {
     const before = targetGroups.find(({ name }) => name === entry.name);
-    const toCommit = withoutPassedOffsets(entry, before, mirrorEndsFor(entry.name));
+    const toCommit = dropOffsetsBehindCommitted(entry, before, mirrorEndsFor(entry.name));
     if (isEmpty(toCommit)) return;
     const errors = await retryUntilDeadline(`offsets of ${entry.name}`, retry(), () =>
       commitConsumerGroupOffsets(to, toCommit),

@@ -12,7 +12,7 @@ import {
   listMirroredTopics,
   listUnmirroredTopics,
   listWriteDeniedTopics,
-  toClusterPair,
+  toMirrorClusterPair,
 } from "./failoverContext.ts";
 import { sourceConnectorName } from "./flow.ts";
 import { openPartitionLogs } from "./partition.ts";
@@ -20,7 +20,7 @@ import { raiseProducerIds } from "./producerIds.ts";
 import { compareMirroredTopics, formatPartitionComparison } from "./rehearse.ts";
 import { findRetentionMismatches } from "./retention.ts";
 import { checkExternalClientReadiness, listenerClosingSteps } from "./sharedHost.ts";
-import { saveEndOffsetsSnapshot, toEndOffsetsGroup } from "./sourceEndOffsets.ts";
+import { encodeEndOffsetsAsGroup, saveEndOffsetsSnapshot } from "./sourceEndOffsets.ts";
 import { formatMirrorStatus, formatUnmirroredTopic, isMirrorInSync, readMirrorStatus } from "./status.ts";
 
 export async function reportMirrorStatus(
@@ -54,18 +54,18 @@ export async function reportMirrorStatus(
       await openPartitionLogs(from, topics, retry()),
       await openPartitionLogs(to, topics, retry()),
     ];
-    await saveEndOffsetsSnapshot(to, toEndOffsetsGroup(flow.from, sources, copies, Date.now()), retry());
+    await saveEndOffsetsSnapshot(to, encodeEndOffsetsAsGroup(flow.from, sources, copies, Date.now()), retry());
     if (failover.sharedHost) await raiseProducerIds(from, to, retry);
   }
   if (note) return AGENT_EXIT_CODES.ok;
   const problem = findFlowProblem(flow, found);
   if (problem !== undefined) out.error(`x ${problem}`);
-  const rows = await readMirrorStatus(toClusterPair(failover, topics));
+  const rows = await readMirrorStatus(toMirrorClusterPair(failover, topics));
   for (const row of rows) (isMirrorInSync(row) ? out.line : out.error)(formatMirrorStatus(row));
   const unmirrored = chosen === undefined && isStandby ? await listUnmirroredTopics(failover) : [];
   for (const unmirroredTopic of unmirrored)
     (unmirroredTopic.isUnmeant ? out.error : out.line)(formatUnmirroredTopic(flow, unmirroredTopic));
-  for (const line of await findRetentionMismatches(toClusterPair(failover, topics), flow)) out.line(line);
+  for (const line of await findRetentionMismatches(toMirrorClusterPair(failover, topics), flow)) out.line(line);
   // A user that is only meant for replication may lack the permission to describe ACLs.
   const notChecked = (error: unknown): string[] => {
     out.line(`not checked whether topics are closed to writers at ${flow.from}: ${describeError(error)}`);
@@ -99,7 +99,7 @@ export async function reportFailoverRehearsal(
 ): Promise<AgentExitCode> {
   const { flow, from, retry, out } = failover;
   const topics = await listMirroredTopics(from, flow, retry(), chosen);
-  const found = await compareMirroredTopics(toClusterPair(failover, topics), records);
+  const found = await compareMirroredTopics(toMirrorClusterPair(failover, topics), records);
   for (const comparison of found)
     (comparison.problem === undefined ? out.line : out.error)(formatPartitionComparison(comparison));
   const mismatches = found.filter(({ problem }) => problem !== undefined);

@@ -10,7 +10,7 @@ import { CLOSED_LISTENER_BIND_HOST } from "../../../kafka/listeners.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import type { CutoverPlan } from "./cutover.ts";
 
-export interface SharedHostNames {
+export interface FailoverDnsNames {
   /** The value of `externalAccess.sharedHost`. */
   readonly name: string;
   /** The `externalAccess.bootstrapHost` of the stack's own cluster. */
@@ -135,5 +135,5 @@ export async function checkExternalClientReadiness({
  * Returns the instruction to point the shared DNS name at a cluster.
  * @param host the bootstrap host of that cluster, if it is known
  */
-export const formatDnsInstruction = ({ name }: SharedHostNames, cluster: string, host?: string): string =>
+export const formatDnsInstruction = ({ name }: FailoverDnsNames, cluster: string, host?: string): string =>
   `set the DNS record: ${name} CNAME ${host ?? `<externalAccess.bootstrapHost of ${cluster}>`}`;

@@ -22,7 +22,7 @@ export interface EndOffsetsSnapshot {
  * Encodes the source's end offsets as the offsets of a group.
  * @param targetLogs the partitions of the cluster that stores the group
  */
-export function toEndOffsetsGroup(
+export function encodeEndOffsetsAsGroup(
   from: string,
   sources: PartitionLogsByTopic,
   targetLogs: PartitionLogsByTopic,

@@ -2,7 +2,12 @@
 
 import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
-import { DR_CONCURRENCY, type MirrorClusterPair, readValidSourceOffsets, waitForLastRecords } from "./catchUp.ts";
+import {
+  FAILOVER_REQUEST_CONCURRENCY,
+  type MirrorClusterPair,
+  readValidSourceOffsets,
+  waitForLastRecords,
+} from "./catchUp.ts";
 import type { ReplicationFlow, UnmirroredReason } from "./flow.ts";
 import { openPartitionLogs } from "./partition.ts";
 import { findFirstUnmirroredOffset, hasDirectWritesOnTarget, readFirstRecord } from "./recordSearch.ts";
@@ -44,7 +49,7 @@ export async function readMirrorStatus(clusters: MirrorClusterPair): Promise<Mir
   // Reopen the source, because records written in the meantime may have reached the target too.
   const currentSources = await openPartitionLogs(clusters.from, clusters.topics, clusters.retry());
   const all = rows.flatMap((row) => (sources.get(row.topic) ?? []).map((log) => ({ row, log })));
-  await forEachConcurrently(all, DR_CONCURRENCY, async ({ row, log }) => {
+  await forEachConcurrently(all, FAILOVER_REQUEST_CONCURRENCY, async ({ row, log }) => {
     const copy = copies.get(clusters.copyOf(row.topic))?.[log.index];
     const copied = Math.max(log.start, sourceOffsets.get(log.what) ?? 0);
     if (copy && (await hasDirectWritesOnTarget(currentSources.get(row.topic)?.[log.index] ?? log, copy, copied)))

@@ -7,7 +7,7 @@ import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { toLiteralPattern } from "../filters.ts";
-import { DR_CONCURRENCY } from "./catchUp.ts";
+import { FAILOVER_REQUEST_CONCURRENCY } from "./catchUp.ts";
 import {
   deleteConnectorAndOffsets,
   excludeMovedGroups,
@@ -20,7 +20,7 @@ import {
   stopFlowPermanently,
   toMirrorSourceOffsets,
 } from "./connectorControl.ts";
-import { findCutoverBlockers, removeDenyAcls, runCutover, toDenyResources } from "./cutover.ts";
+import { findCutoverBlockers, removeDenyAcls, runCutover, toDenyAclTargets } from "./cutover.ts";
 import { clearCutoverPoints, readCutoverPoints, saveCutoverPoints } from "./cutoverPoints.ts";
 import { describeNewestRecords, isClusterReachable, LoginRejectedError, reportDataLoss } from "./dataLoss.ts";
 import { hasCutoverDenyAcl, readAllAclBindings } from "./denyAcls.ts";
@@ -30,7 +30,7 @@ import {
   listMirroredTopics,
   listUnmirroredTopics,
   listWriteDeniedTopics,
-  toClusterPair,
+  toMirrorClusterPair,
 } from "./failoverContext.ts";
 import { sourceConnectorName } from "./flow.ts";
 import { readMirroredGroups } from "./groups.ts";
@@ -170,7 +170,7 @@ async function earlierCutoverPoints(
     logs.map((log) => ({ log, copy: copies.get(topic)?.[log.index] })),
   );
   // Earlier releases did not store cutover points, so infer the missing ones from the records.
-  await forEachConcurrently(unknown, DR_CONCURRENCY, async ({ log, copy }) => {
+  await forEachConcurrently(unknown, FAILOVER_REQUEST_CONCURRENCY, async ({ log, copy }) => {
     if (!copy || ended.has(log.what)) return;
     const last = await readLastRecord(log);
     if (last && last.offset < (copied.get(log.what) ?? 0))
@@ -212,7 +212,7 @@ export async function undoSwitchover(
 ): Promise<AgentExitCode> {
   const { flow, from, workers, copiers, retry, out } = failover;
   const topics = await listSwitchedTopics(failover, chosen);
-  const clusters = toClusterPair(failover, topics);
+  const clusters = toMirrorClusterPair(failover, topics);
   // Open the target first, because records replicated between the two calls would otherwise look like direct writes.
   const copies = await openPartitionLogs(clusters.to, topics.map(clusters.copyOf), retry());
   const sources = await openPartitionLogs(from, topics, retry());
@@ -260,7 +260,7 @@ export async function undoSwitchover(
   await clearCutoverPoints(clusters.to, flow.from, topics, retry());
   await removeDenyAcls(
     from,
-    [...toDenyResources("group", groups), ...toDenyResources("topic", topics)],
+    [...toDenyAclTargets("group", groups), ...toDenyAclTargets("topic", topics)],
     copiers.from,
     failover,
   );
@@ -309,13 +309,13 @@ export async function runFailover(failover: FailoverContext, { yes }: Switchover
   await saveCutoverPoints(to, flow.from, await failoverCutoverPoints(failover, topics, copied), retry());
   await reportDataLoss(failover, { name: flow.from, topics }, copied, out);
   const { all } = await readMirroredGroups(
-    { ...toClusterPair(failover, topics), from: to },
+    { ...toMirrorClusterPair(failover, topics), from: to },
     forwardCutoverPlan(failover, topics, 0).isCopiedGroup,
   );
   const groups = all.map(({ name }) => name);
   await removeDenyAcls(
     to,
-    [...toDenyResources("topic", topics), ...toDenyResources("group", groups)],
+    [...toDenyAclTargets("topic", topics), ...toDenyAclTargets("group", groups)],
     copiers.to,
     failover,
   );

@@ -23,7 +23,7 @@ export const tooFewNodesExpr = (
  * Returns a PromQL clause that suppresses an alert until the first scrape, because the rules can be loaded minutes
  * earlier.
  */
-export const afterFirstScrapeClause = ({ of }: MonitoringQueryContext): string =>
+export const onlyAfterFirstScrapePromql = ({ of }: MonitoringQueryContext): string =>
   `and on () ${of(AVAILABILITY_METRIC)}`;
 
 /** Returns a PromQL clause that suppresses an alert during a rolling restart of the brokers. */
@@ -86,7 +86,7 @@ export const CLUSTER_HEALTH_ALERTS = {
     below: true,
     for: "1m",
     severity: "critical",
-    expr: (query, threshold) => `${activeControllersExpr(query)} < ${threshold} ${afterFirstScrapeClause(query)}`,
+    expr: (query, threshold) => `${activeControllersExpr(query)} < ${threshold} ${onlyAfterFirstScrapePromql(query)}`,
   },
   KafkaMultipleActiveControllers: {
     summary: "{{ $value }} controllers report that they are the active one",

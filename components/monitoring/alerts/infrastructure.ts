@@ -6,7 +6,7 @@ import { runningPodsQuery } from "../../shared/alert.ts";
 import { SHARED_SERVICES } from "../../shared/services.ts";
 import { hasZooKeeperCertificate } from "../../zookeeper/ensembleTls.ts";
 import type { AlertSettingsView, MonitoringAlert, MonitoringQueryContext } from "./alert.ts";
-import { afterFirstScrapeClause, tooFewNodesExpr } from "./cluster.ts";
+import { onlyAfterFirstScrapePromql, tooFewNodesExpr } from "./cluster.ts";
 
 /** The jobs that expose metrics, except for the exporter, which has a dedicated alert. */
 const SCRAPED_JOBS = [
@@ -95,7 +95,7 @@ export const INFRASTRUCTURE_ALERTS = {
     when: runsZooKeeper,
     // Only the leader reports the number of followers.
     expr: (query, threshold) =>
-      `(count(${query.of("zookeeper_synced_followers")}) or vector(0)) < ${threshold} ${afterFirstScrapeClause(query)}`,
+      `(count(${query.of("zookeeper_synced_followers")}) or vector(0)) < ${threshold} ${onlyAfterFirstScrapePromql(query)}`,
   },
   ZookeeperLatencyHigh: {
     summary: "Requests to {{ $labels.pod }} take {{ $value | humanize }} ms",

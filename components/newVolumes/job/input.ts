@@ -1,7 +1,7 @@
 /** The input that `npm run deploy -- next <stack> volumes` sends to the agent, and the report that it gets back. */
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
-import type { Raw } from "../../shared/runtime/apiObjects.ts";
+import type { ApiJson } from "../../shared/runtime/apiObjects.ts";
 
 /** The volumes that every broker should have. */
 export interface DesiredBrokerVolumes {
@@ -44,7 +44,7 @@ export type VolumeReplacementReport =
   | { readonly outcome: "refused"; readonly reasons: readonly string[] };
 
 /** A PersistentVolumeClaim or a claim template, either as raw JSON or from the Kubernetes client. */
-export type VolumeClaimSpec = Raw<V1PersistentVolumeClaim> | V1PersistentVolumeClaim;
+export type VolumeClaimSpec = ApiJson<V1PersistentVolumeClaim> | V1PersistentVolumeClaim;
 
 export const requestedClaimSize = ({ spec }: VolumeClaimSpec): string => spec?.resources?.requests?.["storage"] ?? "0";
 

@@ -20,7 +20,7 @@ const MARGIN_PERCENT = 5;
 const describeAll = (problem: string, noun: string, names: readonly string[]): string[] =>
   names.length === 0 ? [] : [`${pluralize(names.length, noun)} ${problem}: ${summarizeList(names)}`];
 
-export interface BrokerDataAssessment {
+export interface BrokerDataRedundancy {
   /** The problems that waiting will not fix. */
   readonly refusals: readonly string[];
   readonly bytes: number;
@@ -31,11 +31,11 @@ export interface BrokerDataAssessment {
  * Checks that the brokers' data can be replicated again and fits on the new volumes.
  * @param ids the brokers whose volumes will be replaced
  */
-export async function assessBrokerData(
+export async function checkBrokerDataRedundancy(
   cluster: KafkaClusterClient,
   ids: readonly number[],
   desired: DesiredBrokerVolumes,
-): Promise<BrokerDataAssessment> {
+): Promise<BrokerDataRedundancy> {
   const { brokers, partitions } = await readClusterState(cluster);
   const affected = partitions.filter(({ replicas }) => replicas.some((id) => ids.includes(id)));
   const topicNames = (found: typeof affected) => [...new Set(found.map(({ topic }) => topic))];

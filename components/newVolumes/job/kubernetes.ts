@@ -2,8 +2,8 @@
 import type { V1PersistentVolumeClaim, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
 import { createNodePodClient } from "../../rollout/job/renewals/kubernetes.ts";
 import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
-import type { RawObject, WithReplicas } from "../../shared/runtime/apiObjects.ts";
-import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../shared/runtime/apiServer.ts";
+import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../shared/runtime/apiObjects.ts";
+import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../shared/runtime/apiServer.ts";
 import {
   brokerPodNames,
   type ClaimToReplace,
@@ -54,9 +54,9 @@ export interface BrokerVolumeClient {
   evict(name: string, uid: string, dryRun?: boolean): Promise<string | undefined>;
 }
 
-type Claim = RawObject<V1PersistentVolumeClaim, "uid">;
-type Pod = RawObject<V1Pod, "uid">;
-type StatefulSet = RawObject<V1StatefulSet> & WithReplicas;
+type Claim = KubernetesObjectJson<V1PersistentVolumeClaim, "uid">;
+type Pod = KubernetesObjectJson<V1Pod, "uid">;
+type StatefulSet = KubernetesObjectJson<V1StatefulSet> & HasReplicaCountSpec;
 
 function findStatefulSetProblem(set: StatefulSet | undefined, desired: DesiredBrokerVolumes): string | undefined {
   const name = `StatefulSet ${desired.set}`;
@@ -114,7 +114,7 @@ export function createBrokerVolumeClient(api: ApiServerClient, desired: DesiredB
     deleteClaim: async ({ name, uid }) => {
       const options = { apiVersion: "v1", kind: "DeleteOptions", preconditions: { uid } };
       const answer = await api.send("DELETE", { api: "api/v1", plural: "persistentvolumeclaims", name }, options);
-      if (answer.code !== 404) bodyOrThrow(answer, `claim ${name}`);
+      if (answer.code !== 404) responseBodyOrThrow(answer, `claim ${name}`);
     },
     evict: (name, uid, dryRun) => createNodePodClient(dryRun === true ? dryRunApi : api).evict(name, uid),
   };

@@ -8,7 +8,7 @@ import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeError, isTransientError } from "../../../kafka/client/retry.ts";
 import { MAX_QUORUM_LAG_MS } from "../../brokers/job/sidecar/rules.ts";
 import type { VolumeReplacementInput, VolumeReplacementReport } from "./input.ts";
-import { assessBrokerData, findVolumeReplacementBlockers } from "./kafka.ts";
+import { checkBrokerDataRedundancy, findVolumeReplacementBlockers } from "./kafka.ts";
 import type { BrokerVolumeClient, BrokerWithClaims } from "./kubernetes.ts";
 
 export interface VolumeReplacementJobContext {
@@ -91,7 +91,7 @@ async function assessQueue(
   queue: readonly BrokerWithClaims[],
 ) {
   const { clusterId: found } = await cluster.call("any", "Metadata", [], false, false);
-  const assessment = await assessBrokerData(
+  const assessment = await checkBrokerDataRedundancy(
     cluster,
     queue.map(({ id }) => id),
     input,

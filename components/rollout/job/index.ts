@@ -1,16 +1,16 @@
 /** The agent commands that run before, during and after a change to the Kafka or ZooKeeper pods. */
 import type { VoterEndpoint } from "../../../kafka/client/apis.ts";
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
-import type { NodeCheckPlan } from "./preflight/nodeChecks.ts";
+import type { KubernetesPreflightPlan } from "./preflight/nodeChecks.ts";
 import type { PlannedStatefulSet } from "./preflight/nodePods.ts";
 import type { PreflightOptions } from "./preflight/preflight.ts";
-import type { CertificateNodeSet, CertificateRestartTiming } from "./renewals/nodes.ts";
-import type { SettleOptions } from "./settle/settle.ts";
+import type { CertificateRestartTiming, StatefulSetCertificateRef } from "./renewals/nodes.ts";
+import type { PostRolloutOptions } from "./settle/settle.ts";
 import type { DesiredClaimSize } from "./volumes/claims.ts";
 
 export interface PreflightInput extends Omit<PreflightOptions, "brokers" | "clusterId" | "deadline" | "nodeChecks"> {
   /** The StatefulSets and images of the deployment. Without them, the preflight does not ask the API server. */
-  readonly nodes?: NodeCheckPlan;
+  readonly nodes?: KubernetesPreflightPlan;
 }
 
 export const preflightCommand = defineJsonCommand<PreflightInput>({
@@ -36,19 +36,19 @@ export const repairPodsCommand = defineJsonCommand<{ readonly sets: readonly Pla
   },
 });
 
-export interface SettleInput extends Omit<SettleOptions, "voters" | "deadline"> {
+export interface PostRolloutInput extends Omit<PostRolloutOptions, "voters" | "deadline"> {
   /** The desired voters of a dynamic quorum, as pairs of node id and endpoints. */
   readonly voters?: readonly (readonly [number, readonly VoterEndpoint[]])[] | undefined;
 }
 
-export const settleCommand = defineJsonCommand<SettleInput>({
+export const postRolloutCommand = defineJsonCommand<PostRolloutInput>({
   name: "settle",
   description:
     "After brokers changed: spread partitions onto new ones, elect preferred leaders, unregister removed ones",
   async run({ voters, ...input }, { deadline, connected, out }) {
-    const { settleCluster } = await import("./settle/settle.ts");
+    const { runPostRolloutTasks } = await import("./settle/settle.ts");
     return connected((cluster) =>
-      settleCluster(cluster, { ...input, voters: voters && new Map(voters), deadline }, out),
+      runPostRolloutTasks(cluster, { ...input, voters: voters && new Map(voters), deadline }, out),
     );
   },
 });
@@ -69,7 +69,7 @@ export const expandVolumesCommand = defineJsonCommand<{
 
 export interface CertificateRestartInput extends CertificateRestartTiming {
   /** The StatefulSets, in the order in which they are restarted. */
-  readonly sets: readonly CertificateNodeSet[];
+  readonly sets: readonly StatefulSetCertificateRef[];
 }
 
 export const certificateRestartCommand = defineJsonCommand<CertificateRestartInput>({

@@ -10,7 +10,7 @@ import type { SchemaRegistryContents } from "../../backup/job/schemas/contents.t
 import {
   importSchemasWithIds,
   REGISTRY_RESET_HINT,
-  readSchemasWithoutLeftovers,
+  readSchemasIgnoringPartialImport,
 } from "../../backup/job/schemas/restore.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 
@@ -24,7 +24,9 @@ export async function seedRegistryFromBackup(
   retry: RetryOptions,
   out: Reporter,
 ): Promise<void> {
-  const existing = await retryUntilDeadline("the schema registry", retry, () => readSchemasWithoutLeftovers(registry));
+  const existing = await retryUntilDeadline("the schema registry", retry, () =>
+    readSchemasIgnoringPartialImport(registry),
+  );
   if (existing.length > 0) return;
   let store: BackupStore;
   try {

@@ -3,7 +3,7 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { API_TOKEN_DIR } from "../../../kafka/paths.ts";
-import { CLUSTER_ID_KEY, deferred } from "../deferred.ts";
+import { CLUSTER_ID_DEFERRED_KEY, deferred } from "../deferred.ts";
 import {
   type ContainerResources,
   emptyDirVolume,
@@ -60,7 +60,7 @@ export interface AgentInvocation {
 }
 
 /** Passes the stack's cluster id to an agent command, so that the command can avoid changing the wrong cluster. */
-export const CLUSTER_ID_ENV = { CLUSTER_ID: deferred(CLUSTER_ID_KEY) };
+export const CLUSTER_ID_ENV = { CLUSTER_ID: deferred(CLUSTER_ID_DEFERRED_KEY) };
 
 export const API_TOKEN_MOUNT = { name: "api", mountPath: API_TOKEN_DIR, readOnly: true } as const;
 

@@ -4,7 +4,7 @@
  */
 import type { types } from "@pulumi/kubernetes";
 import { serviceAccountObject } from "../commonObjects.ts";
-import { deferred, NAMESPACE_KEY } from "../deferred.ts";
+import { deferred, NAMESPACE_DEFERRED_KEY } from "../deferred.ts";
 import type { Labels } from "../labels.ts";
 import type { PlatformObject } from "../objects.ts";
 import type { AgentRuntime } from "./agentPod.ts";
@@ -50,7 +50,7 @@ export function rbacRoleObjects(
       ...metadata,
       body: {
         roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name },
-        subjects: [{ kind: "ServiceAccount", name: account, namespace: accountIn ?? deferred(NAMESPACE_KEY) }],
+        subjects: [{ kind: "ServiceAccount", name: account, namespace: accountIn ?? deferred(NAMESPACE_DEFERRED_KEY) }],
       },
       after: [`${prefix}role`],
     },

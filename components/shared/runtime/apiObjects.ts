@@ -10,7 +10,7 @@ import type { V1ObjectMeta } from "@kubernetes/client-node";
  * pass only those that a function reads.
  * @typeParam Present the fields that the reader relies on, because the API server always sets them
  */
-export type Raw<Model, Present extends keyof Model = never> = Json<Model> & {
+export type ApiJson<Model, Present extends keyof Model = never> = Json<Model> & {
   readonly [Key in Present]-?: Json<NonNullable<Model[Key]>>;
 };
 
@@ -28,15 +28,15 @@ type Json<Value> = Value extends Date
  * A stored object as raw JSON, which always has metadata and a spec.
  * @typeParam MetadataField the fields of the metadata that the reader relies on
  */
-export type RawObject<Model extends { spec?: object }, MetadataField extends keyof V1ObjectMeta = never> = Raw<
-  Model,
-  "spec"
-> & { readonly metadata: Raw<V1ObjectMeta, MetadataField> };
+export type KubernetesObjectJson<
+  Model extends { spec?: object },
+  MetadataField extends keyof V1ObjectMeta = never,
+> = ApiJson<Model, "spec"> & { readonly metadata: ApiJson<V1ObjectMeta, MetadataField> };
 
 /**
  * A Deployment or StatefulSet that was read from the API server. It always has `replicas`, because the server fills in
  * a default.
  */
-export interface WithReplicas {
+export interface HasReplicaCountSpec {
   readonly spec: { readonly replicas: number };
 }

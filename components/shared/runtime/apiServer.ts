@@ -104,12 +104,12 @@ function objectPath({ api, namespace, plural, name, subresource, query }: ApiObj
  * @param subject describes the object for error messages, such as `claim data-kafka-0`
  * @throws TransientError if a retry may help, and otherwise an Error with the API server's message
  */
-export function bodyOrThrow<T>({ code, body }: ApiServerResponse<T>, subject: string): T {
+export function responseBodyOrThrow<T>({ code, body }: ApiServerResponse<T>, subject: string): T {
   if (code < 300) return body;
   const message = `${subject}: the API server answered ${code} ${body.message ?? ""}`.trimEnd();
   throw code === 429 || code >= 500 || code === 409 ? new TransientError(message) : new Error(message);
 }
 
-/** Like {@link bodyOrThrow}, but returns undefined if the object does not exist. */
+/** Like {@link responseBodyOrThrow}, but returns undefined if the object does not exist. */
 export const bodyOrUndefined = <T>(response: ApiServerResponse<T>, subject: string): T | undefined =>
-  response.code === 404 ? undefined : bodyOrThrow(response, subject);
+  response.code === 404 ? undefined : responseBodyOrThrow(response, subject);

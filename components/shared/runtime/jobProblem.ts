@@ -5,7 +5,7 @@
 import { hostname } from "node:os";
 import { describeError, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import { JOB_PROBLEM_ANNOTATION } from "../jobs/problemAnnotation.ts";
-import { type ApiServerClient, bodyOrThrow } from "./apiServer.ts";
+import { type ApiServerClient, responseBodyOrThrow } from "./apiServer.ts";
 import type { Reporter } from "./reporter.ts";
 
 /** How long to keep trying the API server. It is short because the deployment waits for the Job. */
@@ -22,7 +22,7 @@ export async function reportJobProblem(api: () => ApiServerClient, problem: stri
     const patch = { metadata: { annotations: { [JOB_PROBLEM_ANNOTATION]: problem } } };
     const ref = { api: "apis/batch/v1", plural: "jobs", name: job };
     await retryUntilDeadline(`Job ${job}`, { deadline: Date.now() + REPORT_TIMEOUT_MS, say: out.progress }, async () =>
-      bodyOrThrow(await api().send("PATCH", ref, patch), `Job ${job}`),
+      responseBodyOrThrow(await api().send("PATCH", ref, patch), `Job ${job}`),
     );
   } catch (error) {
     out.line(`the \`up\` will not tell of it: ${describeError(error)}`);

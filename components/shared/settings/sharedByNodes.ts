@@ -9,9 +9,9 @@ interface SharedSettingOptions {
   /** If set, the mark only applies to this value, given as JSON text. By default it applies to any value. */
   readonly only?: string;
 }
-export const SHARED_BY_NODES_REGISTRY = z.registry<SharedSettingOptions>();
+export const NODE_SHARED_SETTINGS_REGISTRY = z.registry<SharedSettingOptions>();
 
 export const markSharedByNodes = <S extends z.ZodType>(schema: S, options: SharedSettingOptions = {}): S => {
-  SHARED_BY_NODES_REGISTRY.add(schema, options);
+  NODE_SHARED_SETTINGS_REGISTRY.add(schema, options);
   return schema;
 };

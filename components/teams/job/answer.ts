@@ -14,7 +14,7 @@ export interface TeamApplyOutcome {
   readonly failure?: string | undefined;
 }
 
-export interface TeamRequestAnswer {
+export interface TeamRequestStatusReply {
   readonly text: string;
   /** The answer without the request's digest, so that it changes only when the result changes. */
   readonly verdict: string;
@@ -53,12 +53,12 @@ function problemLine(request: SubmittedRequest, problem: RequestProblem): Answer
 
 const formatUtcTime = (time: number): string => `${new Date(time).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
-export function buildRequestAnswer(
+export function buildTeamRequestReply(
   request: SubmittedRequest,
   decision: TeamPlan,
   { problems, failure }: TeamApplyOutcome,
   now: number,
-): TeamRequestAnswer {
+): TeamRequestStatusReply {
   const belongsToRequest = ({ at: [map, name = ""] }: RequestProblem) =>
     Object.hasOwn(request.request[map as "topics" | "users"], name);
   const lines = [
@@ -101,4 +101,4 @@ export function buildRequestAnswer(
 }
 
 /** Returns the verdict of a stored answer by removing its digest prefix. */
-export const extractAnswerVerdict = (text: string): string => text.replace(/^text \w+: /, "");
+export const stripAnswerDigestPrefix = (text: string): string => text.replace(/^text \w+: /, "");

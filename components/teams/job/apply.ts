@@ -3,7 +3,7 @@
  * the rest is still applied.
  */
 
-import { alternatingUsernames } from "../../../kafka/access/logins.ts";
+import { passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
 import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
 import { describeError } from "../../../kafka/client/retry.ts";
@@ -137,7 +137,7 @@ function indexItemsBySubject(teams: readonly DesiredTeamState[]): Map<string, Te
     for (const { name } of topics) items.set(name, { team, at: ["topics", name], subject: name });
     for (const { name, accounts = [] } of users) {
       const item = { team, at: ["users", name.slice(team.length + 1)], subject: `user ${name}` };
-      for (const login of [...alternatingUsernames(name), ...accounts]) items.set(`user ${login}`, item);
+      for (const login of [...passwordRotationUsernames(name), ...accounts]) items.set(`user ${login}`, item);
     }
   }
   return items;

@@ -28,7 +28,7 @@ export interface SubmittedTeamRequests {
 }
 
 /** A topic or user that a current request contains. */
-export interface RequestedItem<T> {
+export interface RequestedTopicOrUser<T> {
   readonly item: T;
   readonly by: SubmittedRequest;
   /** Whether the item's entry has an error, in which case the item stays unchanged. */
@@ -38,8 +38,8 @@ export interface RequestedItem<T> {
 export interface MergedTeamRequest {
   readonly team: Team;
   readonly heard: SubmittedTeamRequests;
-  readonly topics: ReadonlyMap<string, RequestedItem<RequestedTopic>>;
-  readonly users: ReadonlyMap<string, RequestedItem<RequestedUser>>;
+  readonly topics: ReadonlyMap<string, RequestedTopicOrUser<RequestedTopic>>;
+  readonly users: ReadonlyMap<string, RequestedTopicOrUser<RequestedUser>>;
   /** Whether an item that is in no request may merely be invisible, because its request could not be read. */
   readonly isHidden: (by: string) => boolean;
   /** The request to validate. It includes earlier items, which continue unchanged. */
@@ -63,8 +63,8 @@ export function mergeSubmittedRequests(
   const problems = new Map(heard.requests.map(({ id, problems: parseProblems }) => [id, [...parseProblems]]));
   const readable = heard.requests.filter((request) => !isUnreadable(request)).sort(byAge);
 
-  const present = <M extends keyof TeamRequest>(map: M): Map<string, RequestedItem<ItemOf<M>>> => {
-    const found = new Map<string, RequestedItem<ItemOf<M>>>();
+  const present = <M extends keyof TeamRequest>(map: M): Map<string, RequestedTopicOrUser<ItemOf<M>>> => {
+    const found = new Map<string, RequestedTopicOrUser<ItemOf<M>>>();
     const holders = new Map<string, SubmittedRequest[]>();
     for (const request of readable)
       for (const name of Object.keys(request.request[map])) holders.set(name, [...(holders.get(name) ?? []), request]);
@@ -92,7 +92,7 @@ export function mergeSubmittedRequests(
 
   /** An item that has an error or is in no request is validated in its previous form. */
   const judged = <T>(
-    now: ReadonlyMap<string, RequestedItem<T>>,
+    now: ReadonlyMap<string, RequestedTopicOrUser<T>>,
     before: Readonly<Record<string, { readonly item: T }>>,
   ) => {
     const valid = [...now].flatMap(([name, { item, isBroken }]) =>

@@ -2,16 +2,16 @@
  * A Kubernetes client for the objects in the teams' namespaces. It reads requests and writes answers and credentials.
  */
 import type { V1ConfigMap, V1ObjectMeta, V1Secret } from "@kubernetes/client-node";
-import type { Raw } from "../../shared/runtime/apiObjects.ts";
+import type { ApiJson } from "../../shared/runtime/apiObjects.ts";
 
-import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../shared/runtime/apiServer.ts";
+import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../shared/runtime/apiServer.ts";
 import { TEAM_REQUEST_LABEL } from "../request/serving.ts";
 
-export type RequestObjectMetadata = Raw<
+export type RequestObjectMetadata = ApiJson<
   V1ObjectMeta,
   "name" | "namespace" | "uid" | "resourceVersion" | "creationTimestamp"
 >;
-type DataObject = Raw<V1ConfigMap | V1Secret> & { readonly metadata: RequestObjectMetadata };
+type DataObject = ApiJson<V1ConfigMap | V1Secret> & { readonly metadata: RequestObjectMetadata };
 type Kind = "configmaps" | "secrets";
 /** A patch for an object's data, in which null removes a key. */
 export type ObjectDataPatch = Readonly<Record<string, string | null>>;
@@ -57,12 +57,15 @@ export function createTeamObjectsClient({ send }: ApiServerClient, platform: str
       const place = { api, plural: "configmaps", namespace, query, metadataOnly: true };
       // In a metadata-only response, an empty list is returned as null.
       const response = await send<{ items: readonly { metadata: RequestObjectMetadata }[] | null }>("GET", place);
-      return (bodyOrThrow(response, `requests in ${namespace}`).items ?? []).map(({ metadata }) => metadata);
+      return (responseBodyOrThrow(response, `requests in ${namespace}`).items ?? []).map(({ metadata }) => metadata);
     },
     // A field selector is used instead of a GET by name, so that the `list` permission is enough.
     request: async (namespace, name) => {
       const place = { api, plural: "configmaps", namespace, query: { fieldSelector: `metadata.name=${name}` } };
-      const { items } = bodyOrThrow(await send<{ items: readonly DataObject[] }>("GET", place), `request ${name}`);
+      const { items } = responseBodyOrThrow(
+        await send<{ items: readonly DataObject[] }>("GET", place),
+        `request ${name}`,
+      );
       const [found] = items;
       return found && (found.data ?? {});
     },
@@ -74,7 +77,7 @@ export function createTeamObjectsClient({ send }: ApiServerClient, platform: str
       return found && (found.data ?? {});
     },
     patch: async (kind, name, data, namespace) => {
-      bodyOrThrow(
+      responseBodyOrThrow(
         await send("PATCH", objectRef(kind, name, namespace), { data }),
         describeObject(kind, name, namespace),
       );
@@ -93,7 +96,7 @@ export function createTeamObjectsClient({ send }: ApiServerClient, platform: str
         count: 1,
         source: { component: "kafka-requests" },
       };
-      bodyOrThrow(await send("POST", { api, plural: "events", namespace }, body), `an event on ${name}`);
+      responseBodyOrThrow(await send("POST", { api, plural: "events", namespace }, body), `an event on ${name}`);
     },
   };
 }

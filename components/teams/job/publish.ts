@@ -5,8 +5,8 @@ import { TransientError } from "../../../kafka/client/retry.ts";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { teamUserName } from "../request/items.ts";
 import { buildTeamRulesFile } from "../request/rulesFile.ts";
-import { answerConfigMapName, type RequestServerConfig } from "../request/serving.ts";
-import { buildRequestAnswer, extractAnswerVerdict, type TeamApplyOutcome } from "./answer.ts";
+import { type RequestServerConfig, teamReplyConfigMapName } from "../request/serving.ts";
+import { buildTeamRequestReply, stripAnswerDigestPrefix, type TeamApplyOutcome } from "./answer.ts";
 import { teamSecretPatch } from "./credentials.ts";
 import type { TeamObjectsClient } from "./objects.ts";
 import type { TeamPlan } from "./plan.ts";
@@ -76,12 +76,12 @@ async function publishAnswers(
   { objects, platform, decision, outcome }: TeamPublishContext,
   namespace: string,
 ): Promise<void> {
-  const name = answerConfigMapName(platform.prefix);
+  const name = teamReplyConfigMapName(platform.prefix);
   const found = await objects.read("configmaps", name, namespace);
   if (found === undefined) throw missingObjectError(`ConfigMap ${name}`, namespace);
   const answers = decision.requests
     .filter((request) => request.namespace === namespace)
-    .map((request) => ({ request, ...buildRequestAnswer(request, decision, outcome, Date.now()) }));
+    .map((request) => ({ request, ...buildTeamRequestReply(request, decision, outcome, Date.now()) }));
   const wanted = fitSizeLimit({
     ...Object.fromEntries(answers.map(({ request, text }) => [answerKey(request.name), text])),
     ...teamWideEntries(platform, decision),
@@ -93,7 +93,7 @@ async function publishAnswers(
   await objects.patch("configmaps", name, patch, namespace);
   const before = new Map(Object.entries(found));
   for (const { request, verdict, isRefused } of answers) {
-    if (extractAnswerVerdict(before.get(answerKey(request.name)) ?? "") === verdict) continue;
+    if (stripAnswerDigestPrefix(before.get(answerKey(request.name)) ?? "") === verdict) continue;
     const isGood = !isRefused && outcome.failure === undefined;
     const reason = isRefused ? "Refused" : isGood ? "Applied" : "Waits";
     const about = { namespace, name: request.name, uid: request.uid };

@@ -8,7 +8,7 @@ import { TEAM_REQUEST_DATA_KEY } from "../request/kubernetesObject.ts";
 import type { Team } from "../request/owner.ts";
 import { requestProblem } from "../request/problem.ts";
 import { EMPTY_TEAM_REQUEST, type ParsedTeamRequest, parseTeamRequest } from "../request/request.ts";
-import { answerConfigMapName, type RequestServerConfig } from "../request/serving.ts";
+import { type RequestServerConfig, teamReplyConfigMapName } from "../request/serving.ts";
 import { requestValueProblems } from "../request/valueRules.ts";
 import type { SubmittedRequest, SubmittedTeamRequests } from "./draft.ts";
 import type { RequestObjectMetadata, TeamObjectsClient } from "./objects.ts";
@@ -17,7 +17,7 @@ import type { RequestObjectMetadata, TeamObjectsClient } from "./objects.ts";
 const MAX_REQUESTS_PER_NAMESPACE = 100;
 const TEAM_CONCURRENCY = 10;
 
-export class RequestReader {
+export class TeamRequestReader {
   /** The parsed requests, keyed by the uid of their ConfigMap. */
   readonly #parsedByUid = new Map<string, { readonly version: string; readonly asked: SubmittedRequest }>();
   /** The error of each namespace that could not be read. */
@@ -39,7 +39,7 @@ export class RequestReader {
       teams.filter(({ name }) => asking.includes(name)),
       TEAM_CONCURRENCY,
       async (team) => {
-        requestsByTeam.set(team.name, await this.#readTeam(team, answerConfigMapName(prefix)));
+        requestsByTeam.set(team.name, await this.#readTeam(team, teamReplyConfigMapName(prefix)));
       },
     );
     const uids = new Set([...requestsByTeam.values()].flatMap(({ requests }) => requests.map(({ uid }) => uid)));

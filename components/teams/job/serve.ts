@@ -14,7 +14,7 @@ import { deriveTeamPasswords, teamSecretEntries } from "./credentials.ts";
 import type { TeamObjectsClient } from "./objects.ts";
 import { planTeamChanges, type TeamPlan } from "./plan.ts";
 import { publishTeamResults } from "./publish.ts";
-import { RequestReader } from "./requestReader.ts";
+import { TeamRequestReader } from "./requestReader.ts";
 import { type AppliedTeamState, EMPTY_TEAM_STATE } from "./state.ts";
 import { TeamStateStore } from "./stateStore.ts";
 
@@ -43,7 +43,7 @@ const MAX_ROUND_MS = 20_000;
 
 export class TeamRequestServer {
   readonly #options: TeamRequestServerOptions;
-  readonly #reader: RequestReader;
+  readonly #reader: TeamRequestReader;
   readonly #states: TeamStateStore;
   /** The time at which each team was last served. */
   readonly #lastServedAt = new Map<string, number>();
@@ -53,7 +53,7 @@ export class TeamRequestServer {
 
   constructor(options: TeamRequestServerOptions, apply = applyTeamChanges) {
     this.#options = options;
-    this.#reader = new RequestReader(options.objects, options.say);
+    this.#reader = new TeamRequestReader(options.objects, options.say);
     this.#states = new TeamStateStore(options.objects);
     this.#apply = apply;
   }

@@ -2,7 +2,7 @@
  * Defines the catalogue, which describes a team and its topics so that people can find them. Each team has one
  * ConfigMap, which the exporter reads.
  */
-import type { TopicNotes } from "../../../kafka/topicSettings.ts";
+import type { TopicDocumentationFields } from "../../../kafka/topicSettings.ts";
 import type { TopicDescription } from "./items.ts";
 import type { Team } from "./owner.ts";
 
@@ -23,7 +23,7 @@ export interface TeamCatalogue {
 /** The descriptions of the stack file's own topics, or one shard of them. */
 export interface StackCatalogue {
   readonly team: null;
-  readonly topics: Readonly<Record<string, TopicNotes>>;
+  readonly topics: Readonly<Record<string, TopicDocumentationFields>>;
 }
 export type TopicCatalogue = TeamCatalogue | StackCatalogue;
 

@@ -49,7 +49,7 @@ export type RequestRuleFinding = RequestProblemDetails & {
   readonly key?: readonly string[];
   readonly isWarning?: true;
 };
-export interface RequestItemRule<T> {
+export interface RequestedTopicOrUserRule<T> {
   readonly id: string;
   readonly summary: string;
   readonly check: (input: RequestRuleInput<T>) => readonly RequestRuleFinding[];

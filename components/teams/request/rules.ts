@@ -5,7 +5,7 @@
 import { createTeamOwnerLookup, type Team } from "./owner.ts";
 import { type RequestProblem, requestProblem } from "./problem.ts";
 import type { TeamRequest } from "./request.ts";
-import type { RequestItemRule, RequestValidationContext, SharedTopic } from "./rule.ts";
+import type { RequestedTopicOrUserRule, RequestValidationContext, SharedTopic } from "./rule.ts";
 import { TEAM_TOPIC_ACCESS_RULES, topicAccessProblem } from "./topicAccess.ts";
 import { TEAM_TOPIC_RULES } from "./topicRules.ts";
 import { TEAM_USER_RULES } from "./userRules.ts";
@@ -40,7 +40,7 @@ export function validateTeamRequest(
   const validItems = <T>(
     map: "topics" | "users",
     items: Readonly<Record<string, T>>,
-    rules: readonly RequestItemRule<T>[],
+    rules: readonly RequestedTopicOrUserRule<T>[],
   ) =>
     Object.entries(items).filter(([name, item]) => {
       // Stop at the first rule that refuses an item, because one reason is enough.

@@ -67,7 +67,7 @@ export function buildTeamRulesFile(
 }
 
 /** Resolves a requested topic for the limit checks, with placeholders for values that only a running platform knows. */
-export const resolveTopicForLimits = (
+export const toTopicForTeamLimitCheck = (
   name: string,
   topic: RequestedTopic,
   defaults: TeamTopicDefaults,
@@ -92,7 +92,7 @@ export function validateAgainstRulesFile(request: TeamRequest, rules: TeamRulesF
     platform: { ...platform, topics: new Set(platform.topics), users: new Set(platform.users) },
   });
   const topics = Object.entries(result.request.topics).map(([name, topic]) =>
-    resolveTopicForLimits(name, topic, defaults),
+    toTopicForTeamLimitCheck(name, topic, defaults),
   );
   const owners = createTeamOwnerLookup(rules.teams);
   // The rules file omits other teams' private topics, so an unknown topic may exist and only need to be shared by its

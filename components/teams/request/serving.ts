@@ -18,7 +18,7 @@ export const REQUEST_SERVER_APP = "kafka-requests";
 /** Returns the name of the request server's objects, given the name of the brokers' StatefulSet. */
 export const requestServerName = (prefix: string): string => `${prefix}-requests`;
 /** Returns the name of the ConfigMap in each team namespace that reports the results of the team's requests. */
-export const answerConfigMapName = (prefix: string): string => `${prefix}-answer`;
+export const teamReplyConfigMapName = (prefix: string): string => `${prefix}-answer`;
 
 export const REQUEST_SERVER_CONFIG_FILE = "platform.json";
 /** The directories in which the request server mounts its configuration and the password key. */

@@ -10,7 +10,7 @@ import {
   contactTeamHint,
   describeAllowedTeamNames,
   NAME_OUTSIDE_TEAM_RULE,
-  type RequestItemRule,
+  type RequestedTopicOrUserRule,
   type RequestRuleFinding,
 } from "./rule.ts";
 
@@ -35,7 +35,7 @@ const MIN_COMPACTION_LAG_MS = 600_000;
 const COMPACTION_LAG_KEY = "max.compaction.lag.ms";
 
 /** The rules for a topic. The first rule that reports an error refuses the topic. */
-export const TEAM_TOPIC_RULES: readonly RequestItemRule<RequestedTopic>[] = [
+export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>[] = [
   {
     ...NAME_OUTSIDE_TEAM_RULE,
     check: ({ name, team, owners, around }) => {

@@ -2,7 +2,7 @@
  * Rules that validate the users in a team's request. Their access to topics is checked in
  * components/teams/request/topicAccess.ts.
  */
-import { alternatingUsernames, baseUsername } from "../../../kafka/access/logins.ts";
+import { baseUsername, passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import { USER_NAME_PATTERN } from "../../../kafka/access/userFile.ts";
 import { TRUST_STORE_PASSWORD_KEY } from "../../../kafka/security/tls.ts";
 import { teamUserName } from "./items.ts";
@@ -12,7 +12,7 @@ import {
   contactPlatformOwnerHint,
   describeAllowedTeamNames,
   NAME_OUTSIDE_TEAM_RULE,
-  type RequestItemRule,
+  type RequestedTopicOrUserRule,
 } from "./rule.ts";
 
 const NAME_FORMAT = "a name of a-z A-Z 0-9 _ - with a letter or digit at both ends";
@@ -21,7 +21,7 @@ const NAME_FORMAT = "a name of a-z A-Z 0-9 _ - with a letter or digit at both en
 const [RESERVED_NAME = ""] = TRUST_STORE_PASSWORD_KEY.split(".");
 
 /** The rules for a user as a whole. Its access to topics is checked afterwards. */
-export const TEAM_USER_RULES: readonly RequestItemRule<RequestedUser>[] = [
+export const TEAM_USER_RULES: readonly RequestedTopicOrUserRule<RequestedUser>[] = [
   {
     id: "user-name-invalid",
     summary:
@@ -32,7 +32,7 @@ export const TEAM_USER_RULES: readonly RequestItemRule<RequestedUser>[] = [
         /^[a-zA-Z0-9](?:[a-zA-Z0-9_-]*[a-zA-Z0-9])?$/.test(name) &&
         baseUsername(fullName) === fullName &&
         name !== RESERVED_NAME;
-      const isShort = USER_NAME_PATTERN.test(alternatingUsernames(fullName)[1]);
+      const isShort = USER_NAME_PATTERN.test(passwordRotationUsernames(fullName)[1]);
       if (isValid && isShort) return [];
       const expected = isValid
         ? `at most ${60 - team.name.length} characters`

@@ -11,7 +11,7 @@ const MANAGED_TOPIC_KEYS = ["cleanup.policy", "compression.type", "min.insync.re
  * Returns whether a change shows that somebody else created the topic, because it adds a config that every managed
  * topic has.
  */
-export const indicatesTopicAdoption = ({ key, from, to }: ConfigChange): boolean =>
+export const suggestsPreexistingTopic = ({ key, from, to }: ConfigChange): boolean =>
   MANAGED_TOPIC_KEYS.includes(key) && from === null && to !== null;
 
 const RETENTION_KEY_PATTERN = /^(?:log\.)?retention\.(?:ms|minutes|hours|bytes)$/;

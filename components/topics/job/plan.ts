@@ -8,7 +8,7 @@ import { KAFKA_INTERNAL_TOPICS } from "../../../kafka/internalTopics.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { AccessAction } from "../../users/job/plan.ts";
 import type { ConfigChange } from "./configChange.ts";
-import { indicatesTopicAdoption, mayDeleteRecords } from "./dataLoss.ts";
+import { mayDeleteRecords, suggestsPreexistingTopic } from "./dataLoss.ts";
 
 const CLEANUP_POLICY_KEY = "cleanup.policy";
 const RETENTION_KEYS = ["retention.ms", "retention.bytes"] as const;
@@ -194,7 +194,7 @@ function planTopic(
   }
   const changes = diffConfigs(spec.config, actual.config);
   const deletesByRetention = (next[CLEANUP_POLICY_KEY] ?? "delete").includes("delete");
-  const missingManagedConfigs = changes.filter(indicatesTopicAdoption).length;
+  const missingManagedConfigs = changes.filter(suggestsPreexistingTopic).length;
   const takesOver = missingManagedConfigs > 0;
   // If only one config is missing, somebody deleted it from one of the stack's topics, so the inherited retention was never intended.
   const inherited = missingManagedConfigs > 1 && deletesByRetention ? actual.defaults : undefined;

@@ -3,7 +3,7 @@
  * over if somebody else changed something in the meantime.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { alternatingUsernames } from "../../../kafka/access/logins.ts";
+import { passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import type { AdminRequestFailure } from "../../../kafka/client/outcome.ts";
 import { backoffDelayMs, type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
@@ -308,7 +308,9 @@ const brokerConfigChanges = (actions: readonly ReconcileAction[]): ConfigChange[
  */
 function affectsRemovedUser({ users }: DesiredAccess): (action: ReconcileAction) => boolean {
   const present = users.filter(({ state }) => state === "present");
-  const remaining = new Set(present.flatMap(({ name, accounts = [] }) => [...alternatingUsernames(name), ...accounts]));
+  const remaining = new Set(
+    present.flatMap(({ name, accounts = [] }) => [...passwordRotationUsernames(name), ...accounts]),
+  );
   return (action) => "login" in action && !remaining.has(action.login);
 }
 

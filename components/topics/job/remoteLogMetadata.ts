@@ -11,7 +11,7 @@ export const REMOTE_LOG_METADATA_TOPIC = "__remote_log_metadata";
 
 const RETENTION_BYTES_KEY = "retention.bytes";
 /** Kafka creates the topic with `retention.ms=-1` but without a size limit of its own, so the brokers' limit would apply. */
-export const UNLIMITED_SIZE_CONFIG = { [RETENTION_BYTES_KEY]: "-1" } as const;
+export const UNLIMITED_RETENTION_BYTES_CONFIG = { [RETENTION_BYTES_KEY]: "-1" } as const;
 
 /**
  * Returns the highest replication factor of any tiered topic, or 0 if there is none. The index needs that many
@@ -36,7 +36,7 @@ export function unlimitedRemoteLogMetadataSpec(
   const { name, partitions, replicationFactor, config, defaults } = topic;
   const limit = config[RETENTION_BYTES_KEY] ?? (onlyIfLimited ? (defaults?.[RETENTION_BYTES_KEY] ?? "-1") : undefined);
   if (limit === "-1") return [];
-  const wanted = { ...config, ...UNLIMITED_SIZE_CONFIG };
+  const wanted = { ...config, ...UNLIMITED_RETENTION_BYTES_CONFIG };
   return [{ name, partitions, replicationFactor, config: wanted, state: "present", recreate: false }];
 }
 

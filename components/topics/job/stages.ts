@@ -6,7 +6,7 @@
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { ActualTopic, ReconcileAction } from "./plan.ts";
-import { REMOTE_LOG_METADATA_TOPIC, UNLIMITED_SIZE_CONFIG } from "./remoteLogMetadata.ts";
+import { REMOTE_LOG_METADATA_TOPIC, UNLIMITED_RETENTION_BYTES_CONFIG } from "./remoteLogMetadata.ts";
 
 export const MIN_ISR_KEY = "min.insync.replicas";
 
@@ -45,7 +45,7 @@ export function desiredInternalTopics(
         name,
         partitions,
         replicationFactor: isRemoteLogMetadata ? remoteLogFactor : replicationFactor,
-        config: { ...config, ...minIsrConfig, ...(isRemoteLogMetadata ? UNLIMITED_SIZE_CONFIG : {}) },
+        config: { ...config, ...minIsrConfig, ...(isRemoteLogMetadata ? UNLIMITED_RETENTION_BYTES_CONFIG : {}) },
         state: "present",
         recreate: false,
       },
@@ -53,7 +53,7 @@ export function desiredInternalTopics(
   });
 }
 
-export interface StagedActions {
+export interface ActionsAroundReplicaMoves {
   readonly before: readonly ReconcileAction[];
   /** The actions that must wait until all moving replicas are in sync. The list is empty if nothing has to wait. */
   readonly after: readonly ReconcileAction[];
@@ -63,7 +63,7 @@ export interface StagedActions {
 export function splitAroundReplicaMoves(
   actions: readonly ReconcileAction[],
   topics: ReadonlyMap<string, ActualTopic>,
-): StagedActions {
+): ActionsAroundReplicaMoves {
   const movesReplicas = actions.some(({ kind }) => kind === "replicationFactor");
   const fewestInSync = Math.min(...[...topics.values()].map(({ inSync = Infinity }) => inSync));
   // If either value is the brokers' default, which is unknown here, the change counts as an increase.

@@ -5,17 +5,17 @@
  */
 
 import type { ConfigChange } from "./configChange.ts";
-import { indicatesTopicAdoption, mayDeleteRecords } from "./dataLoss.ts";
+import { mayDeleteRecords, suggestsPreexistingTopic } from "./dataLoss.ts";
 import type { ReconcileAction } from "./plan.ts";
 
-export interface UnattendedActionSplit {
+export interface ScheduledRunActionSplit {
   /** The actions that a scheduled run may apply. */
   readonly scheduled: readonly ReconcileAction[];
   /** The actions that are left to a deployment. */
   readonly left: readonly ReconcileAction[];
 }
 
-export function splitUnattendedActions(actions: readonly ReconcileAction[]): UnattendedActionSplit {
+export function splitUnattendedActions(actions: readonly ReconcileAction[]): ScheduledRunActionSplit {
   const select = (isDeferred: boolean) => actions.flatMap((action) => partOfAction(action, isDeferred));
   return { scheduled: select(false), left: select(true) };
 }
@@ -25,7 +25,7 @@ function partOfAction(action: ReconcileAction, isDeferred: boolean): ReconcileAc
   // one of the stack's topics.
   if (
     action.kind === "alter" &&
-    action.changes.some(indicatesTopicAdoption) &&
+    action.changes.some(suggestsPreexistingTopic) &&
     action.changes.some(reducesExplicitRetention)
   )
     return isDeferred ? [action] : [];

@@ -18,7 +18,7 @@ import type { DesiredAccess } from "./changes.ts";
 import { encodeAcl } from "./codes.ts";
 import { DISABLED_SCRAM_ITERATIONS, SCRAM_ITERATIONS } from "./disabledCredential.ts";
 import { USER_PRINCIPAL_PREFIX } from "./observe.ts";
-import type { AccessAction, PlanWithActions, QuotaChange } from "./plan.ts";
+import type { AccessAction, PlanWithAccessActions, QuotaChange } from "./plan.ts";
 
 const KEY_BYTES = 64;
 const ENTRIES_PER_REQUEST = 1_000;
@@ -31,7 +31,7 @@ interface ErrorResult {
 
 export async function applyAccessPlan(
   cluster: KafkaClusterClient,
-  { actions }: PlanWithActions,
+  { actions }: PlanWithAccessActions,
   { passwords }: Pick<DesiredAccess, "passwords">,
   retry: RetryOptions,
 ): Promise<AdminRequestOutcome> {

@@ -6,7 +6,7 @@
 import type { KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../kafka/client/retry.ts";
 import { canAuthenticate, type DesiredAccess } from "./changes.ts";
-import type { AccessAction, PlanWithActions } from "./plan.ts";
+import type { AccessAction, PlanWithAccessActions } from "./plan.ts";
 
 const RETRY_BACKOFF_MS = { first: 50, longest: 1_000 };
 
@@ -20,7 +20,7 @@ const isCredential = (action: { kind: string }): action is Extract<AccessAction,
  * @throws TransientError that names the broker, if the deadline passes first
  */
 export async function waitForCredentialPropagation(
-  { actions }: PlanWithActions,
+  { actions }: PlanWithAccessActions,
   { passwords, brokerEndpoint }: Pick<DesiredAccess, "passwords" | "brokerEndpoint">,
   retry: RetryOptions,
   authenticate = canAuthenticate,

@@ -5,12 +5,12 @@
  */
 import { type Acl, formatAcl, uniqueSortedAcls } from "../../../kafka/access/acl.ts";
 import {
+  addMarkerForEachDenyAcl,
   findManualDenyAcls,
   sortDenyMarkersFirst,
   USER_LOCK_ACLS,
-  withDenyMarkers,
 } from "../../../kafka/access/denials.ts";
-import { alternatingUsernames, usernamesDeletedWithUser } from "../../../kafka/access/logins.ts";
+import { passwordRotationUsernames, usernamesDeletedWithUser } from "../../../kafka/access/logins.ts";
 import {
   QUOTA_KEYS,
   type QuotaKey,
@@ -52,7 +52,7 @@ export type AccessAction =
     };
 
 /** Any plan that has actions. Actions that do not concern users are ignored. */
-export interface PlanWithActions {
+export interface PlanWithAccessActions {
   readonly actions: readonly { readonly kind: string }[];
 }
 
@@ -90,7 +90,7 @@ export function planAccessChanges(
   const denied: string[] = [];
   let unchanged = 0;
   for (const user of desired) {
-    const names = user.state === "absent" ? usernamesDeletedWithUser(user.name) : alternatingUsernames(user.name);
+    const names = user.state === "absent" ? usernamesDeletedWithUser(user.name) : passwordRotationUsernames(user.name);
     const loginActions = [...names, ...(user.accounts ?? [])].flatMap((login) => {
       const wanted = desiredAccess(user, login);
       if (aclsNotIn(findManualDenyAcls(actual.acls.get(login) ?? []), wanted.acls).length > 0) denied.push(login);
@@ -141,7 +141,7 @@ function planAclsAndQuotas(
   actual: ActualAccess,
 ): AccessAction[] {
   const found = actual.acls.get(login) ?? [];
-  const wanted = withDenyMarkers(acls);
+  const wanted = addMarkerForEachDenyAcl(acls);
   const [add, remove] = [
     sortDenyMarkersFirst(aclsNotIn(wanted, found)),
     aclsNotIn(found, [...wanted, ...lent, ...findManualDenyAcls(found)]),

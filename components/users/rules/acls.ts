@@ -8,7 +8,7 @@ import { VALID_ACL_OPERATIONS } from "../../../kafka/access/validOperations.ts";
 import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
 import {
   ALWAYS_ERROR,
-  listPresentUsers,
+  listNonAbsentUsers,
   type NamedUser,
   type SettingsRule,
   userSettingPath,
@@ -80,13 +80,14 @@ export const USER_ACL_RULES: readonly SettingsRule[] = [
     severity: WARN_IN_DEV_ERROR_IN_PROD,
     overridable: true,
     summary: "No application user has ACLs on all resources: that is what the admin user is for.",
-    check: (settings) => listPresentUsers(settings).flatMap(overlyWideAclFindings),
+    check: (settings) => listNonAbsentUsers(settings).flatMap(overlyWideAclFindings),
   },
   {
     id: "acl-impossible",
     severity: ALWAYS_ERROR,
     overridable: false,
     summary: "ACLs have a form that Kafka accepts.",
-    check: (settings) => listPresentUsers(settings).flatMap((user) => invalidAclFindings(user, settings.kafka.version)),
+    check: (settings) =>
+      listNonAbsentUsers(settings).flatMap((user) => invalidAclFindings(user, settings.kafka.version)),
   },
 ];

@@ -4,7 +4,7 @@
  */
 
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
-import { ALWAYS_WARNING, listPresentUsers, type SettingsRule, userSettingPath } from "../../rule.ts";
+import { ALWAYS_WARNING, listNonAbsentUsers, type SettingsRule, userSettingPath } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
 
@@ -87,7 +87,7 @@ export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary: "Subjects are written as in the token: the prefixes `User:` and `oidc:` are added automatically.",
     check: (settings) =>
-      listPresentUsers(settings).flatMap(({ name, user: { subjects = [] } }) =>
+      listNonAbsentUsers(settings).flatMap(({ name, user: { subjects = [] } }) =>
         subjects.flatMap((subject) => {
           const bare = subject.replace(/^(?:User:|oidc:)+/i, "");
           const path = userSettingPath(name, "subjects");
@@ -103,7 +103,7 @@ export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
     summary: "ServiceAccounts of users are in client namespaces: pods of a misspelt one get no ACLs.",
     check: (settings) => {
       const known = Object.keys(settings.clients.namespaces);
-      return listPresentUsers(settings).flatMap(({ name, user: { serviceAccounts = [] } }) =>
+      return listNonAbsentUsers(settings).flatMap(({ name, user: { serviceAccounts = [] } }) =>
         serviceAccounts.flatMap((account) => {
           const [namespace = "", accountName = ""] = account.split("/");
           if (known.includes(namespace) || namespace === settings.namespace.name) return [];

@@ -1,6 +1,6 @@
 /** Rules for the namespaces in which a user's Secret is created. */
 import { usesSasl } from "../../../kafka/security/modes.ts";
-import { ALWAYS_ERROR, ALWAYS_WARNING, listPresentUsers, type SettingsRule, userSettingPath } from "../../rule.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, listNonAbsentUsers, type SettingsRule, userSettingPath } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { namespacesWithoutTeam, userNamespacesRemedy } from "../secretNamespaces.ts";
 
@@ -13,7 +13,7 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
     check: (settings) => {
       const known = Object.keys(settings.clients.namespaces);
       const suggested = namespacesWithoutTeam(settings);
-      return listPresentUsers(settings).flatMap(({ name, user }) =>
+      return listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.namespaces
           .filter((namespace) => !known.includes(namespace))
           .map((namespace) => ({
@@ -32,7 +32,7 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
     summary: "Each user's Secret is created in at least one namespace.",
     check: (settings) =>
       usesSasl(settings)
-        ? listPresentUsers(settings)
+        ? listNonAbsentUsers(settings)
             .filter(({ user }) => user.namespaces.length === 0 && (user.password !== false || user.serviceAccounts))
             .map(({ name }) => ({
               path: userSettingPath(name, "namespaces"),
@@ -51,7 +51,7 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
     check: (settings, { running }) => {
       const all = Object.keys(settings.clients.namespaces);
       // A team's users always get their Secret in the team's namespaces, so there is nothing to set for them.
-      const everywhere = listPresentUsers(settings).filter(
+      const everywhere = listNonAbsentUsers(settings).filter(
         ({ user }) => user.team === undefined && user.namespaces.length === all.length && user.password !== false,
       );
       const [first] = everywhere;

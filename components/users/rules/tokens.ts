@@ -9,7 +9,7 @@ import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
   findDuplicateGroups,
-  listPresentUsers,
+  listNonAbsentUsers,
   type NamedUser,
   type SettingsRule,
   userSettingPath,
@@ -32,7 +32,7 @@ interface Account {
   readonly account: string;
 }
 const tokenAccounts = (settings: Settings, { key }: Pick<TokenClientKind, "key"> = TOKEN_CLIENT_KINDS[0]): Account[] =>
-  listPresentUsers(settings).flatMap(({ name, user }) => (user[key] ?? []).map((account) => ({ name, account })));
+  listNonAbsentUsers(settings).flatMap(({ name, user }) => (user[key] ?? []).map((account) => ({ name, account })));
 
 /**
  * The audiences that API servers and cloud providers accept as their own. URLs are not listed, because the schema
@@ -197,6 +197,6 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A user without a password has a ServiceAccount, or is a client of another issuer.",
-    check: (settings) => listPresentUsers(settings).flatMap(missingLoginFindings),
+    check: (settings) => listNonAbsentUsers(settings).flatMap(missingLoginFindings),
   },
 ];

@@ -3,7 +3,7 @@
  * intended.
  */
 
-import { alternatingUsernames, baseUsername } from "../../../kafka/access/logins.ts";
+import { baseUsername, passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import { ANONYMOUS_USER, PLATFORM_USERS } from "../../../kafka/access/platformUsers.ts";
 import { findInapplicableGrantKeys, streamsInternalPrefix } from "../../../kafka/access/roles.ts";
 import { userSecretName } from "../../../kafka/access/secrets.ts";
@@ -18,8 +18,8 @@ import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
   findDuplicateGroups,
-  listPresentTopics,
-  listPresentUsers,
+  listNonAbsentTopics,
+  listNonAbsentUsers,
   listUsers,
   type NamedUser,
   type SettingsRule,
@@ -36,11 +36,11 @@ const SHARE_GROUPS_METADATA_VERSION = "4.2-IV0";
 const RESERVED_USER_NAMES: readonly string[] = [...Object.values(PLATFORM_USERS), ANONYMOUS_USER];
 
 const NAME_FORMAT = "1 to 63 of a-z A-Z 0-9 . _ - with a letter or digit at both ends";
-const SECOND_LOGIN_SUFFIX = alternatingUsernames("")[1];
+const SECOND_LOGIN_SUFFIX = passwordRotationUsernames("")[1];
 
 function nameProblem(name: string): string | undefined {
   if (!USER_NAME_PATTERN.test(name)) return NAME_FORMAT;
-  if (!USER_NAME_PATTERN.test(alternatingUsernames(name)[1])) {
+  if (!USER_NAME_PATTERN.test(passwordRotationUsernames(name)[1])) {
     return `at most ${63 - SECOND_LOGIN_SUFFIX.length} characters, as its second password comes under ${JSON.stringify(`<name>${SECOND_LOGIN_SUFFIX}`)}`;
   }
   if (!DNS_SUBDOMAIN_PATTERN.test(userSecretName("", name).slice(1)))
@@ -76,9 +76,9 @@ function indexByDashPrefix<T>(items: readonly T[], getName: (item: T) => string)
 }
 
 function unknownTopicFindings(settings: Settings): RuleFinding[] {
-  const known = listPresentTopics(settings).map(({ name }) => name);
+  const known = listNonAbsentTopics(settings).map(({ name }) => name);
   const names = new Set(known);
-  return listPresentUsers(settings)
+  return listNonAbsentUsers(settings)
     .flatMap((namedUser) => {
       const lent = new Set(namedUser.user.lent?.map(({ name }) => name));
       return roleTopics(namedUser).filter(({ topic }) => !lent.has(topic));
@@ -201,7 +201,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     overridable: false,
     summary: "A role names topics.",
     check: (settings) =>
-      listPresentUsers(settings).flatMap(({ name, user }) =>
+      listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ role, topics, prefixes }, index) =>
           topics.length + prefixes.length > 0
             ? []
@@ -239,7 +239,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
             expected: `${SHARE_GROUPS_METADATA_VERSION} or newer: brokers refuse share groups before`,
             remedy: `set kafka.metadataVersion=${SHARE_GROUPS_METADATA_VERSION} once every broker runs ${version}`,
           };
-      return listPresentUsers(settings).flatMap(({ name, user }) =>
+      return listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ role }, index) =>
           role === "queueConsumer" ? [{ path: userSettingPath(name, "roles", index, "role"), ...details }] : [],
         ),
@@ -252,7 +252,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     overridable: false,
     summary: "A role has no settings that it ignores: they would suggest ACLs that it doesn't grant.",
     check: (settings) =>
-      listPresentUsers(settings).flatMap(({ name, user }) =>
+      listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap((grant, index) =>
           findInapplicableGrantKeys(grant).map(({ key, roles }) => ({
             path: userSettingPath(name, "roles", index, key),
@@ -270,12 +270,12 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     summary:
       "No declared topic and no other user's application id starts with a stream processor's prefix: it may write to and delete these topics.",
     check: (settings) => {
-      const applications = listPresentUsers(settings).flatMap(({ name, user }) =>
+      const applications = listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ applicationId }, index) =>
           applicationId === null ? [] : [{ name, index, applicationId }],
         ),
       );
-      const topics = indexByDashPrefix(listPresentTopics(settings), ({ name }) => name);
+      const topics = indexByDashPrefix(listNonAbsentTopics(settings), ({ name }) => name);
       const others = indexByDashPrefix(applications, ({ applicationId }) => streamsInternalPrefix(applicationId));
       return applications.flatMap(({ name, index, applicationId }) => {
         const prefix = streamsInternalPrefix(applicationId);
@@ -304,7 +304,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     overridable: false,
     summary: "keepPrevious needs a generation above 1.",
     check: (settings) =>
-      listPresentUsers(settings)
+      listNonAbsentUsers(settings)
         .filter(({ user: { credential } }) => credential.keepPrevious && credential.generation === 1)
         .map(({ name }) => ({
           path: userSettingPath(name, "credential", "keepPrevious"),

@@ -4,7 +4,7 @@ import { assertNoKafkaError } from "../../../kafka/client/retry.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 import { freeSpaceThreshold, needsReplicaSizes, type VolumeUsage } from "../../balance/job/guard/decision.ts";
 import { readClientQuotas } from "../../balance/job/guard/guard.ts";
-import { currentGuardRate } from "../../balance/job/guard/quotas.ts";
+import { currentDiskGuardProducerRate } from "../../balance/job/guard/quotas.ts";
 import type { LiveBroker } from "../../rollout/job/reassign/state.ts";
 import { readBrokerVolume, totalReplicaBytes } from "../../rollout/job/reassign/volumes.ts";
 import type { HealthCheckExpectations } from "../health.ts";
@@ -64,7 +64,7 @@ async function readUsage(
 }
 
 async function checkProducersNotThrottled(cluster: KafkaClusterClient): Promise<string> {
-  const rate = currentGuardRate(await readClientQuotas(cluster));
+  const rate = currentDiskGuardProducerRate(await readClientQuotas(cluster));
   if (rate === undefined) return "the disk guard has set no limit";
   throw new Error(
     `the disk guard limits producers to ${formatBytes(rate)}/s until every broker has room again. ${DISK_SPACE_REMEDY}`,

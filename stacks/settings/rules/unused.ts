@@ -3,7 +3,7 @@
  * is dangerous for backups, for example.
  */
 
-import { ALWAYS_WARNING, listPresentUsers, type SettingsRule, userSettingPath } from "../../../components/rule.ts";
+import { ALWAYS_WARNING, listNonAbsentUsers, type SettingsRule, userSettingPath } from "../../../components/rule.ts";
 import { isJsonObject } from "../../../components/shared/settings/path.ts";
 import { settingKeysAt } from "../schemaKeys.ts";
 
@@ -79,7 +79,7 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary: "A user has a role or an ACL: without any it can authenticate, and every request is denied.",
     check: (settings) =>
-      listPresentUsers(settings)
+      listNonAbsentUsers(settings)
         .filter(({ user }) => user.team === undefined && user.grants.length === 0 && user.acls.length === 0)
         .map(({ name }) => ({
           path: userSettingPath(name, "roles"),

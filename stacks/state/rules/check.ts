@@ -4,7 +4,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { formatProblem, SettingsError, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import { applyRuleOverrides } from "../../settings/rules/allowUnsafe.ts";
 import { teamProblemRelocator } from "../../settings/teams/problemLocation.ts";
-import { type AppliedValues, restoreAppliedSettings, toAppliedValues } from "../appliedSettings.ts";
+import { type AppliedSettingsByPath, flattenAppliedSettings, restoreAppliedSettings } from "../appliedSettings.ts";
 import type { PlatformIdentity } from "../identity.ts";
 import { unfinishedNodeSettings } from "../interrupted.ts";
 import { assertUnchangedSincePreview } from "../previewGuard.ts";
@@ -24,7 +24,7 @@ export function assertSafeChange(
   { warnings }: PlatformIdentity,
 ): readonly SettingsProblem[] {
   const changeWarnings = enforceChangeRules(previous.applied, next, unfinishedNodeSettings(previous));
-  assertUnchangedSincePreview(previous, toAppliedValues(next));
+  assertUnchangedSincePreview(previous, flattenAppliedSettings(next));
   return [...changeWarnings, ...warnings, ...firstDeploymentWarnings(previous.applied !== undefined, next)];
 }
 
@@ -37,9 +37,9 @@ export function assertSafeChange(
  * @throws SettingsError that lists all problems
  */
 export function enforceChangeRules(
-  previous: AppliedValues | undefined,
+  previous: AppliedSettingsByPath | undefined,
   next: Settings,
-  unfinished: readonly AppliedValues[] = [],
+  unfinished: readonly AppliedSettingsByPath[] = [],
 ): readonly SettingsProblem[] {
   if (previous === undefined) return [];
   const appliedProblems = changeProblems(previous, next);
@@ -55,7 +55,7 @@ export function enforceChangeRules(
  * Compares `next` with the settings of each interrupted deployment, and returns the problems that are not in `known`.
  */
 function problemsFromUnfinished(
-  settings: readonly AppliedValues[],
+  settings: readonly AppliedSettingsByPath[],
   next: Settings,
   known: readonly SettingsProblem[],
 ): SettingsProblem[] {
@@ -70,7 +70,7 @@ function problemsFromUnfinished(
     }));
 }
 
-function changeProblems(values: AppliedValues, next: Settings): SettingsProblem[] {
+function changeProblems(values: AppliedSettingsByPath, next: Settings): SettingsProblem[] {
   const previous = restoreAppliedSettings(values, next);
   if (previous instanceof Error) {
     const expected = "the settings of the last up, a line each";

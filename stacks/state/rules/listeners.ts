@@ -6,7 +6,7 @@
 import type { Settings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { LISTENER_SETTING_KEYS } from "../../../kafka/listeners.ts";
-import { type AppliedSettings, toAppliedValues } from "../appliedSettings.ts";
+import { type AppliedSettings, flattenAppliedSettings } from "../appliedSettings.ts";
 import {
   ALWAYS_ERROR,
   CHANGE_RULE_DEFAULTS,
@@ -94,8 +94,8 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
       "Narrower network policies are an `up` of their own: during a rolling restart in between clients would be refused.",
     check: (previous, next) => {
       if (!next.security.networkPolicies) return [];
-      const values = toAppliedValues(next);
-      const changedPaths = Object.entries(toAppliedValues(previous)).flatMap(([path, value]) =>
+      const values = flattenAppliedSettings(next);
+      const changedPaths = Object.entries(flattenAppliedSettings(previous)).flatMap(([path, value]) =>
         values[path] !== value && !path.startsWith("allowUnsafe") ? [path] : [],
       );
       return findNarrowedAccess(previous, next).flatMap(({ path, found, remedy }) => {

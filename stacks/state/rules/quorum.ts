@@ -1,7 +1,7 @@
 /** Change rules for the number of voters and brokers. */
 
 import { effectiveReplication } from "../../../components/brokers/config/serverProperties.ts";
-import { listPresentTopics } from "../../../components/rule.ts";
+import { listNonAbsentTopics } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { isDynamicQuorum, majoritySize, QUORUM_KINDS, type QuorumKind } from "../../../kafka/quorum.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
@@ -27,7 +27,7 @@ const NO_WAY_BACK = "brokers don't take the quorum over from dedicated controlle
 /** Returns the highest replication factor among the topics that the stack knows about. */
 function highestReplicationFactor(previous: AppliedSettings, next: Settings): { what: string; factor: number } {
   const internal = { what: "Kafka's internal topics", factor: effectiveReplication(previous.kafka).factor };
-  const remainingTopics = new Set(listPresentTopics(next).map(({ name }) => name));
+  const remainingTopics = new Set(listNonAbsentTopics(next).map(({ name }) => name));
   return previous.topics.items
     .filter(({ name, state }) => state === "present" && remainingTopics.has(name))
     .map(({ name, replicationFactor }) => ({ what: name, factor: replicationFactor }))

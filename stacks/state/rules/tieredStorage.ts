@@ -1,6 +1,6 @@
 /** Change rules for tiered storage. The older records of a tiered topic exist only in the remote store. */
 
-import { listPresentTopics, topicSettingPath } from "../../../components/rule.ts";
+import { listNonAbsentTopics, topicSettingPath } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { type TieredStorageSettingsView, tieredObjectKeyPrefix } from "../../../components/tieredStorage/properties.ts";
 import { hasTieredStore } from "../../../components/tieredStorage/settings.ts";
@@ -35,7 +35,7 @@ export function findTieredStoreChange(
 
 const topicsLeavingTier = (previous: AppliedSettings, next: Settings) => {
   const tiered = new Set(tieredTopics(previous));
-  return listPresentTopics(next).filter((topic) => tiered.has(topic.name) && !isTieredTopic(topic));
+  return listNonAbsentTopics(next).filter((topic) => tiered.has(topic.name) && !isTieredTopic(topic));
 };
 
 export const TIERED_STORAGE_CHANGE_RULES: readonly ChangeRule[] = [

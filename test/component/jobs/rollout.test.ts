@@ -9,7 +9,7 @@ import {
   KafkaVolumes,
   type KafkaVolumesArgs,
 } from "../../../compat/classes/rollout.ts";
-import { expandVolumesCommand, preflightCommand, settleCommand } from "../../../components/rollout/job/index.ts";
+import { expandVolumesCommand, postRolloutCommand, preflightCommand } from "../../../components/rollout/job/index.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { platformLabels } from "../../../components/shared/labels.ts";
 import { reconcileCommand } from "../../../components/topics/job/index.ts";
@@ -124,19 +124,19 @@ describe("KafkaSettle", () => {
     assert.deepEqual(inventory(), ["Job settle-run", "KafkaSettle settle"]);
     assert.match(nameOf(one("Job")), /^kafka-settle-[0-9a-f]{8}$/);
     const order = { replicas: 3, throttle: 50 * 2 ** 20, spread: true, prepareQuorum: false };
-    assert.deepEqual(readCommandInput(settleCommand, one("Job")), order);
+    assert.deepEqual(readCommandInput(postRolloutCommand, one("Job")), order);
     assert.notEqual(nameOf((await settle({ roll: "ffffffff" })).one("Job")), nameOf(one("Job")));
   });
 
   it("leaves partitions where they are where the stack says so", async () => {
     const leave = { ...rebalance, onScaleUp: "leave" } as const;
-    assert.equal(readCommandInput(settleCommand, (await settle({ rebalance: leave })).one("Job")).spread, false);
+    assert.equal(readCommandInput(postRolloutCommand, (await settle({ rebalance: leave })).one("Job")).spread, false);
   });
 
   it("tells the Job every listener of each voter", async () => {
     const job = (await settle({ voters: "7=A://c-0:1,7=B://c-0:2,8=A://c-1:1" })).one("Job");
     const listener = (name: string, host: string, port: number) => ({ name, host, port });
-    assert.deepEqual(readCommandInput(settleCommand, job).voters, [
+    assert.deepEqual(readCommandInput(postRolloutCommand, job).voters, [
       [7, [listener("A", "c-0", 1), listener("B", "c-0", 2)]],
       [8, [listener("A", "c-1", 1)]],
     ]);
@@ -272,7 +272,7 @@ describe("the order of a change", () => {
   it("tells the Jobs that move replicas how much of a volume the disk guard needs", async () => {
     const allowUnsafe = [{ rule: "replication-factor-changed", reason: "more copies", until: "2027-01-01" }];
     const { one } = await made({ kafka: { diskGuard: { free: 15 } }, allowUnsafe });
-    assert.equal(readCommandInput(settleCommand, one("Job", "settle-run")).keepFree, 0.225);
+    assert.equal(readCommandInput(postRolloutCommand, one("Job", "settle-run")).keepFree, 0.225);
     assert.equal(readCommandInput(reconcileCommand, one("Job", "topics-reconcile")).replication?.keepFree, 0.225);
   });
 

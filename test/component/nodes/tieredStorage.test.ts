@@ -7,7 +7,7 @@ import type { SettingsInput } from "../../../components/schema.ts";
 import { filterByKind } from "../../../components/shared/objects.ts";
 import { flattenProperties } from "../../../kafka/properties.ts";
 import { componentSpecsForSettings } from "../../../stacks/contents.ts";
-import { toAppliedValues } from "../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import { planPodChanges } from "../../../stacks/state/restartPlan.ts";
 import { ARCHIVES, STORE } from "../../cases/tieredStorage.ts";
 import { recordedStack } from "../../support/mocks/stacks.ts";
@@ -111,7 +111,7 @@ describe("tiered storage", () => {
       ...STORE,
       plugin: { archives: [{ url: "https://example.com/a.tgz", sha256: "b".repeat(64) }] },
     });
-    const restarts = planPodChanges(toAppliedValues(settings()), other).filter(({ restart }) => restart);
+    const restarts = planPodChanges(flattenAppliedSettings(settings()), other).filter(({ restart }) => restart);
     assert.deepEqual(
       restarts.map(({ role }) => role),
       ["brokers"],

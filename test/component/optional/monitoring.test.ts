@@ -4,7 +4,7 @@ import { exportMetricsCommand } from "../../../components/monitoring/job/index.t
 import type { SettingsInput } from "../../../components/schema.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
-import { toAppliedValues } from "../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import { planPodChanges } from "../../../stacks/state/restartPlan.ts";
 import { readCommandInput } from "../../support/agent/commandInputs.ts";
 import { STUB_PROGRAMS } from "../../support/mocks/stacks.ts";
@@ -100,7 +100,7 @@ describe("KafkaMonitoring", () => {
       { monitoring: { ...monitoring, nodes: { include: ["kafka_log_.*"] } } },
     ];
     const plan = (from: SettingsInput, to: SettingsInput) =>
-      planPodChanges(toAppliedValues(settingsOf(from)), settingsOf(to));
+      planPodChanges(flattenAppliedSettings(settingsOf(from)), settingsOf(to));
     for (const { restart, reasons: because } of plan(off, on))
       assert.deepEqual([restart, because], [true, ["monitoring.enabled: false → true"]]);
     for (const { restart, live } of plan(on, wider)) assert.deepEqual([restart, live.length], [false, 1]);

@@ -10,7 +10,7 @@ import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
 import { usesTls } from "../../../kafka/security/modes.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
-import { toAppliedValues } from "../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import { planPodChanges } from "../../../stacks/state/restartPlan.ts";
 import { enforceChangeRules } from "../../../stacks/state/rules/check.ts";
 import { IN_CI, propertyRunCount } from "../../support/generators/runCount.ts";
@@ -25,7 +25,7 @@ const CLUSTER_ID = "AAAAAAAAAAAAAAAAAAAAAA";
 
 const isRefused = (before: Settings, after: Settings): boolean => {
   try {
-    enforceChangeRules(toAppliedValues(before), after);
+    enforceChangeRules(flattenAppliedSettings(before), after);
     return false;
   } catch (error) {
     if (error instanceof SettingsError) return true;
@@ -161,7 +161,10 @@ describe("changes of settings", function () {
         fc.pre(before !== undefined && after !== undefined);
         fc.pre(!isRefused(before, after));
         const [old, next] = [sets(await recorded(before)), sets(await recorded(after))];
-        for (const { role, restart, reasons: because, replicas } of planPodChanges(toAppliedValues(before), after)) {
+        for (const { role, restart, reasons: because, replicas } of planPodChanges(
+          flattenAppliedSettings(before),
+          after,
+        )) {
           const [was, is] = [old.get(`${role}-nodes`), next.get(`${role}-nodes`)];
           const changes = was !== undefined && is !== undefined && template(was) !== template(is);
           assert.equal(restart, changes, `${role}: ${because.join(", ")}`);

@@ -200,7 +200,9 @@ describe("a program for 7152b08", () => {
   });
 
   it("registers a list of components, each after those that it names", async () => {
-    const { registerGroups } = await importReleased<typeof Register>("kafka-platform/components/shared/register");
+    const { registerComponentSpecs } = await importReleased<typeof Register>(
+      "kafka-platform/components/shared/register",
+    );
     const run = await runWithMocks(() => {
       const others = { first: new pulumi.ComponentResource("mine:index:First", "first") };
       const objects = [{ kind: "ConfigMap", id: "config", name: "config", labels: {}, body: {} }] as const;
@@ -208,7 +210,7 @@ describe("a program for 7152b08", () => {
         componentSpec("Second", "second", objects),
         componentSpec("Third", "third", [], ["second/config"]),
       ];
-      const registered = registerGroups(specs, { namespace: "kafka", prefix: "my-", options: {}, others });
+      const registered = registerComponentSpecs(specs, { namespace: "kafka", prefix: "my-", options: {}, others });
       return registered.resource("first") === others.first;
     });
     assert.equal(run.result, true);

@@ -1,10 +1,10 @@
 /** Orders of the agent's roles: those that pods carry, and those that tests give. */
 import assert from "node:assert/strict";
 import {
+  type PostRolloutInput,
   type PreflightInput,
+  postRolloutCommand,
   preflightCommand,
-  type SettleInput,
-  settleCommand,
 } from "../../../components/rollout/job/index.ts";
 import type { JsonAgentCommand } from "../../../components/shared/runtime/agentCommand.ts";
 
@@ -64,5 +64,5 @@ export const preflightArgs = (replicas: number, change: Partial<PreflightInput> 
     ),
   );
 
-export const settleArgs = (replicas: number, change: Partial<SettleInput> = {}, timeout?: number) =>
-  agentArgv(settleCommand.withInput({ replicas, spread: true, throttle: null, ...change }, timeout));
+export const settleArgs = (replicas: number, change: Partial<PostRolloutInput> = {}, timeout?: number) =>
+  agentArgv(postRolloutCommand.withInput({ replicas, spread: true, throttle: null, ...change }, timeout));

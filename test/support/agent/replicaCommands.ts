@@ -1,7 +1,7 @@
 /** Runs the roles that move replicas against an in-memory cluster. */
 import { type BalanceReport, rebalanceCluster } from "../../../components/balance/job/balance.ts";
 import type { BalanceInput } from "../../../components/balance/job/input.ts";
-import { type SettleOptions, settleCluster } from "../../../components/rollout/job/settle/settle.ts";
+import { type PostRolloutOptions, runPostRolloutTasks } from "../../../components/rollout/job/settle/settle.ts";
 import type { RetryOptions } from "../../../kafka/client/retry.ts";
 import type { FakeBrokers } from "../fakes/fakeBrokers.ts";
 import { runAgentCommand } from "./runCommand.ts";
@@ -33,9 +33,9 @@ export function stopBroker(fake: FakeBrokers, id: number): void {
   }
 }
 
-export async function runSettle(fake: FakeBrokers, change: Partial<SettleOptions> = {}) {
+export async function runSettle(fake: FakeBrokers, change: Partial<PostRolloutOptions> = {}) {
   const options = { replicas: fake.up.size, spread: true, throttle: null, deadline: Date.now() + 10_000, ...change };
-  const { code, lines, report } = await runAgentCommand((out) => settleCluster(fake.cluster, options, out));
+  const { code, lines, report } = await runAgentCommand((out) => runPostRolloutTasks(fake.cluster, options, out));
   return { code, log: lines.join("\n"), report };
 }
 

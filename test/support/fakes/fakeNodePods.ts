@@ -3,7 +3,7 @@ import type { V1ContainerStatus } from "@kubernetes/client-node";
 import type { PlannedStatefulSet } from "../../../components/rollout/job/preflight/nodePods.ts";
 import { type NodePodTemplate, podTemplateFingerprint } from "../../../components/rollout/job/preflight/podTemplate.ts";
 import { IMAGE_CHECK_LABEL } from "../../../components/shared/labels.ts";
-import type { Raw } from "../../../components/shared/runtime/apiObjects.ts";
+import type { ApiJson } from "../../../components/shared/runtime/apiObjects.ts";
 import type { ApiObjectRef, ApiServerClient, ApiServerResponse } from "../../../components/shared/runtime/apiServer.ts";
 
 const template = (memory: string): NodePodTemplate => ({
@@ -31,7 +31,7 @@ const CRASH = {
   state: { waiting: { reason: "CrashLoopBackOff" } },
   lastState: { terminated: { reason: "OOMKilled", exitCode: 137 } },
 };
-const restartedAfter = (reason: string, restartCount: number, finishedAt: string): Raw<V1ContainerStatus> => ({
+const restartedAfter = (reason: string, restartCount: number, finishedAt: string): ApiJson<V1ContainerStatus> => ({
   name: "kafka",
   started: false,
   restartCount,
@@ -54,7 +54,7 @@ const STATES = {
     { name: "kafka", started: true },
     { name: "sidecar", started: false, ...CRASH },
   ],
-} satisfies Record<string, Raw<V1ContainerStatus>[]>;
+} satisfies Record<string, ApiJson<V1ContainerStatus>[]>;
 
 /** A pod's revision and state, such as "bad crashing". */
 export type FakePod = `${Revision} ${keyof typeof STATES}`;

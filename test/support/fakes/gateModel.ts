@@ -1,7 +1,7 @@
 /** Kafka nodes with their gates in one process, where a scheduler says what happens next. */
 import fc from "fast-check";
-import type { ClusterView } from "../../../components/brokers/job/sidecar/clusterView.ts";
-import { createStopGate, type StopGate } from "../../../components/brokers/job/sidecar/gate.ts";
+import type { SidecarClusterReader } from "../../../components/brokers/job/sidecar/clusterView.ts";
+import { createSafeShutdownGate, type SafeShutdownGate } from "../../../components/brokers/job/sidecar/gate.ts";
 import type { HostedReplica } from "../../../components/brokers/job/sidecar/protocol/requests.ts";
 import type { SidecarPeerState } from "../../../components/brokers/job/sidecar/rules.ts";
 
@@ -30,7 +30,7 @@ export class GateModel {
   readonly verdicts = new Map<number, string>();
   readonly broken: string[] = [];
   readonly #step: GateModelStep;
-  readonly #gates = new Map<number, StopGate>();
+  readonly #gates = new Map<number, SafeShutdownGate>();
   readonly #away = new Set<number>();
   /** Those of them that did not wait for a turn, as their time was up. */
   readonly #late = new Set<number>();
@@ -94,7 +94,7 @@ export class GateModel {
     });
   }
 
-  #gate(id: number): StopGate {
+  #gate(id: number): SafeShutdownGate {
     const log = (line: string) => {
       if (!line.startsWith("stop let through")) return;
       const isLate = line.includes("time is up");
@@ -102,7 +102,7 @@ export class GateModel {
       if (isLate) this.#late.add(id);
       this.#away.add(id);
     };
-    return createStopGate(this.#outlook(id), {
+    return createSafeShutdownGate(this.#outlook(id), {
       budget: STOP_BUDGET_MS,
       log,
       now: () => this.#clock,
@@ -129,7 +129,7 @@ export class GateModel {
     }
   }
 
-  #outlook(id: number): ClusterView {
+  #outlook(id: number): SidecarClusterReader {
     const ids = [...Array(this.shape.nodes).keys()];
     const address = { host: "localhost", port: 1 };
     const held = (): HostedReplica[] =>

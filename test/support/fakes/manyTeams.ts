@@ -2,7 +2,7 @@
 import type { TeamObjectsClient, TeamRequestEvent } from "../../../components/teams/job/objects.ts";
 import { catalogueConfigMapName } from "../../../components/teams/request/catalogue.ts";
 import { TEAM_REQUEST_DATA_KEY } from "../../../components/teams/request/kubernetesObject.ts";
-import { answerConfigMapName, type RequestServerConfig } from "../../../components/teams/request/serving.ts";
+import { type RequestServerConfig, teamReplyConfigMapName } from "../../../components/teams/request/serving.ts";
 import { teamSecretName } from "../../../kafka/access/secrets.ts";
 import { team } from "../../unit/components/teams/support.ts";
 
@@ -55,7 +55,7 @@ export function namespacesInMemory({ teams, prefix, namespace: own }: RequestSer
   let version = 0;
   for (const { name } of teams) {
     objects.set(key("configmaps", catalogueConfigMapName(prefix, name)), {});
-    objects.set(key("configmaps", answerConfigMapName(prefix), name), {});
+    objects.set(key("configmaps", teamReplyConfigMapName(prefix), name), {});
     objects.set(key("secrets", teamSecretName(prefix), name), {});
   }
   const api: TeamObjectsClient = {

@@ -6,7 +6,7 @@ import { SettingsError, type SettingsProblem } from "../../../components/shared/
 import { buildSettingsLayers } from "../../../stacks/settings/layers.ts";
 import { parseSettingsLayers } from "../../../stacks/settings/parse.ts";
 import { resolveSettings } from "../../../stacks/settings/resolve.ts";
-import { toAppliedValues } from "../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import { enforceChangeRules } from "../../../stacks/state/rules/check.ts";
 
 /** Settings as the rules of change see them, whatever the rules of settings say of them. */
@@ -16,7 +16,7 @@ export const uncheckedSettings = (input: SettingsInput): Settings =>
 /** Every problem of the change from one to the other, warnings included. */
 export function changeProblems(from: SettingsInput, to: SettingsInput): readonly SettingsProblem[] {
   try {
-    return enforceChangeRules(toAppliedValues(uncheckedSettings(from)), uncheckedSettings(to));
+    return enforceChangeRules(flattenAppliedSettings(uncheckedSettings(from)), uncheckedSettings(to));
   } catch (error) {
     if (error instanceof SettingsError) return error.problems;
     throw error;

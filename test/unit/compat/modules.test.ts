@@ -4,8 +4,8 @@ import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { isFilling } from "../../../compat/adapters/diskGuard.ts";
-import { writeModules } from "../../../compat/modules.ts";
-import { readTable } from "../../../compat/table.ts";
+import { writeCompatModules } from "../../../compat/modules.ts";
+import { readReleasedNamesTable } from "../../../compat/table.ts";
 
 describe("generating the released modules", () => {
   it("keeps the compiled files that a linked checkout needs, and removes the files of unlisted paths", () => {
@@ -17,9 +17,9 @@ describe("generating the released modules", () => {
           writeFileSync(join(root, file), "");
         }
       }
-      writeModules(
+      writeCompatModules(
         root,
-        readTable().filter(({ path }) => path === "digest"),
+        readReleasedNamesTable().filter(({ path }) => path === "digest"),
       );
       assert.deepEqual(globSync("**/*.{js,ts}", { cwd: root }).sort(), [
         "compat/generated/digest.js",

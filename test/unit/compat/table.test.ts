@@ -1,8 +1,8 @@
 /** The table of released names, checked against frozen lists of what the released commits exported. */
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
-import { GENERATED_FOLDER, renderModules } from "../../../compat/modules.ts";
-import { parseTable, readTable } from "../../../compat/table.ts";
+import { GENERATED_FOLDER, renderCompatModules } from "../../../compat/modules.ts";
+import { parseReleasedNamesTable, readReleasedNamesTable } from "../../../compat/table.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { projectPath } from "../../support/paths.ts";
@@ -24,9 +24,9 @@ function exportsOf(source: string): Map<string, boolean> {
 }
 
 describe("the names under kafka-platform/components/", () => {
-  const rows = readTable();
+  const rows = readReleasedNamesTable();
   const released = new Set(readReleasedExports().map(label));
-  const published = [...renderModules(rows)].flatMap(([path, source]) =>
+  const published = [...renderCompatModules(rows)].flatMap(([path, source]) =>
     [...exportsOf(source)].map(([name, isValue]) => label({ path, name, isValue })),
   );
 
@@ -95,7 +95,8 @@ describe("the package", () => {
 });
 
 describe("a generated module", () => {
-  const render = (...lines: string[]) => renderModules(parseTable(["[a/b]", ...lines].join("\n"))).get("a/b") ?? "";
+  const render = (...lines: string[]) =>
+    renderCompatModules(parseReleasedNamesTable(["[a/b]", ...lines].join("\n"))).get("a/b") ?? "";
 
   it("marks every name as deprecated that is not supported", () => {
     const source = render("from x.ts", "  value old = current", "  value KafkaX supported", "  command role");

@@ -16,7 +16,7 @@ import { SETTINGS_SECTIONS } from "../../../components/schema.ts";
 import { isJsonObject } from "../../../components/shared/settings/path.ts";
 import { formatProblem, SettingsError } from "../../../components/shared/settings/problem.ts";
 import { parseProviderInputs } from "../../../provider/inputs.ts";
-import { ensureOrganization } from "../../../provider/organization.ts";
+import { ensurePulumiOrganization } from "../../../provider/organization.ts";
 import {
   buildPulumiPackageSchema,
   PLATFORM_INPUT_SCHEMA,
@@ -191,7 +191,7 @@ describe("the organization of a component in another language", () => {
         return { outputs: {} };
       };
       await pulumi.runtime.setMocks({ call, newResource: () => assert.fail("a resource") }, "shop", "dev", true, told);
-      await ensureOrganization();
+      await ensurePulumiOrganization();
       return pulumi.getOrganization();
     });
 

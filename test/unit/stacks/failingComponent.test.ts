@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { mock } from "node:test";
 import { ui } from "../../../components/ui/index.ts";
-import { toAppliedValues } from "../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import { assertNoForeignObjects } from "../../../stacks/state/foreignObjects.ts";
 import { enforceChangeRules } from "../../../stacks/state/rules/check.ts";
 import { uncheckedSettings } from "../../support/settings/changes.ts";
@@ -32,7 +32,7 @@ describe("a component that throws", () => {
 
   it("does not block the deployment that disables it", async () => {
     const namespace = { quota: { cpu: "100", memory: "200Gi", storage: "5Ti" } };
-    const applied = toAppliedValues(uncheckedSettings({ ...WITH_UI, namespace }));
+    const applied = flattenAppliedSettings(uncheckedSettings({ ...WITH_UI, namespace }));
     const { settings } = loadTestSettings({ preset: "none", namespace });
     assert.deepEqual(enforceChangeRules(applied, settings), []);
     assert.deepEqual(await assertNoForeignObjects({ applied }, settings, () => Promise.resolve([])), []);

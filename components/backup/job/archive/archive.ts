@@ -14,7 +14,7 @@ import { formatBytes } from "../../../../kafka/values/units.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import type { BackupStore } from "../metadata/store.ts";
-import { type PartitionBounds, readTopicBounds } from "./bounds.ts";
+import { type PartitionOffsetBounds, readTopicOffsetBounds } from "./bounds.ts";
 import { createPartitionLogClient, type PartitionLogClient } from "./log.ts";
 import {
   type ArchiveObjectRange,
@@ -85,7 +85,7 @@ async function archiveTopic(
   const problems: string[] = [];
   try {
     const found = await retryUntilDeadline(`partitions of ${topic}`, options.retry(), () =>
-      readTopicBounds(cluster, topic),
+      readTopicOffsetBounds(cluster, topic),
     );
     if (!found) problems.push("there is no such topic");
     await forEachConcurrently(found?.partitions ?? [], PARTITION_CONCURRENCY, async (partition) => {
@@ -118,7 +118,7 @@ async function archivePartition(
   cluster: KafkaClusterClient,
   store: BackupStore,
   location: ArchivePartitionId,
-  { start, end }: PartitionBounds,
+  { start, end }: PartitionOffsetBounds,
   { size, retry }: ArchiveOptions,
 ): Promise<PartitionTotals> {
   if (start === end) return { records: 0, bytes: 0, objects: 0, lost: 0 };

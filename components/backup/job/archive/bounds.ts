@@ -9,22 +9,25 @@ import {
   partitionsFromMetadata,
 } from "../../../../kafka/client/offsets.ts";
 
-export interface PartitionBounds {
+export interface PartitionOffsetBounds {
   readonly index: number;
   /** `start` is the first offset that still exists, and `end` is the offset after the last committed record. */
   readonly start: number;
   readonly end: number;
 }
-export interface TopicBounds {
+export interface TopicOffsetBounds {
   readonly id: string;
-  readonly partitions: readonly PartitionBounds[];
+  readonly partitions: readonly PartitionOffsetBounds[];
 }
 
 /**
  * Returns the topic's id and offset ranges, or undefined if the topic does not exist.
  * @throws TransientError while a partition has no leader
  */
-export async function readTopicBounds(cluster: KafkaClusterClient, name: string): Promise<TopicBounds | undefined> {
+export async function readTopicOffsetBounds(
+  cluster: KafkaClusterClient,
+  name: string,
+): Promise<TopicOffsetBounds | undefined> {
   const metadata = await fetchExistingTopicMetadata(cluster, [name]);
   const [topic] = metadata.topics;
   if (!topic) return undefined;

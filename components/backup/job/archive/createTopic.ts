@@ -8,7 +8,7 @@ import {
   retryUntilDeadline,
   TransientError,
 } from "../../../../kafka/client/retry.ts";
-import { readTopicBounds, type TopicBounds } from "./bounds.ts";
+import { readTopicOffsetBounds, type TopicOffsetBounds } from "./bounds.ts";
 import { MAX_MESSAGE_BYTES_CONFIG, NO_TIMESTAMP_LIMIT } from "./limits.ts";
 
 export const TIMESTAMP_TYPE_CONFIG = "message.timestamp.type";
@@ -37,7 +37,7 @@ export async function createRestoreTopic(
   numPartitions: number,
   retry: RetryOptions,
   maxBatchBytes?: number,
-): Promise<TopicBounds> {
+): Promise<TopicOffsetBounds> {
   const limited =
     maxBatchBytes === undefined
       ? RESTORE_TOPIC_CONFIG
@@ -52,7 +52,7 @@ export async function createRestoreTopic(
       assertNoKafkaError(errorCode, `topic ${name}`, errorMessage);
   });
   return await retryUntilDeadline(`leaders of ${name}`, retry, async () => {
-    const created = await readTopicBounds(cluster, name);
+    const created = await readTopicOffsetBounds(cluster, name);
     if (created?.partitions.length !== numPartitions) throw new TransientError(`${name} is not there yet`);
     return created;
   });

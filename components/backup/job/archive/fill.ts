@@ -12,11 +12,11 @@ import {
 import type { RetryOptions } from "../../../../kafka/client/retry.ts";
 import type { BackupStore } from "../metadata/store.ts";
 import { type ProducerIdentity, RecordBatchWriter } from "./batchWriter.ts";
-import type { TopicBounds } from "./bounds.ts";
+import type { TopicOffsetBounds } from "./bounds.ts";
 import { ALL_TIME, type TimeSpan } from "./day.ts";
 import { readMaxBatchBytes, withoutTimestampLimits } from "./limits.ts";
 import { createPartitionLogClient, type PartitionLogClient } from "./log.ts";
-import { type ArchivedRecord, readRecordsInSpan, type TopicIncarnation } from "./select.ts";
+import { type ArchivedRecord, readArchivedRecordsInTimeSpan, type TopicIncarnation } from "./select.ts";
 
 /**
  * How many partitions are restored at once. Each holds one object in memory, in addition to the batch that is being
@@ -38,7 +38,7 @@ export interface RecordRestoreContext {
  * Returns the key of the marker which shows that a topic has only ever held these records. The key identifies the
  * target topic, the source topic and the time span.
  */
-const restoreMarkerKey = ({ store, generation, span }: RecordRestoreContext, { id }: TopicBounds): string =>
+const restoreMarkerKey = ({ store, generation, span }: RecordRestoreContext, { id }: TopicOffsetBounds): string =>
   `${store.prefix}restores/v1/${id}/${generation.topicId}/${span === ALL_TIME ? "all" : `${span.from}-${span.to}`}`;
 
 /**
@@ -48,12 +48,12 @@ const restoreMarkerKey = ({ store, generation, span }: RecordRestoreContext, { i
  * If nobody else has written to a partition, its offsets count the restored records, so comparing the last record is
  * enough. If retention has already deleted that record, the marker left by a restore of the same records decides.
  */
-export async function canResumeRestore(context: RecordRestoreContext, bounds: TopicBounds): Promise<boolean> {
+export async function canResumeRestore(context: RecordRestoreContext, bounds: TopicOffsetBounds): Promise<boolean> {
   const { cluster, store, topic, generation, span, retry } = context;
   const nonEmpty = bounds.partitions.filter(({ end }) => end > 0);
   const hasMarker = nonEmpty.length > 0 && (await store.bucket.get(restoreMarkerKey(context, bounds))) !== undefined;
   for (const { index, start, end } of nonEmpty) {
-    const rest = readRecordsInSpan(store, generation.partitions.get(index) ?? [], span, end - 1);
+    const rest = readArchivedRecordsInTimeSpan(store, generation.partitions.get(index) ?? [], span, end - 1);
     const { value } = (await rest.next()) as IteratorResult<ArchivedRecord, undefined>;
     if (!value) return false;
     const log = createPartitionLogClient(cluster, topic, index, retry);
@@ -84,20 +84,20 @@ async function readRecordAt(log: PartitionLogClient, topicId: string, offset: nu
  * record's offset is its sequence number, a broker then accepts each record only once and only at its own offset, even
  * if two restores run at the same time.
  */
-function deriveProducerIdentity(context: RecordRestoreContext, topic: TopicBounds): ProducerIdentity {
+function deriveProducerIdentity(context: RecordRestoreContext, topic: TopicOffsetBounds): ProducerIdentity {
   const digest = createHash("sha256").update(restoreMarkerKey(context, topic)).digest();
   return { producer: digest.readBigInt64BE() & (2n ** 63n - 1n), epoch: 0 };
 }
 
 /** Writes the missing records into a topic that is empty or partly restored. */
-export async function fillTopicFromArchive(context: RecordRestoreContext, bounds: TopicBounds): Promise<void> {
+export async function fillTopicFromArchive(context: RecordRestoreContext, bounds: TopicOffsetBounds): Promise<void> {
   const { cluster, store, topic, generation, span, retry } = context;
   const writer = deriveProducerIdentity(context, bounds);
   await store.bucket.put(restoreMarkerKey(context, bounds), `${topic}\n`);
   const most = await readMaxBatchBytes(cluster, topic, retry());
   await withoutTimestampLimits(cluster, topic, retry, () =>
     forEachConcurrently(bounds.partitions, PARTITION_CONCURRENCY, async ({ index, end }) => {
-      const rest = readRecordsInSpan(store, generation.partitions.get(index) ?? [], span, end);
+      const rest = readArchivedRecordsInTimeSpan(store, generation.partitions.get(index) ?? [], span, end);
       await appendRecords(
         createPartitionLogClient(cluster, topic, index, retry),
         { writer, topicId: bounds.id, end, most },
@@ -107,7 +107,7 @@ export async function fillTopicFromArchive(context: RecordRestoreContext, bounds
   );
 }
 
-export interface AppendTarget {
+export interface RecordAppendDestination {
   readonly writer: ProducerIdentity;
   readonly topicId: string;
   /** The partition's end offset. */
@@ -122,7 +122,7 @@ export interface AppendTarget {
  */
 export async function appendRecords(
   log: PartitionLogClient,
-  { writer, topicId, end, most }: AppendTarget,
+  { writer, topicId, end, most }: RecordAppendDestination,
   records: AsyncIterable<ArchivedRecord> | Iterable<ArchivedRecord>,
 ): Promise<number> {
   const batch = new RecordBatchWriter(most);

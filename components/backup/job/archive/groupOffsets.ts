@@ -37,7 +37,7 @@ export async function offsetsInRestoredTopic(
  * on since.
  * @param incarnations sorted with the latest records first
  */
-export async function findLatestIncarnation(
+export async function findLatestTopicIncarnation(
   store: BackupStore,
   topic: string,
   incarnations: readonly TopicIncarnation[],
@@ -59,7 +59,7 @@ export async function findLatestIncarnation(
  * created later has topics with the same names and newer records. Returns all incarnations if none is known, because a
  * topic may be younger than its cluster's last backup.
  */
-export async function incarnationsKnownToBackup(
+export async function topicIncarnationsInBackup(
   store: BackupStore,
   backup: string | undefined,
   incarnations: readonly TopicIncarnation[],
@@ -75,7 +75,7 @@ export async function incarnationsKnownToBackup(
  * replaced the restored one after the last backup, or belongs to a cluster that has made no backup. Neither its id nor
  * its records show which.
  */
-export async function newerUnknownIncarnations(
+export async function topicIncarnationsAfterBackup(
   store: BackupStore,
   restored: TopicIncarnation,
   incarnations: readonly TopicIncarnation[],

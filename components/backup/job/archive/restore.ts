@@ -16,17 +16,17 @@ import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import type { BackupStore } from "../metadata/store.ts";
 import type { SchemaRegistryContents } from "../schemas/contents.ts";
 import { findSchemaIdConflict } from "../schemas/records.ts";
-import { readTopicBounds, type TopicBounds } from "./bounds.ts";
+import { readTopicOffsetBounds, type TopicOffsetBounds } from "./bounds.ts";
 import { createRestoreTopic, TIMESTAMP_TYPE_CONFIG } from "./createTopic.ts";
 import { ALL_TIME, calendarDaySpan, type TimeSpan } from "./day.ts";
 import { canResumeRestore, fillTopicFromArchive, type RecordRestoreContext } from "./fill.ts";
 import {
-  findLatestIncarnation,
-  incarnationsKnownToBackup,
-  newerUnknownIncarnations,
+  findLatestTopicIncarnation,
   offsetsInRestoredTopic,
+  topicIncarnationsAfterBackup,
+  topicIncarnationsInBackup,
 } from "./groupOffsets.ts";
-import { countSliceRecords, findIncarnationsInSpan, type TopicIncarnation } from "./select.ts";
+import { countSliceRecords, findTopicIncarnationsInTimeSpan, type TopicIncarnation } from "./select.ts";
 
 export interface RestoreRecordsOptions {
   readonly topic: string;
@@ -74,14 +74,14 @@ export async function restoreRecords(
 ): Promise<AgentExitCode> {
   const span = date === undefined ? ALL_TIME : calendarDaySpan(date, zone);
   const [original, existing] = await retryUntilDeadline("topics", retry(), () =>
-    Promise.all([readTopicBounds(cluster, topic), readTopicBounds(cluster, to)]),
+    Promise.all([readTopicOffsetBounds(cluster, topic), readTopicOffsetBounds(cluster, to)]),
   );
-  const found = await findIncarnationsInSpan(store, topic, span);
+  const found = await findTopicIncarnationsInTimeSpan(store, topic, span);
   // Skip the existing topic, because its archive may hold only the records that an interrupted restore wrote into it.
   const earlier = found.filter(({ topicId }) => topicId !== existing?.id);
   const generation =
     id === undefined
-      ? ((await findLatestIncarnation(store, topic, await incarnationsKnownToBackup(store, backup, earlier))) ??
+      ? ((await findLatestTopicIncarnation(store, topic, await topicIncarnationsInBackup(store, backup, earlier))) ??
         found[0])
       : found.find(({ topicId }) => topicId === id);
   const { records, bytes } = generation ? await measureSpan(store, generation, span) : { records: 0, bytes: 0 };
@@ -95,7 +95,7 @@ export async function restoreRecords(
   out.line(
     date === undefined ? `${topic}, all that is archived` : `${topic} on ${date} in ${zone}, ${formatTimeSpan(span)}`,
   );
-  const unknown = backup && generation ? await newerUnknownIncarnations(store, generation, earlier) : [];
+  const unknown = backup && generation ? await topicIncarnationsAfterBackup(store, generation, earlier) : [];
   for (const other of found.filter((candidate) => candidate !== generation)) {
     const line = `without ${pluralize(other.records, "record")} of another topic of that name: --id ${other.topicId} has those`;
     out.line(unknown.includes(other) ? `! ${line}; ${REPLACED_TOPIC_HINT}` : `  ${line}`);
@@ -137,7 +137,7 @@ export async function restoreRecords(
   if (!yes) return finish("planned", `plan: ${size} into ${to}; nothing was changed. Again with --yes restores them`);
 
   await fillTopicFromArchive(context, existing ?? (await createRestoreTopic(cluster, to, partitions, retry())));
-  const filled = await retryUntilDeadline(`ends of ${to}`, retry(), () => readTopicBounds(cluster, to));
+  const filled = await retryUntilDeadline(`ends of ${to}`, retry(), () => readTopicOffsetBounds(cluster, to));
   if (!filled || totalRecords(filled) !== records)
     throw new Error(`found ${filled ? totalRecords(filled) : "no"} records in ${to}, expected ${records}`);
   const rejections = await commitGroupOffsets(cluster, groups, retry);
@@ -150,7 +150,7 @@ export async function restoreRecords(
 /** Returns why the restore must not write anything and how to fix that, or undefined if it can go ahead. */
 async function findRestoreBlocker(
   context: RecordRestoreContext,
-  existing: TopicBounds | undefined,
+  existing: TopicOffsetBounds | undefined,
   groups: readonly ConsumerGroupOffsets[],
 ): Promise<string | undefined> {
   const { cluster, topic, generation } = context;
@@ -179,7 +179,7 @@ const formatTimeSpan = ({ from, to }: TimeSpan): string =>
   `from ${new Date(from).toISOString()} until before ${new Date(to).toISOString()}`;
 
 /** Returns how many records were ever written to a topic, assuming that only restores have written to it. */
-const totalRecords = ({ partitions }: TopicBounds): number =>
+const totalRecords = ({ partitions }: TopicOffsetBounds): number =>
   partitions.reduce((sum, partition) => sum + partition.end, 0);
 
 /**

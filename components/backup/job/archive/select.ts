@@ -44,7 +44,7 @@ type Writable<T> = { -readonly [K in keyof T]: T[K] };
  * Returns the topic's incarnations that have records in the span. The one with the latest records comes first, because
  * it was created last.
  */
-export async function findIncarnationsInSpan(
+export async function findTopicIncarnationsInTimeSpan(
   store: BackupStore,
   topic: string,
   { from, to }: TimeSpan,
@@ -92,7 +92,7 @@ export interface ArchivedRecord {
  * @param skip how many records to skip at the start. Objects that are skipped entirely are not read.
  * @throws Error that names the missing or damaged object
  */
-export async function* readRecordsInSpan(
+export async function* readArchivedRecordsInTimeSpan(
   store: BackupStore,
   slices: readonly ArchiveSlice[],
   span: TimeSpan,

@@ -10,7 +10,7 @@ import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
-import { readTopicBounds } from "../archive/bounds.ts";
+import { readTopicOffsetBounds } from "../archive/bounds.ts";
 import { archivePartitionPrefix, type OffsetRange, padOffset } from "../archive/objects.ts";
 import type { BackupStore } from "../metadata/store.ts";
 import { type DrillCheckpoint, readDrillCheckpoint, writeDrillCheckpoint } from "./checkpoint.ts";
@@ -90,7 +90,9 @@ async function drillTopic(
     const inventory = await takeArchiveInventory(store, topic, checkpoint, sample);
     // Read the offsets after listing the objects, so that records which Kafka has deleted by then do not count as lost
     // by the archive.
-    const original = await retryUntilDeadline(`partitions of ${topic}`, retry(), () => readTopicBounds(cluster, topic));
+    const original = await retryUntilDeadline(`partitions of ${topic}`, retry(), () =>
+      readTopicOffsetBounds(cluster, topic),
+    );
     const retainedOffsets = (partitionKey: string): OffsetRange | undefined => {
       const found = original?.partitions.find(({ index }) => `${original.id}/${index}` === partitionKey);
       return found && { first: found.start, next: found.end };

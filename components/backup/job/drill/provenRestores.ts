@@ -1,7 +1,7 @@
 /** Records each topic's last proven restore in a ConfigMap, where the exporter and operators can read it. */
 
 import { type RetryOptions, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
-import { type ApiServerClient, bodyOrThrow } from "../../../shared/runtime/apiServer.ts";
+import { type ApiServerClient, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 
 /** @param configMap the name of the ConfigMap, which has one key per topic */
 export async function recordSuccessfulDrill(
@@ -14,6 +14,6 @@ export async function recordSuccessfulDrill(
   const what = `ConfigMap ${configMap}`;
   const resource = { api: "api/v1", plural: "configmaps", name: configMap };
   await retryUntilDeadline(what, retry, async () =>
-    bodyOrThrow(await api.send("PATCH", resource, { data: { [topic]: at.toISOString() } }), what),
+    responseBodyOrThrow(await api.send("PATCH", resource, { data: { [topic]: at.toISOString() } }), what),
   );
 }

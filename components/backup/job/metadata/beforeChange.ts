@@ -5,7 +5,7 @@
 import type { V1CronJob } from "@kubernetes/client-node";
 import { describeError, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
 import { hostnameResolves } from "../../../rollout/job/preflight/domain.ts";
-import type { RawObject } from "../../../shared/runtime/apiObjects.ts";
+import type { KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import { currentJobName, reportJobProblem } from "../../../shared/runtime/jobProblem.ts";
@@ -54,7 +54,7 @@ async function usedIamRoleBefore(api: () => ApiServerClient, out: Reporter): Pro
   try {
     const found = await retryUntilDeadline(what, retry, async () =>
       bodyOrUndefined(
-        await api().send<RawObject<V1CronJob>>("GET", { api: "apis/batch/v1", plural: "cronjobs", name }),
+        await api().send<KubernetesObjectJson<V1CronJob>>("GET", { api: "apis/batch/v1", plural: "cronjobs", name }),
         what,
       ),
     );

@@ -23,7 +23,7 @@ import { waitForPartitionLeaders } from "../../../topics/job/leaders.ts";
 import { readActualTopics } from "../../../topics/job/observe.ts";
 import { applyAccessPlan } from "../../../users/job/apply.ts";
 import type { SchemaRegistryContents } from "../schemas/contents.ts";
-import { importSchemasWithIds, REGISTRY_RESET_HINT, readSchemasWithoutLeftovers } from "../schemas/restore.ts";
+import { importSchemasWithIds, REGISTRY_RESET_HINT, readSchemasIgnoringPartialImport } from "../schemas/restore.ts";
 import type { MetadataKind, MetadataSnapshot, QuotaBackupEntry } from "./format.ts";
 import { readClusterMetadata } from "./observe.ts";
 import {
@@ -65,7 +65,7 @@ export async function restoreMetadata(
   const { plan, brokers } = await retryUntilDeadline("what the cluster holds", retry, async () => {
     // Only contact the registry if the backup has schemas, because the registry may be the very thing that is down.
     const needsRegistry = only.has("schemas") && (backup.schemas ?? []).length > 0;
-    const schemas = registry && needsRegistry ? await readSchemasWithoutLeftovers(registry) : undefined;
+    const schemas = registry && needsRegistry ? await readSchemasIgnoringPartialImport(registry) : undefined;
     const snapshot = { ...(await readClusterMetadata(cluster)), schemas };
     const { topics, brokers } = await readActualTopics(cluster, new Set(target.topics.map(({ name }) => name)));
     const consumed = new Set(backup.groups.flatMap(({ offsets }) => Object.keys(offsets)));

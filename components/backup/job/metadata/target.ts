@@ -4,7 +4,7 @@
  */
 
 import { formatAcl, parseAcl } from "../../../../kafka/access/acl.ts";
-import { findManualDenyAcls, withDenyMarkers } from "../../../../kafka/access/denials.ts";
+import { addMarkerForEachDenyAcl, findManualDenyAcls } from "../../../../kafka/access/denials.ts";
 import { usernamesDeletedWithUser } from "../../../../kafka/access/logins.ts";
 import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID, type UserSpec } from "../../../../kafka/access/userFile.ts";
 import type { TopicSpec } from "../../../../kafka/topicFile.ts";
@@ -53,7 +53,7 @@ const toTopicEntry = ({ name, partitions, replicationFactor, config }: TopicSpec
 const toAclEntries = ({ logins, accounts = [], acls }: UserSpec): AclBackupEntry[] =>
   [...logins, ...accounts].map((login) => ({
     principal: `${USER_PRINCIPAL_PREFIX}${login}`,
-    acls: withDenyMarkers(acls).map(formatAcl),
+    acls: addMarkerForEachDenyAcl(acls).map(formatAcl),
   }));
 
 /**

@@ -6,7 +6,7 @@
 import { readVarint } from "../../../../kafka/client/recordBatch.ts";
 import type { RetryOptions } from "../../../../kafka/client/retry.ts";
 import type { TimeSpan } from "../archive/day.ts";
-import { type ArchivedRecord, readRecordsInSpan, type TopicIncarnation } from "../archive/select.ts";
+import { type ArchivedRecord, readArchivedRecordsInTimeSpan, type TopicIncarnation } from "../archive/select.ts";
 import type { SubjectBackupEntry } from "../metadata/format.ts";
 import { type BackupStore, listBackupIds, readBackup } from "../metadata/store.ts";
 import { type ChangedSchemaId, findChangedSchemaIds, formatChangedSchemaId } from "./compare.ts";
@@ -53,7 +53,7 @@ async function findFirstUsedId(
 ): Promise<ChangedSchemaId | undefined> {
   const byId = new Map(changed.map((change) => [change.id, change]));
   for (const slices of generation.partitions.values())
-    for await (const archivedRecord of readRecordsInSpan(store, slices, span))
+    for await (const archivedRecord of readArchivedRecordsInTimeSpan(store, slices, span))
       for (const id of schemaIdsInRecord(archivedRecord)) if (byId.has(id)) return byId.get(id);
   return undefined;
 }

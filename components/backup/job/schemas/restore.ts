@@ -30,8 +30,9 @@ export async function readAllSchemas(
  * Returns the schemas that a restore could conflict with. The leftovers of an interrupted import do not count, because
  * they will be imported again.
  */
-export const readSchemasWithoutLeftovers = async (registry: SchemaRegistryContents): Promise<SubjectBackupEntry[]> =>
-  (await registry.isBegun()) ? [] : registry.read();
+export const readSchemasIgnoringPartialImport = async (
+  registry: SchemaRegistryContents,
+): Promise<SubjectBackupEntry[]> => ((await registry.isBegun()) ? [] : registry.read());
 
 /**
  * Imports the schemas and waits until each has its original id.

@@ -4,8 +4,8 @@ import { DISK_GUARD_RELEASE_FACTOR, expandBelowFreePercent } from "../../../../k
 import type { BrokerVolume } from "../../../rollout/job/reassign/volumes.ts";
 import type { VolumeClaim } from "../../../rollout/job/volumes/claims.ts";
 import { parseClaimBytes } from "../../../rollout/job/volumes/claims.ts";
-import { DEFAULT_THROTTLE_PACING, minProducerRate, stepDownRate } from "./pacing.ts";
-import { roundToGuardRate } from "./quotas.ts";
+import { DEFAULT_THROTTLE_PACING, minProducerRate, nextLowerProducerRate } from "./pacing.ts";
+import { roundToDiskGuardQuotaRate } from "./quotas.ts";
 
 /**
  * The figures that the guard keeps for a volume. The individual replica sizes of a large cluster would not fit into its
@@ -58,12 +58,12 @@ export function nextProducerRate(
   const freeRatio = Math.min(...volumes.map((volume) => volume.free / freeSpaceThreshold(volume, percent)));
   if (freeRatio >= (current === undefined ? 1 : DISK_GUARD_RELEASE_FACTOR)) return undefined;
   const first = Math.min(...volumes.map((volume) => freeSpaceThreshold(volume, percent))) / FIRST_RATE_SECONDS;
-  const allowed = (rate: number): number => Math.max(lowest, roundToGuardRate(rate));
+  const allowed = (rate: number): number => Math.max(lowest, roundToDiskGuardQuotaRate(rate));
   if (current === undefined) return allowed(first);
   const target = allowed(first / 2 ** (HALVINGS * Math.max(0, 1 - freeRatio)));
   // Differences of less than a step are ignored, so that the quotas are not rewritten at every check.
-  if (current < lowest || stepDownRate(target) >= current) return target;
-  const next = allowed(stepDownRate(current));
+  if (current < lowest || nextLowerProducerRate(target) >= current) return target;
+  const next = allowed(nextLowerProducerRate(current));
   return target <= next ? next : current;
 }
 

@@ -12,7 +12,7 @@ import {
   listRecordSizeLimits,
   type RecordSizeSettingsView,
 } from "../../../../kafka/recordSizes.ts";
-import { roundToGuardRate } from "./quotas.ts";
+import { roundToDiskGuardQuotaRate } from "./quotas.ts";
 
 export interface ThrottlePacing {
   /** The total bytes of one request from each producer that shares a user and client id. */
@@ -42,7 +42,8 @@ export function computeThrottlePacing(stack: RecordSizeSettingsView, producers =
 
 export const DEFAULT_THROTTLE_PACING: ThrottlePacing = computeThrottlePacing({ kafka: { config: {} } });
 
-export const minProducerRate = ({ burstBytes }: ThrottlePacing): number => roundToGuardRate(burstBytes / BURST_SECONDS);
+export const minProducerRate = ({ burstBytes }: ThrottlePacing): number =>
+  roundToDiskGuardQuotaRate(burstBytes / BURST_SECONDS);
 
 /** The lowest rate that may follow a rate which has been in force for `meterMs`. */
-export const stepDownRate = (rate: number): number => STEP_DOWN_RATIO * rate;
+export const nextLowerProducerRate = (rate: number): number => STEP_DOWN_RATIO * rate;

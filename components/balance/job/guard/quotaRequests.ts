@@ -3,7 +3,12 @@ import { ClientQuotaKeys } from "@platformatic/kafka";
 import { chunkBySize } from "../../../../kafka/client/chunks.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeErrorCode, TransientError } from "../../../../kafka/client/retry.ts";
-import { type ClientQuotaEntry, guardQuotaChanges, markerQuotaChanges, type ProducerQuotaChange } from "./quotas.ts";
+import {
+  type ClientQuotaEntry,
+  diskGuardMarkerQuotaChanges,
+  guardQuotaChanges,
+  type ProducerQuotaChange,
+} from "./quotas.ts";
 
 export async function readClientQuotas(cluster: KafkaClusterClient): Promise<readonly ClientQuotaEntry[]> {
   const { errorCode, errorMessage, entries } = await cluster.call("any", "DescribeClientQuotas", [], false);
@@ -60,6 +65,6 @@ export async function removeGuardQuotas(cluster: KafkaClusterClient): Promise<nu
   const found = await readClientQuotas(cluster);
   return (
     (await setGuardProducerRate(cluster, found, undefined)) +
-    (await alterProducerQuotas(cluster, markerQuotaChanges(found, false)))
+    (await alterProducerQuotas(cluster, diskGuardMarkerQuotaChanges(found, false)))
   );
 }

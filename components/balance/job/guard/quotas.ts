@@ -4,16 +4,16 @@
  */
 
 /**
- * The fixed rates that earlier releases set. They match the pattern of `roundToGuardRate`, so the guard takes them
+ * The fixed rates that earlier releases set. They match the pattern of `roundToDiskGuardQuotaRate`, so the guard takes them
  * over.
  */
 export const LEGACY_GUARD_RATES = [16_381, 4_093, 1_021] as const;
 
 /** Rounds bytes per second up to 3 less than a multiple of 1,024, a value that nobody sets by hand. */
-export const roundToGuardRate = (rate: number): number => Math.ceil((rate + 3) / 1024) * 1024 - 3;
+export const roundToDiskGuardQuotaRate = (rate: number): number => Math.ceil((rate + 3) / 1024) * 1024 - 3;
 
 /** The user name and client id of the marker quotas. No client authenticates with this name. */
-export const GUARD_MARKER_NAME = "__disk_guard";
+export const DISK_GUARD_MARKER_QUOTA_NAME = "__disk_guard";
 const MARKER_RATE = 2 ** 40;
 export const PRODUCER_BYTE_RATE_KEY = "producer_byte_rate";
 
@@ -47,17 +47,18 @@ function isGuardQuota(entry: ClientQuotaEntry): boolean {
     producerByteRate(entry),
   ];
   const isDefault = client === undefined ? user === null : client === null && user !== undefined;
-  return isDefault && rate !== undefined && rate === roundToGuardRate(rate);
+  return isDefault && rate !== undefined && rate === roundToDiskGuardQuotaRate(rate);
 }
 
 const MARKERS: readonly Entity[] = [
-  [{ entityType: "user", entityName: GUARD_MARKER_NAME }],
+  [{ entityType: "user", entityName: DISK_GUARD_MARKER_QUOTA_NAME }],
   [
-    { entityType: "user", entityName: GUARD_MARKER_NAME },
-    { entityType: "client-id", entityName: GUARD_MARKER_NAME },
+    { entityType: "user", entityName: DISK_GUARD_MARKER_QUOTA_NAME },
+    { entityType: "client-id", entityName: DISK_GUARD_MARKER_QUOTA_NAME },
   ],
 ];
-const isMarker = ({ entity }: ClientQuotaEntry): boolean => entityNameFor(entity, "user") === GUARD_MARKER_NAME;
+const isMarker = ({ entity }: ClientQuotaEntry): boolean =>
+  entityNameFor(entity, "user") === DISK_GUARD_MARKER_QUOTA_NAME;
 
 /** Filters out the guard's quotas and markers, because they are not drift and do not belong in a backup. */
 export const withoutGuardQuotas = <Entry extends ClientQuotaEntry>(entries: readonly Entry[]): Entry[] =>
@@ -75,7 +76,7 @@ export const producerQuotaKeys = (entries: readonly ClientQuotaEntry[]): Set<str
   new Set(producerQuotas(entries).map(({ entity }) => entityKey(entity)));
 
 /** The rate that the guard has set, or undefined if it throttles nobody. After an interrupted change, this is the highest rate. */
-export function currentGuardRate(entries: readonly ClientQuotaEntry[]): number | undefined {
+export function currentDiskGuardProducerRate(entries: readonly ClientQuotaEntry[]): number | undefined {
   const rates = entries.filter(isGuardQuota).map((entry) => producerByteRate(entry) ?? 0);
   return rates.length > 0 ? rates.reduce((highest, rate) => Math.max(highest, rate)) : undefined;
 }
@@ -89,7 +90,10 @@ export function currentGuardRate(entries: readonly ClientQuotaEntry[]): number |
  * without a quota by client id alone (`ClientQuotaManager.quotaMetricTags`), so the guard's quotas start on empty meters. The markers
  * are needed without other quotas too, because Kafka 3.9 remembers the kinds of deleted quotas until it restarts.
  */
-export function markerQuotaChanges(entries: readonly ClientQuotaEntry[], isWanted: boolean): ProducerQuotaChange[] {
+export function diskGuardMarkerQuotaChanges(
+  entries: readonly ClientQuotaEntry[],
+  isWanted: boolean,
+): ProducerQuotaChange[] {
   const present = entries.filter((entry) => isMarker(entry) && producerByteRate(entry) !== undefined);
   if (!isWanted) return present.map(({ entity }) => ({ entity, rate: undefined }));
   const missing = MARKERS.filter((marker) => !present.some(({ entity }) => entityKey(entity) === entityKey(marker)));

@@ -7,9 +7,9 @@ import { minProducerRate, type ThrottlePacing } from "./pacing.ts";
 import { alterProducerQuotas, readClientQuotas, setGuardProducerRate } from "./quotaRequests.ts";
 import {
   type ClientQuotaEntry,
-  currentGuardRate,
+  currentDiskGuardProducerRate,
+  diskGuardMarkerQuotaChanges,
   listExemptProducers,
-  markerQuotaChanges,
   producerQuotaKeys,
 } from "./quotas.ts";
 
@@ -42,8 +42,8 @@ export class ProducerThrottle {
     now: number,
   ): Promise<ProducerThrottleResult> {
     const quotas = await readClientQuotas(cluster);
-    const before = currentGuardRate(quotas);
-    const markers = markerQuotaChanges(quotas, this.#percent !== null);
+    const before = currentDiskGuardProducerRate(quotas);
+    const markers = diskGuardMarkerQuotaChanges(quotas, this.#percent !== null);
     const hasLostQuota = this.#hasLostQuota(quotas);
     if (markers.length > 0 || hasLostQuota) this.#metersEmptyAt = now + this.#pacing.meterMs;
     const rate = this.#nextRate(volumes, before, now);

@@ -6,9 +6,9 @@ import type { LocalKafkaNode, TlsListener } from "./node.ts";
 import { createPeerResolver } from "./peerResolver.ts";
 import { describeQuorumRequest, type QuorumStatus } from "./protocol/quorumRequests.ts";
 import {
-  addingReplicasRequest,
   type BrokerMetadataView,
   brokerMetadataRequest,
+  listAddingReplicasRequest,
   minIsrRequest,
   type NodeAddress,
   type NodeEndpoint,
@@ -18,7 +18,7 @@ import {
 import { MAX_QUORUM_LAG_MS, type PeerStatesById, type SidecarPeerState } from "./rules.ts";
 import { isNodeListening, sendSidecarRequest } from "./sendRequest.ts";
 
-export interface ClusterView {
+export interface SidecarClusterReader {
   readonly node: LocalKafkaNode;
   /** Returns the cluster metadata from the local broker. Rejects if the broker does not respond. */
   metadata(): Promise<BrokerMetadataView>;
@@ -48,7 +48,10 @@ const PEER_TIMEOUT_MS = 1_500;
 const NODE_TIMEOUT_MS = MAX_QUORUM_LAG_MS / 2;
 
 /** @param port the port of every sidecar, by default that of {@link SIDECAR_CONTRACT} */
-export function createClusterView(node: LocalKafkaNode, port: number = SIDECAR_CONTRACT.port): ClusterView {
+export function createSidecarClusterReader(
+  node: LocalKafkaNode,
+  port: number = SIDECAR_CONTRACT.port,
+): SidecarClusterReader {
   const localEndpoint = node.broker ?? node.controller;
   const names = createPeerResolver();
   const notePeers = (peers: ReadonlyMap<number, NodeAddress>) => {
@@ -130,7 +133,7 @@ export function createClusterView(node: LocalKafkaNode, port: number = SIDECAR_C
     metadata,
     added: ({ brokers, controller }) =>
       // On ZooKeeper only the controller knows the reassignments. A KRaft broker forwards the request itself.
-      sendSidecarRequest(controllerOf(brokers, controller) ?? broker(), addingReplicasRequest(node.id)),
+      sendSidecarRequest(controllerOf(brokers, controller) ?? broker(), listAddingReplicasRequest(node.id)),
     countedOn: async (others) => {
       const answers = [...others].map(async ([id, address]): Promise<[number, boolean][]> => {
         const endpoint = { ...address, ...node.peers, lookup: names.lookup };

@@ -29,18 +29,18 @@ interface PeerRecord {
    */
   readonly back: boolean;
 }
-export type PeerHistory = ReadonlyMap<number, PeerRecord>;
+export type LastPeerStatesByNodeId = ReadonlyMap<number, PeerRecord>;
 
 /** A peer that is gone for this long is no longer waited for, because a restart takes less time. */
 const GONE_AFTER_MS = 60_000;
 
 /** Returns the history after another check of the peers. */
-export function updatePeerHistory(
-  before: PeerHistory,
+export function updateLastPeerStates(
+  before: LastPeerStatesByNodeId,
   { all, active }: ClusterMembers,
   peers: PeerStatesById,
   now: number,
-): PeerHistory {
+): LastPeerStatesByNodeId {
   const nextRecord = (id: number): PeerRecord => {
     const [peer, old] = [peers.get(id), before.get(id)];
     if (peer) return { stopping: peer.stopping, goneSince: undefined, back: false };
@@ -55,14 +55,14 @@ export function updatePeerHistory(
 }
 
 /** Returns the peers that are known to be stopping, even if they no longer respond. */
-export const stoppingPeerIds = (history: PeerHistory): number[] =>
+export const stoppingPeerIds = (history: LastPeerStatesByNodeId): number[] =>
   [...history].filter(([, { stopping }]) => stopping).map(([id]) => id);
 
 /**
  * Returns whether at least one peer is stopping and all other peers are stopping or gone. Reports from stopping peers
  * count too.
  */
-export function isFullShutdown(history: PeerHistory, peers: PeerStatesById, now: number): boolean {
+export function isWholeClusterStopping(history: LastPeerStatesByNodeId, peers: PeerStatesById, now: number): boolean {
   // Second-hand reports are neither stored nor forwarded, because they could circulate after they stop being true.
   const reportedStopping = new Set([...peers.values()].flatMap(({ stopping, seen }) => (stopping ? seen : [])));
   const stops = ([id, { stopping, back }]: readonly [number, PeerRecord]) =>

@@ -3,13 +3,13 @@
  * node. It also opens if the whole cluster is stopping, or after half of the grace period.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterView } from "./clusterView.ts";
+import type { SidecarClusterReader } from "./clusterView.ts";
 import {
   type ClusterMembers,
-  isFullShutdown,
-  type PeerHistory,
+  isWholeClusterStopping,
+  type LastPeerStatesByNodeId,
   stoppingPeerIds,
-  updatePeerHistory,
+  updateLastPeerStates,
 } from "./fullShutdown.ts";
 import { isResponseTimeout } from "./protocol/kafkaConnection.ts";
 import {
@@ -20,9 +20,9 @@ import {
   type SidecarPeerState,
   topicsNeedingMinIsrCheck,
 } from "./rules.ts";
-import { peersAheadInQueue, type StopTicket, takeStopTicket } from "./stopQueue.ts";
+import { peersAheadInShutdownQueue, type ShutdownQueueTicket, takeShutdownQueueTicket } from "./stopQueue.ts";
 
-export interface StopGateOptions {
+export interface SafeShutdownGateOptions {
   /** The milliseconds after which a stop is allowed even if it is unsafe. */
   readonly budget: number;
   readonly log: (line: string) => void;
@@ -30,7 +30,7 @@ export interface StopGateOptions {
   readonly pause?: (milliseconds: number) => Promise<unknown>;
 }
 
-export interface StopGate {
+export interface SafeShutdownGate {
   /** Resolves with the reason when the node may stop. Concurrent callers wait for the same result. */
   enter(): Promise<string>;
   /** Returns the state to share with peers. */
@@ -77,17 +77,20 @@ function throwMinIsrUnknown(error: unknown): never {
   throw new Error(`min.insync.replicas is not known: ${error instanceof Error ? error.message : String(error)}`);
 }
 
-export function createStopGate(clusterView: ClusterView, options: StopGateOptions): StopGate {
+export function createSafeShutdownGate(
+  clusterView: SidecarClusterReader,
+  options: SafeShutdownGateOptions,
+): SafeShutdownGate {
   const { id, broker, controller, dynamic, voters } = clusterView.node;
   const mayVote = new Set(dynamic ? voters.keys() : []);
   const { budget, log, now = Date.now, pause = sleep } = options;
-  const ticket: StopTicket = { choosing: false, number: 0 };
+  const ticket: ShutdownQueueTicket = { choosing: false, number: 0 };
   let entered: Promise<string> | undefined;
   let passedAt: number | undefined;
   /** The time at which the requested stop is allowed regardless of safety. */
   let deadline = Number.POSITIVE_INFINITY;
   let wasDown = false;
-  let history: PeerHistory = new Map();
+  let history: LastPeerStatesByNodeId = new Map();
 
   async function enter(): Promise<string> {
     deadline = now() + budget;
@@ -122,17 +125,17 @@ export function createStopGate(clusterView: ClusterView, options: StopGateOption
     const members = await clusterView.members();
     const readPeers = async (): Promise<PeerStatesById> => {
       const peers = await clusterView.peers(members.hosts);
-      history = updatePeerHistory(history, members, peers, now());
+      history = updateLastPeerStates(history, members, peers, now());
       return peers;
     };
-    const isClusterStopping = (peers: PeerStatesById) => isFullShutdown(history, peers, now());
+    const isClusterStopping = (peers: PeerStatesById) => isWholeClusterStopping(history, peers, now());
     if (isClusterStopping(await readPeers()) || (members.all.size === 0 && !broker)) return shutdownVerdict();
-    await takeStopTicket(ticket, readPeers);
+    await takeShutdownQueueTicket(ticket, readPeers);
     try {
       for (;;) {
         const peers = await readPeers();
         if (isClusterStopping(peers)) return await shutdownVerdict();
-        const ahead = peersAheadInQueue(id, ticket, peers);
+        const ahead = peersAheadInShutdownQueue(id, ticket, peers);
         if (ahead.length === 0) return await checkSafeToStop(peers, members, readPeers);
         if (now() >= deadline) return wait(`nodes ${ahead.join(", ")} come first`);
         await pause(QUEUE_POLL_MS);

@@ -3,7 +3,7 @@
  * as recent as its last contact with a controller. The check queries other brokers rather than the quorum, because a
  * leaderless quorum fences nobody and brokers keep serving.
  */
-import type { ClusterView } from "./clusterView.ts";
+import type { SidecarClusterReader } from "./clusterView.ts";
 import type { BrokerMetadataView } from "./protocol/requests.ts";
 import { brokerIsolationReasons } from "./rules.ts";
 
@@ -12,7 +12,7 @@ import { brokerIsolationReasons } from "./rules.ts";
  * @param wasReady if true, confirmation from one random broker is enough, and the others are queried only if that fails
  */
 export async function checkBrokerIsolation(
-  clusterView: ClusterView,
+  clusterView: SidecarClusterReader,
   { brokers }: BrokerMetadataView,
   wasReady: boolean,
 ): Promise<string[]> {

@@ -5,7 +5,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { majoritySize } from "../../../../kafka/quorum.ts";
-import type { ClusterView } from "./clusterView.ts";
+import type { SidecarClusterReader } from "./clusterView.ts";
 import {
   addVoterRequest,
   type QuorumReplica,
@@ -44,7 +44,7 @@ const CHECK_INTERVAL_MS = 10_000;
 
 /** Checks periodically for a lost voter. The timer does not keep the process alive. */
 export async function watchLostVoter(
-  clusterView: ClusterView,
+  clusterView: SidecarClusterReader,
   log: (line: string) => void,
   pause: () => Promise<unknown> = () => sleep(CHECK_INTERVAL_MS, undefined, { ref: false }),
 ): Promise<never> {

@@ -7,8 +7,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { KAFKA_NODE_PATHS } from "../../../../kafka/paths.ts";
 import type { TokenKeySources } from "../../../../kafka/security/tokens.ts";
 import { SIDECAR_CONTRACT } from "../../sidecarContract.ts";
-import { createClusterView } from "./clusterView.ts";
-import { createStopGate } from "./gate.ts";
+import { createSidecarClusterReader } from "./clusterView.ts";
+import { createSafeShutdownGate } from "./gate.ts";
 import { watchLostVoter } from "./lostVoter.ts";
 import { schedulePeriodicGc } from "./memory.ts";
 import { parseLocalKafkaNode } from "./node.ts";
@@ -17,7 +17,7 @@ import { watchReadiness } from "./readiness.ts";
 import { watchRemovedControllers } from "./removedControllers.ts";
 import { watchCertificateRenewals } from "./renewal.ts";
 import { sendSidecarRequest } from "./sendRequest.ts";
-import { createGateServer, createStatusServer, type SidecarState } from "./server.ts";
+import { createShutdownGateServer, createStatusServer, type SidecarState } from "./server.ts";
 import { isQuorumGone, waitForServerExit } from "./shutdown.ts";
 import { watchTokenKeys } from "./tokenKeys.ts";
 
@@ -42,7 +42,7 @@ process.on("SIGTERM", () => {
   void waitForServerExit(serving, () => node.sidecar?.gate.stopping ?? false).then(() => process.exit(0));
 });
 createStatusServer(() => node.sidecar).listen(SIDECAR_CONTRACT.port);
-createGateServer(() => node.sidecar).listen(SIDECAR_CONTRACT.gatePort, "127.0.0.1");
+createShutdownGateServer(() => node.sidecar).listen(SIDECAR_CONTRACT.gatePort, "127.0.0.1");
 
 schedulePeriodicGc();
 
@@ -53,8 +53,8 @@ if (tokenKeys !== undefined)
 
 // The Kafka container prepares the node while the sidecar starts, which is faster than doing one after the other.
 while (!existsSync(file)) await sleep(FILE_POLL_MS);
-const clusterView = createClusterView(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
-const gate = createStopGate(clusterView, { budget: seconds * 1000, log });
+const clusterView = createSidecarClusterReader(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
+const gate = createSafeShutdownGate(clusterView, { budget: seconds * 1000, log });
 const { encrypted = [], controller } = clusterView.node;
 if (controller) {
   // This does nothing in a static quorum, where a node cannot come back as a different replica.

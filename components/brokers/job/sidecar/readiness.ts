@@ -1,7 +1,7 @@
 /** Checks the node's readiness periodically and caches the result, so that probes are cheap at any frequency. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterView } from "./clusterView.ts";
-import type { StopGate } from "./gate.ts";
+import type { SidecarClusterReader } from "./clusterView.ts";
+import type { SafeShutdownGate } from "./gate.ts";
 import { checkBrokerIsolation } from "./isolation.ts";
 import { brokerUnreadyReasons, controllerUnreadyReasons, outOfSyncReplicas } from "./rules.ts";
 
@@ -21,7 +21,7 @@ const PAUSE_PER_CPU_MS = { ready: 200, unready: 10 };
  * Runs a check and returns the reasons why the node is not ready.
  * @param wasReady whether the node was ready at the previous check
  */
-export async function findUnreadyReasons(clusterView: ClusterView, wasReady = false): Promise<string[]> {
+export async function findUnreadyReasons(clusterView: SidecarClusterReader, wasReady = false): Promise<string[]> {
   const { id, broker, controller, dynamic } = clusterView.node;
   const metadata = broker && (await clusterView.metadata());
   const reasons: string[] = [];
@@ -42,7 +42,11 @@ export async function findUnreadyReasons(clusterView: ClusterView, wasReady = fa
 }
 
 /** Starts the periodic checks. The timer does not keep the process alive. */
-export function watchReadiness(clusterView: ClusterView, gate: StopGate, log: (line: string) => void): NodeReadiness {
+export function watchReadiness(
+  clusterView: SidecarClusterReader,
+  gate: SafeShutdownGate,
+  log: (line: string) => void,
+): NodeReadiness {
   const readiness = { reasons: ["not looked at yet"] };
   const poll = async () => {
     let lastLogged = "";

@@ -6,7 +6,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { METADATA_VERSION_FEATURE } from "../../../../kafka/features.ts";
 import { CONTROLLER_ID_BASE } from "../../../../kafka/quorum.ts";
-import type { ClusterView } from "./clusterView.ts";
+import type { SidecarClusterReader } from "./clusterView.ts";
 import type { LocalKafkaNode } from "./node.ts";
 import { type FeatureLevels, findOutdatedNodeRequest, registerControllerRequest } from "./protocol/featureRequests.ts";
 import type { QuorumStatus } from "./protocol/quorumRequests.ts";
@@ -23,7 +23,7 @@ export function isCurrentController(id: number, { replicas }: QuorumStatus, { dy
 
 /** @returns true if every registered node supports this release's metadata version, so that nothing is left to do */
 async function reregisterRemoved(
-  clusterView: ClusterView,
+  clusterView: SidecarClusterReader,
   quorum: QuorumStatus,
   { supported, finalised }: FeatureLevels,
   log: (line: string) => void,
@@ -54,7 +54,7 @@ const CHECKS_BEFORE_REQUEST = { leader: 1, others: 6 };
  * @param readLocalFeatures returns the features of the local server, because the leader may run another release
  */
 export async function watchRemovedControllers(
-  clusterView: ClusterView,
+  clusterView: SidecarClusterReader,
   readLocalFeatures: () => Promise<FeatureLevels>,
   log: (line: string) => void,
   pause: () => Promise<unknown> = () => sleep(CHECK_INTERVAL_MS, undefined, { ref: false }),

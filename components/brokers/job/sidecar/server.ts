@@ -1,13 +1,13 @@
 /** The sidecar's two HTTP servers. The status server is open to other pods, and the gate server is local to the pod. */
 import type { Server } from "node:net";
 import { SIDECAR_CONTRACT } from "../../sidecarContract.ts";
-import type { StopGate } from "./gate.ts";
+import type { SafeShutdownGate } from "./gate.ts";
 import { createMinimalHttpServer, type SidecarHttpResponse } from "./http.ts";
 import type { NodeReadiness } from "./readiness.ts";
 
 export interface SidecarState {
   readonly readiness: NodeReadiness;
-  readonly gate: StopGate;
+  readonly gate: SafeShutdownGate;
   readonly serving: () => Promise<boolean>;
   /** Whether this container has received SIGTERM, as all containers do when their pod is deleted. */
   readonly leaving: () => boolean;
@@ -43,7 +43,7 @@ export const createStatusServer = (sidecar: GetSidecarState): Server =>
   createRoutedServer(sidecar, statusRoutes, STARTUP_ROUTES);
 
 /** Creates the server for the preStop hook. Any request to the gate marks this node as stopping, for its peers too. */
-export const createGateServer = (sidecar: GetSidecarState): Server =>
+export const createShutdownGateServer = (sidecar: GetSidecarState): Server =>
   createRoutedServer(sidecar, gateRoutes, GATE_STARTUP_ROUTES);
 
 const createRoutedServer = (

@@ -3,7 +3,7 @@
  * that is gone.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterView } from "./clusterView.ts";
+import type { SidecarClusterReader } from "./clusterView.ts";
 
 /** The interval between checks of whether the server is still running. */
 const POLL_INTERVAL_MS = 200;
@@ -43,7 +43,7 @@ const QUORUM_POLL_MS = 1_000;
  * @returns false once the server has closed its port, because it is then past that wait and is flushing its logs
  */
 export async function isQuorumGone(
-  clusterView: Pick<ClusterView, "node" | "serving" | "quorum" | "peers">,
+  clusterView: Pick<SidecarClusterReader, "node" | "serving" | "quorum" | "peers">,
   now: () => number = Date.now,
   pause: (milliseconds: number) => Promise<unknown> = sleep,
 ): Promise<boolean> {

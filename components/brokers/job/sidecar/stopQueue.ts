@@ -5,13 +5,16 @@
 import type { PeerStatesById } from "./rules.ts";
 
 /** A place in the queue. Number 0 means that the node has no ticket. */
-export interface StopTicket {
+export interface ShutdownQueueTicket {
   choosing: boolean;
   number: number;
 }
 
 /** Takes a ticket with a higher number than that of any peer. */
-export async function takeStopTicket(ticket: StopTicket, readPeers: () => Promise<PeerStatesById>): Promise<void> {
+export async function takeShutdownQueueTicket(
+  ticket: ShutdownQueueTicket,
+  readPeers: () => Promise<PeerStatesById>,
+): Promise<void> {
   ticket.choosing = true;
   try {
     const peers = await readPeers();
@@ -25,7 +28,7 @@ export async function takeStopTicket(ticket: StopTicket, readPeers: () => Promis
  * Returns the peers that go first because they have a lower number, have the same number and a lower id, or are still
  * choosing.
  */
-export function peersAheadInQueue(id: number, ticket: StopTicket, peers: PeerStatesById): number[] {
+export function peersAheadInShutdownQueue(id: number, ticket: ShutdownQueueTicket, peers: PeerStatesById): number[] {
   const ahead = [...peers.values()].filter(
     (peer) =>
       peer.choosing ||

@@ -43,7 +43,7 @@ export interface PlannedPartition {
 }
 
 /** Gains below this are rounding errors. */
-export const GAIN_EPSILON = 1e-9;
+export const MIN_BALANCE_IMPROVEMENT = 1e-9;
 export const BALANCED_RESOURCES = ["size", "write"] as const;
 export type BalancedResource = (typeof BALANCED_RESOURCES)[number];
 

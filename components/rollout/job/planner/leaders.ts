@@ -4,8 +4,8 @@
  */
 import { sum } from "../../../../kafka/values/lists.ts";
 import {
-  GAIN_EPSILON,
   getOrCreate,
+  MIN_BALANCE_IMPROVEMENT,
   type PlannedBroker,
   type PlannedPartition,
   type ReplicaAssignment,
@@ -38,7 +38,7 @@ export function balanceLeaders({ nodes, items, changed }: ReplicaAssignment, { w
       const relief = excess(from) - excess(from, -leaderOutboundRate(item), -1);
       for (const to of item.replicas.slice(1).filter(({ index }) => index >= 0)) {
         const gain = relief + excess(to) - excess(to, leaderOutboundRate(item), 1);
-        if (gain > (best?.gain ?? 0) + GAIN_EPSILON) best = { item, to, gain };
+        if (gain > (best?.gain ?? 0) + MIN_BALANCE_IMPROVEMENT) best = { item, to, gain };
       }
     }
     if (!best) return false;
@@ -57,7 +57,7 @@ export function balanceLeaders({ nodes, items, changed }: ReplicaAssignment, { w
  * Evens out the leader counts using only partitions that are moving anyway. The count per topic takes priority over the
  * total count.
  */
-export function balanceMovedLeaders({ items, changed }: ReplicaAssignment): void {
+export function balanceLeadersOfMovedPartitions({ items, changed }: ReplicaAssignment): void {
   const [all, topics] = [new Map<PlannedBroker, number>(), new Map<string, Map<PlannedBroker, number>>()];
   const tallies = ({ partition }: PlannedPartition) => [
     getOrCreate(topics, partition.topic, () => new Map<PlannedBroker, number>()),

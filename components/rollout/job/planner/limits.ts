@@ -22,9 +22,9 @@ const MIN_FILL_RATIO = 0.5;
  */
 const MAX_REPLICA_RATIO = 1.5;
 /** A violation smaller than this counts as within the limits. */
-export const NEGLIGIBLE_VIOLATION = 1e-4;
+export const BROKER_LIMIT_TOLERANCE = 1e-4;
 
-export function setBrokerLimits(
+export function setBrokerLoadLimits(
   assignment: ReplicaAssignment,
   { within, fill = MIN_FILL_RATIO, minDisk, minRate }: BalanceGoals,
 ): void {
@@ -76,9 +76,9 @@ function achievableAverages(
 /** Returns the bytes that any plan must move off overloaded brokers or onto underloaded brokers, whichever is more. */
 export function minBytesToCopy({ nodes }: ReplicaAssignment): number {
   const excess = (node: PlannedBroker, resource: BalancedResource) =>
-    node[resource].load - node[resource].high * (1 + NEGLIGIBLE_VIOLATION);
+    node[resource].load - node[resource].high * (1 + BROKER_LIMIT_TOLERANCE);
   const leaving = sum(nodes.map((node) => Math.max(0, excess(node, "size"), bytesToShed(node, excess(node, "write")))));
-  const coming = sum(nodes.map(({ size }) => Math.max(0, size.low - size.high * NEGLIGIBLE_VIOLATION - size.load)));
+  const coming = sum(nodes.map(({ size }) => Math.max(0, size.low - size.high * BROKER_LIMIT_TOLERANCE - size.load)));
   return Math.max(leaving, coming);
 }
 

@@ -5,8 +5,8 @@
  */
 import { sum } from "../../../../kafka/values/lists.ts";
 import { brokerLimitViolation, type PlannedBroker, ReplicaAssignment } from "./assignment.ts";
-import { balanceLeaders, balanceMovedLeaders, leaderOutboundRate, partitionsLedBy } from "./leaders.ts";
-import { minBytesToCopy, setBrokerLimits } from "./limits.ts";
+import { balanceLeaders, balanceLeadersOfMovedPartitions, leaderOutboundRate, partitionsLedBy } from "./leaders.ts";
+import { minBytesToCopy, setBrokerLoadLimits } from "./limits.ts";
 import type {
   BalanceGoals,
   BalancePlan,
@@ -41,7 +41,7 @@ export function planBalance(
   goals: BalanceGoals,
 ): BalancePlan {
   const assignment = new ReplicaAssignment(brokers, partitions);
-  setBrokerLimits(assignment, goals);
+  setBrokerLoadLimits(assignment, goals);
   const [before, least] = [summarizeLoads(assignment), minBytesToCopy(assignment)];
   moveUntilWithinLimits(assignment);
   dropUnneededMoves(assignment);
@@ -75,17 +75,17 @@ export function planScaleUp(
     brokers.map((broker) => ({ ...broker, other: 0 })),
     partitions,
   );
-  setBrokerLimits(large, SCALE_UP_GOALS);
+  setBrokerLoadLimits(large, SCALE_UP_GOALS);
   const hasJoined = ({ broker }: PlannedBroker) => joined.includes(broker.id);
   for (const node of large.nodes) node.maxReplicas = hasJoined(node) ? Number.POSITIVE_INFINITY : 0;
   // Spread topic by topic as long as that copies little more than necessary. Then move whichever replicas fit best.
   spreadReplicasByTopic(large, large.nodes.filter(hasJoined), isUsefulMove);
   moveUntilWithinLimits(large);
-  balanceMovedLeaders(large);
+  balanceLeadersOfMovedPartitions(large);
   balanceLeaders(large, SCALE_UP_GOALS);
 
   spreadReplicasByTopic(small, small.nodes, (_, from, to) => from.held.size - to.held.size > 1);
-  balanceMovedLeaders(small);
+  balanceLeadersOfMovedPartitions(small);
   return [...large.moves(), ...small.moves()];
 }
 
@@ -105,7 +105,7 @@ export function planDrain(
     partitions,
     ({ replicas }) => replicas.flatMap((id, at) => (isLeaving(id) ? [at] : [])),
     {
-      after: balanceMovedLeaders,
+      after: balanceLeadersOfMovedPartitions,
     },
   );
 }
@@ -173,7 +173,7 @@ export function computeBrokerLoads(
   goals: BalanceGoals,
 ): BrokerLoad[] {
   const assignment = new ReplicaAssignment(brokers, partitions);
-  setBrokerLimits(assignment, goals);
+  setBrokerLoadLimits(assignment, goals);
   return summarizeLoads(assignment);
 }
 

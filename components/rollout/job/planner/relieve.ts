@@ -7,12 +7,12 @@ import {
   BALANCED_RESOURCES,
   brokerLimitViolation,
   canMoveReplica,
-  GAIN_EPSILON,
+  MIN_BALANCE_IMPROVEMENT,
   type PlannedBroker,
   type PlannedPartition,
   type ReplicaAssignment,
 } from "./assignment.ts";
-import { NEGLIGIBLE_VIOLATION } from "./limits.ts";
+import { BROKER_LIMIT_TOLERANCE } from "./limits.ts";
 
 /** The fixed cost of one reassignment. It makes the planner prefer a few large moves to many small moves. */
 export const MOVE_OVERHEAD_BYTES = 2 ** 20;
@@ -52,7 +52,7 @@ export function moveUntilWithinLimits(assignment: ReplicaAssignment): void {
 function worstBroker(nodes: Iterable<PlannedBroker>): PlannedBroker | undefined {
   let found: PlannedBroker | undefined;
   for (const node of nodes)
-    if (brokerLimitViolation(node) > (found ? brokerLimitViolation(found) : NEGLIGIBLE_VIOLATION)) found = node;
+    if (brokerLimitViolation(node) > (found ? brokerLimitViolation(found) : BROKER_LIMIT_TOLERANCE)) found = node;
   return found;
 }
 
@@ -82,7 +82,11 @@ function bestMove(sources: Iterable<PlannedBroker>, destinations: readonly Plann
       for (const { to, now } of targets) {
         const gain = relief + now - brokerLimitViolation(to, item);
         const worth = gain / cost(item, to);
-        if (gain > GAIN_EPSILON && worth > (best?.worth ?? 0) * (1 + GAIN_EPSILON) && canMoveReplica(item, from, to))
+        if (
+          gain > MIN_BALANCE_IMPROVEMENT &&
+          worth > (best?.worth ?? 0) * (1 + MIN_BALANCE_IMPROVEMENT) &&
+          canMoveReplica(item, from, to)
+        )
           best = { item, from, to, worth };
       }
     }
@@ -111,7 +115,7 @@ function bestSwap(from: PlannedBroker, nodes: readonly PlannedBroker[]): Candida
         if (back.size >= item.size || !canMoveReplica(back, to, from)) continue;
         const gain = before - brokerLimitViolation(from, back, item) - brokerLimitViolation(to, item, back);
         const worth = gain / (cost(item, to) + cost(back, from));
-        if (gain > GAIN_EPSILON && worth > (best?.worth ?? 0)) best = { item, from, to, worth, back };
+        if (gain > MIN_BALANCE_IMPROVEMENT && worth > (best?.worth ?? 0)) best = { item, from, to, worth, back };
       }
     }
   }

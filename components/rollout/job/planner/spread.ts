@@ -4,9 +4,9 @@
 import {
   brokerLimitViolation,
   canMoveReplica,
-  GAIN_EPSILON,
   getOrCreate,
   hasReplicaInRack,
+  MIN_BALANCE_IMPROVEMENT,
   type PlannedBroker,
   type PlannedPartition,
   type ReplicaAssignment,
@@ -26,7 +26,7 @@ const CANDIDATES_PER_MOVE = 500;
 export const isUsefulMove: MovePredicate = (item, from, to) =>
   item.size <= Math.max(to.size.low - to.size.load, from.size.load - from.size.high) + OVERSHOOT_RATIO * to.size.high &&
   brokerLimitViolation(from, undefined, item) + brokerLimitViolation(to, item) <
-    brokerLimitViolation(from) + brokerLimitViolation(to) - GAIN_EPSILON;
+    brokerLimitViolation(from) + brokerLimitViolation(to) - MIN_BALANCE_IMPROVEMENT;
 
 const fullness = ({ size, broker }: PlannedBroker): number => size.load / broker.capacity;
 

@@ -19,7 +19,7 @@ const PROBE_EXPLANATIONS: Readonly<Partial<Record<ConnectionProbeResult, string>
  * @returns a function that takes the ids of the brokers that are down, and returns a message for each broker that has
  * reached the limit
  */
-export function createAbsenceTracker(
+export function createAbsentBrokerTracker(
   addresses: readonly string[],
   limit = ABSENCE_LIMIT_MS,
 ): (downIds: readonly number[]) => Promise<string[]> {

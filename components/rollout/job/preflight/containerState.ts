@@ -1,11 +1,11 @@
 /** Interprets the status that the kubelet reports for a container, and finds the settings that are responsible for a failure. */
 import type { V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
-import type { Raw, RawObject } from "../../../shared/runtime/apiObjects.ts";
+import type { ApiJson, KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts";
 
-export type PodApiResponse = Pick<RawObject<V1Pod, "name" | "uid">, "metadata" | "status">;
+export type PodApiResponse = Pick<KubernetesObjectJson<V1Pod, "name" | "uid">, "metadata" | "status">;
 
 /** The status as raw JSON or from the Kubernetes client. */
-export type ContainerStatus = Raw<V1ContainerStatus> | V1ContainerStatus;
+export type ContainerStatus = ApiJson<V1ContainerStatus> | V1ContainerStatus;
 
 /** These reasons are defined in the kubelet's pkg/kubelet/images. */
 const PULL_FAILURES = [

@@ -11,8 +11,8 @@ import { isDeepStrictEqual } from "node:util";
 import type { V1Deployment } from "@kubernetes/client-node";
 import { describeError, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
 import { IMAGE_CHECK_APP, IMAGE_CHECK_LABEL } from "../../../shared/labels.ts";
-import type { RawObject } from "../../../shared/runtime/apiObjects.ts";
-import { type ApiServerClient, bodyOrThrow } from "../../../shared/runtime/apiServer.ts";
+import type { KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts";
+import { type ApiServerClient, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import {
   type ContainerStatus,
@@ -23,7 +23,7 @@ import {
 } from "./containerState.ts";
 import { APPS_API_PATH, type ObservedStatefulSet } from "./nodePods.ts";
 
-export interface CheckedImage {
+export interface ImageToPullCheck {
   readonly container: string;
   readonly image: string;
   readonly setting: string;
@@ -31,12 +31,12 @@ export interface CheckedImage {
 
 export interface ImageCheckSpec {
   readonly digest: string;
-  readonly images: readonly CheckedImage[];
+  readonly images: readonly ImageToPullCheck[];
   readonly nodeSelector: Readonly<Record<string, string>>;
 }
 
 /** All times are in milliseconds. */
-export interface ImageCheckTimes {
+export interface ImageCheckTimeouts {
   readonly period: number;
   /** How long a failure must last. The kubelet tries again after 10 s, so a registry may fail once. */
   readonly failure: number;
@@ -48,7 +48,7 @@ export interface ImageCheckTimes {
   readonly longest: number;
 }
 
-const DEFAULT_TIMES: ImageCheckTimes = {
+const DEFAULT_TIMES: ImageCheckTimeouts = {
   period: 250,
   failure: 15_000,
   firstDeployment: 10_000,
@@ -71,7 +71,7 @@ interface Verdict {
 }
 
 /** Images that a node already uses need no check, so a registry outage does not block other changes. */
-function newImages(check: ImageCheckSpec, sets: readonly ObservedStatefulSet[]): CheckedImage[] {
+function newImages(check: ImageCheckSpec, sets: readonly ObservedStatefulSet[]): ImageToPullCheck[] {
   const pods = sets.flatMap((set) => set.pods).filter((pod) => isDeepStrictEqual(pod.nodeSelector, check.nodeSelector));
   return check.images.filter(({ image }) => !pods.some(({ images }) => images.includes(image)));
 }
@@ -82,7 +82,7 @@ export async function findImagePullProblems(
   check: ImageCheckSpec,
   sets: readonly ObservedStatefulSet[],
   out: Reporter,
-  times: ImageCheckTimes = DEFAULT_TIMES,
+  times: ImageCheckTimeouts = DEFAULT_TIMES,
 ): Promise<readonly string[]> {
   const images = newImages(check, sets);
   const withRetry = <T>(request: () => Promise<T>): Promise<T> =>
@@ -121,12 +121,16 @@ async function scale(api: ApiServerClient, replicas: number): Promise<void> {
   const place = { api: APPS_API_PATH, plural: "deployments", name: IMAGE_CHECK_APP, subresource: "scale" };
   const answer = await api.send("PATCH", place, { spec: { replicas } });
   if (answer.code === 404 && replicas === 0) return;
-  bodyOrThrow(answer, `Deployment ${IMAGE_CHECK_APP}`);
+  responseBodyOrThrow(answer, `Deployment ${IMAGE_CHECK_APP}`);
 }
 
-async function readVerdict(api: ApiServerClient, digest: string, images: readonly CheckedImage[]): Promise<Verdict> {
+async function readVerdict(
+  api: ApiServerClient,
+  digest: string,
+  images: readonly ImageToPullCheck[],
+): Promise<Verdict> {
   const query = { labelSelector: `${IMAGE_CHECK_LABEL}=${digest}` };
-  const { items } = bodyOrThrow(
+  const { items } = responseBodyOrThrow(
     await api.send<{ items: PodApiResponse[] }>("GET", { api: "api/v1", plural: "pods", query }),
     "pods",
   );
@@ -140,7 +144,7 @@ async function readVerdict(api: ApiServerClient, digest: string, images: readonl
     const remedy = "Check scheduling.nodeSelector and scheduling.tolerations, or add a Kubernetes node.";
     return { state: "pending", lines: [`No Kubernetes node accepts the pod: ${message} ${remedy}`] };
   }
-  const statusOf = ({ container }: CheckedImage): ContainerStatus =>
+  const statusOf = ({ container }: ImageToPullCheck): ContainerStatus =>
     pod.status?.containerStatuses?.find(({ name }) => name === container) ?? { name: container };
   const failed = images.filter((checked) => isImagePullFailing(statusOf(checked)));
   if (failed.length > 0) {
@@ -158,12 +162,12 @@ async function readVerdict(api: ApiServerClient, digest: string, images: readonl
 
 /** The preflight of an interrupted deployment may still be running, so two checks can share the Deployment for a moment. */
 async function verdictWithoutPod(api: ApiServerClient, digest: string): Promise<Verdict> {
-  const answer = await api.send<RawObject<V1Deployment>>("GET", {
+  const answer = await api.send<KubernetesObjectJson<V1Deployment>>("GET", {
     api: APPS_API_PATH,
     plural: "deployments",
     name: IMAGE_CHECK_APP,
   });
-  const { spec, status: { conditions = [] } = {} } = bodyOrThrow(answer, `Deployment ${IMAGE_CHECK_APP}`);
+  const { spec, status: { conditions = [] } = {} } = responseBodyOrThrow(answer, `Deployment ${IMAGE_CHECK_APP}`);
   if (spec.template?.metadata?.labels?.[IMAGE_CHECK_LABEL] !== digest) {
     return { state: "failed", lines: [`Another deployment has changed the images of Deployment ${IMAGE_CHECK_APP}.`] };
   }

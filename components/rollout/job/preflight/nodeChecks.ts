@@ -6,7 +6,7 @@ import { findImagePullProblems, type ImageCheckSpec } from "./images.ts";
 import { type ObservedStatefulSet, type PlannedStatefulSet, readStatefulSets } from "./nodePods.ts";
 import { type PodRepairPlan, planPodRepair } from "./repairPlan.ts";
 
-export interface NodeCheckPlan {
+export interface KubernetesPreflightPlan {
   /** The StatefulSets, in the order in which the deployment updates them. */
   readonly sets: readonly PlannedStatefulSet[];
   readonly imageCheck: ImageCheckSpec;
@@ -26,7 +26,7 @@ const API_WAIT_MS = 10_000;
  */
 export function createNodeChecks(
   api: ApiServerClient,
-  { sets, imageCheck }: NodeCheckPlan,
+  { sets, imageCheck }: KubernetesPreflightPlan,
   out: Reporter,
   wait: number = API_WAIT_MS,
 ): KubernetesNodeChecks {

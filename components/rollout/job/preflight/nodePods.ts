@@ -2,15 +2,15 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { V1StatefulSet } from "@kubernetes/client-node";
-import type { RawObject, WithReplicas } from "../../../shared/runtime/apiObjects.ts";
-import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
+import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts";
+import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import { isContainerFailing, type PodApiResponse } from "./containerState.ts";
 import {
-  metadataOutsideFingerprint,
   type NodePodTemplate,
   podTemplateFingerprint,
   type TemplateMetadataKeys,
   templateContainers,
+  unfingerprintedPodMetadata,
 } from "./podTemplate.ts";
 
 /** The desired state of a StatefulSet after the deployment. */
@@ -55,8 +55,8 @@ export interface ObservedStatefulSet extends PlannedStatefulSet {
   readonly plannedRevision: string | undefined;
 }
 
-type StatefulSetResponse = RawObject<V1StatefulSet, "generation"> &
-  WithReplicas & { readonly spec: { readonly template: NodePodTemplate } };
+type StatefulSetResponse = KubernetesObjectJson<V1StatefulSet, "generation"> &
+  HasReplicaCountSpec & { readonly spec: { readonly template: NodePodTemplate } };
 
 export const APPS_API_PATH = "apis/apps/v1";
 
@@ -98,10 +98,10 @@ function keepsMetadata(
   setTemplate: NodePodTemplate,
   keys: TemplateMetadataKeys,
 ): boolean {
-  const other = metadataOutsideFingerprint(podTemplate, keys);
+  const other = unfingerprintedPodMetadata(podTemplate, keys);
   return (
     Object.keys(other).every((key) => key === RESTARTED_AT) &&
-    isDeepStrictEqual(other, metadataOutsideFingerprint(setTemplate, keys))
+    isDeepStrictEqual(other, unfingerprintedPodMetadata(setTemplate, keys))
   );
 }
 
@@ -141,5 +141,5 @@ function podState(
 export async function deletePod(api: ApiServerClient, { name, uid }: ObservedNodePod): Promise<void> {
   const answer = await api.send("DELETE", { api: "api/v1", plural: "pods", name }, { preconditions: { uid } });
   // Both codes mean that the StatefulSet controller has already replaced the pod.
-  if (answer.code !== 404 && answer.code !== 409) bodyOrThrow(answer, `pod ${name}`);
+  if (answer.code !== 404 && answer.code !== 409) responseBodyOrThrow(answer, `pod ${name}`);
 }

@@ -89,7 +89,7 @@ const entriesWhere = (values: object | undefined, isWanted: (key: string) => boo
   Object.fromEntries(Object.entries(values ?? {}).filter(([key]) => isWanted(key)));
 
 /** The labels and annotations that the fingerprint leaves out. */
-export const metadataOutsideFingerprint = (
+export const unfingerprintedPodMetadata = (
   { metadata }: NodePodTemplate,
   keys: TemplateMetadataKeys,
 ): Record<string, unknown> => ({

@@ -23,7 +23,7 @@ import { drainBrokers, ImpossibleReassignmentError } from "../reassign/reassign.
 import { readClusterState } from "../reassign/state.ts";
 import { throttleRunningMoves } from "../reassign/throttle.ts";
 import { ThrottledReplicaLists } from "../reassign/throttledReplicas.ts";
-import { createAbsenceTracker } from "./absent.ts";
+import { createAbsentBrokerTracker } from "./absent.ts";
 import { type ClusterIdentity, findClusterMismatch } from "./clusterIdentity.ts";
 import { findMigrationPhaseBlocker, phaseNeedsLiveBrokers } from "./coordination.ts";
 import { findClusterDomainMismatch, hostnameResolves, readResolvConf } from "./domain.ts";
@@ -345,7 +345,7 @@ async function findPersistentProblems(
   };
   let problems: string[] = [];
   let [fewestOutOfSync, up] = [Number.POSITIVE_INFINITY, ""];
-  const absent = createAbsenceTracker(options.brokers, options.absence);
+  const absent = createAbsentBrokerTracker(options.brokers, options.absence);
   try {
     await retryUntilDeadline("a cluster that can be restarted safely", limit, async () => {
       const repair = await readRepairPlan(options);

@@ -15,7 +15,7 @@ import { readClusterLoad, readLoadForMoves } from "./load.ts";
 import { type ReassignmentOptions, runReassignmentLoop, startReassignments } from "./mover.ts";
 import { type ClusterState, formatTopicPartition, readClusterState } from "./state.ts";
 import type { ThrottleContext } from "./throttle.ts";
-import { ThrottleBudget } from "./throttledWrites.ts";
+import { ReplicationThrottleBudget } from "./throttledWrites.ts";
 import { type BrokerVolume, findDiskSpaceShortages } from "./volumes.ts";
 
 export interface BrokerDrainOptions extends ReassignmentOptions {
@@ -102,7 +102,9 @@ export async function drainBrokers(
         "grow kafka.storage.data in an `up` before, keep more brokers, or shorten retention; where that disk holds other things as well, allow the rule preflight";
       throw new ImpossibleReassignmentError(`too little room on brokers that stay: ${summarizeList(full)}; ${remedy}`);
     }
-    const tooSlow = options.asTheyAre ? undefined : new ThrottleBudget(partitions).problem(moves, options.throttle);
+    const tooSlow = options.asTheyAre
+      ? undefined
+      : new ReplicationThrottleBudget(partitions).problem(moves, options.throttle);
     if (tooSlow !== undefined) throw new ImpossibleReassignmentError(tooSlow);
     await announceAndStart(cluster, state, moves, options, run);
     for (const { topic, partition, replicas: target } of moves) {
@@ -151,7 +153,7 @@ export async function spreadOntoNewBrokers(
     const planned = planScaleUp(withExpandedCapacity(remaining, joined), partitions, joined);
     // The new brokers are already running, so failing now would leave the deployment half applied. Busy partitions move
     // in batches instead.
-    const writes = new ThrottleBudget(partitions);
+    const writes = new ReplicationThrottleBudget(partitions);
     const orderedBatches = writes.batches(planned, options.throttle);
     const [tooSlow] = orderedBatches.flatMap((batch) => writes.problem(batch, options.throttle) ?? []);
     if (tooSlow !== undefined) throw new ImpossibleReassignmentError(tooSlow);

@@ -11,7 +11,7 @@ import type { ReassignmentOptions } from "./mover.ts";
 import { type BrokerDrainOptions, reassignAndWait } from "./reassign.ts";
 import { findDownBrokers } from "./registered.ts";
 import { type ClusterState, formatTopicPartition, readClusterState } from "./state.ts";
-import { ThrottleBudget } from "./throttledWrites.ts";
+import { ReplicationThrottleBudget } from "./throttledWrites.ts";
 import { findDiskSpaceShortages } from "./volumes.ts";
 
 const DISK_SPACE_REMEDY =
@@ -59,7 +59,7 @@ async function planFactorChange(
     tooTight:
       full.length > 0
         ? `too little disk space for more replicas: ${summarizeList(full)}; ${DISK_SPACE_REMEDY}`
-        : new ThrottleBudget(partitions).problem(moves, limits.throttle),
+        : new ReplicationThrottleBudget(partitions).problem(moves, limits.throttle),
   };
 }
 

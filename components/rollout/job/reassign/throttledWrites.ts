@@ -19,7 +19,7 @@ export interface ThrottledTraffic {
   readonly bytes: number;
 }
 
-export class ThrottleBudget {
+export class ReplicationThrottleBudget {
   readonly #partitions: ReadonlyMap<string, PartitionLoad>;
   readonly #topics: ReadonlyMap<string, readonly PartitionLoad[]>;
 

@@ -1,17 +1,17 @@
 /** Reads Certificates and pods in this pod's namespace, and evicts pods, through the API server. */
 
 import { TransientError } from "../../../../kafka/client/retry.ts";
-import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
+import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import type {
-  CertificateNodeSet,
   CertManagerCertificate,
-  ObservedCertificateNodeSet,
+  NodeSetCertificateState,
   PodWithStartTime,
+  StatefulSetCertificateRef,
 } from "./nodes.ts";
 
 export interface NodePodClient {
   /** Reads the Certificate and the pods of each node set. */
-  look(sets: readonly CertificateNodeSet[]): Promise<ObservedCertificateNodeSet[]>;
+  look(sets: readonly StatefulSetCertificateRef[]): Promise<NodeSetCertificateState[]>;
   /**
    * Evicts a pod the way a node drain does, so its PodDisruptionBudget applies.
    * @returns the reason why the pod cannot be evicted now, or undefined if the eviction was accepted
@@ -27,7 +27,7 @@ export function createNodePodClient({ namespace, send }: ApiServerClient): NodeP
     name,
     replicas,
     certificate: of,
-  }: CertificateNodeSet): Promise<ObservedCertificateNodeSet> => {
+  }: StatefulSetCertificateRef): Promise<NodeSetCertificateState> => {
     const found = bodyOrUndefined(await send<CertManagerCertificate>("GET", certificate(of)), `certificate ${of}`);
     const names = Array.from({ length: replicas }, (_, ordinal) => `${name}-${ordinal}`);
     const nodes = names.map(async (podName) => ({
@@ -49,7 +49,7 @@ export function createNodePodClient({ namespace, send }: ApiServerClient): NodeP
       try {
         const answer = await send("POST", { ...pod(name), subresource: "eviction" }, eviction);
         if (answer.code === 404) return `pod ${name} is gone already`;
-        bodyOrThrow(answer, `pod ${name}`);
+        responseBodyOrThrow(answer, `pod ${name}`);
         return undefined;
       } catch (error) {
         if (error instanceof TransientError) return error.message;

@@ -4,7 +4,7 @@
  * every connection of a ZooKeeper member, keep the certificate that was current at startup.
  */
 import type { V1Condition, V1Pod } from "@kubernetes/client-node";
-import type { Raw } from "../../../shared/runtime/apiObjects.ts";
+import type { ApiJson } from "../../../shared/runtime/apiObjects.ts";
 import { renewalRestartDelays } from "./restarts.ts";
 
 /** The fields of a cert-manager Certificate that this module reads. */
@@ -20,12 +20,12 @@ export interface CertManagerCertificate {
   };
 }
 
-export type PodWithStartTime = Raw<V1Pod>;
+export type PodWithStartTime = ApiJson<V1Pod>;
 
-type Condition = Raw<V1Condition>;
+type Condition = ApiJson<V1Condition>;
 
 /** The observed state of a node set that shares one certificate. A missing Certificate or pod is undefined. */
-export interface ObservedCertificateNodeSet {
+export interface NodeSetCertificateState {
   readonly certificate: { readonly name: string; readonly found: CertManagerCertificate | undefined };
   readonly nodes: readonly { readonly name: string; readonly pod: PodWithStartTime | undefined }[];
 }
@@ -70,7 +70,7 @@ export type CertificateRestartStep =
  * @param evictedUids the uids of evicted pods, which count as stopping even if the API server does not show that yet
  */
 export function findStaleCertificates(
-  sets: readonly ObservedCertificateNodeSet[],
+  sets: readonly NodeSetCertificateState[],
   timing: CertificateRestartTiming,
   evictedUids: ReadonlySet<string> = new Set(),
 ): CertificateFindings {
@@ -145,7 +145,7 @@ function scaleTimingToLifetime(
 function newestCertificateStart({
   name,
   found,
-}: ObservedCertificateNodeSet["certificate"]): { at: number; first: boolean } | string {
+}: NodeSetCertificateState["certificate"]): { at: number; first: boolean } | string {
   if (!found) return `certificate ${name} does not exist`;
   const { notBefore, revision, conditions } = found.status ?? {};
   if (!hasTrueCondition(conditions, "Ready")) {
@@ -167,7 +167,7 @@ const hasTrueCondition = (conditions: readonly Condition[] | undefined, wanted: 
   (conditions ?? []).some(({ type, status }) => type === wanted && status === "True");
 
 /** A node set whose pods must restart after their certificate is renewed. */
-export interface CertificateNodeSet {
+export interface StatefulSetCertificateRef {
   /** The name of the StatefulSet. Its pods are `<name>-0` to `<name>-<replicas - 1>`. */
   readonly name: string;
   readonly replicas: number;

@@ -12,11 +12,11 @@ import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import type { NodePodClient } from "./kubernetes.ts";
 import {
   type CertificateFindings,
-  type CertificateNodeSet,
   type CertificateRestartTiming,
   findStaleCertificates,
   nextCertificateRestartStep,
   type StaleCertificateNode,
+  type StatefulSetCertificateRef,
 } from "./nodes.ts";
 
 /** The report that `--json` prints. */
@@ -41,7 +41,7 @@ const POLL_INTERVAL_MS = 2_000;
 
 export async function restartForNewCertificates(
   nodes: NodePodClient,
-  sets: readonly CertificateNodeSet[],
+  sets: readonly StatefulSetCertificateRef[],
   options: CertificateRestartOptions,
   out: Reporter,
 ): Promise<AgentExitCode> {

@@ -16,7 +16,7 @@ import { electPreferredLeaders } from "./leaders.ts";
 import { prepareDynamicQuorum } from "./prepareQuorum.ts";
 import { unregisterRemovedBrokers } from "./unregister.ts";
 
-export interface SettleOptions {
+export interface PostRolloutOptions {
   /** The desired number of brokers. Their ids range from 0 to `replicas - 1`. */
   readonly replicas: number;
   /** Whether to move partitions onto new brokers. */
@@ -38,7 +38,7 @@ export interface SettleOptions {
 }
 
 /** The report that `--json` prints. */
-export interface SettleReport {
+export interface PostRolloutReport {
   readonly outcome: "settled";
   /** The number of partitions that were moved off removed brokers. */
   readonly rescued: number;
@@ -52,9 +52,9 @@ export interface SettleReport {
   readonly voters?: readonly number[];
 }
 
-export async function settleCluster(
+export async function runPostRolloutTasks(
   cluster: KafkaClusterClient,
-  options: SettleOptions,
+  options: PostRolloutOptions,
   out: Reporter,
 ): Promise<AgentExitCode> {
   const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
@@ -79,7 +79,7 @@ export async function settleCluster(
   const rescued = await drainBrokers(cluster, replicas, moveOptions);
   await waitForInSyncReplicas(cluster, retry);
   const state = await readClusterState(cluster);
-  const joined = findUnderfilledBrokers({
+  const joined = findBrokersWithFewReplicas({
     ...state,
     brokers: state.brokers.filter(({ id }) => !cordoned.includes(id)),
   });
@@ -117,7 +117,7 @@ export async function settleCluster(
     elected,
     unregistered,
     ...(voters.length > 0 ? { voters } : {}),
-  } satisfies SettleReport);
+  } satisfies PostRolloutReport);
   return AGENT_EXIT_CODES.ok;
 }
 
@@ -143,7 +143,7 @@ async function waitForInSyncReplicas(cluster: KafkaClusterClient, retry: RetryOp
 }
 
 /** Returns the ids of the brokers that hold fewer than half the average number of replicas. */
-export function findUnderfilledBrokers(state: ClusterState): number[] {
+export function findBrokersWithFewReplicas(state: ClusterState): number[] {
   const load = new Map(state.brokers.map(({ id }) => [id, 0]));
   for (const id of state.partitions.flatMap(({ target }) => target))
     if (load.has(id)) load.set(id, (load.get(id) ?? 0) + 1);

@@ -1,10 +1,10 @@
 /** Pure functions that decide the next step for expanding a PersistentVolumeClaim. */
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { formatBytes, parseQuantityBytes } from "../../../../kafka/values/units.ts";
-import type { Raw } from "../../../shared/runtime/apiObjects.ts";
+import type { ApiJson } from "../../../shared/runtime/apiObjects.ts";
 
 /** A PersistentVolumeClaim, either as raw JSON or from the Kubernetes client. */
-export type VolumeClaim = Raw<V1PersistentVolumeClaim> | V1PersistentVolumeClaim;
+export type VolumeClaim = ApiJson<V1PersistentVolumeClaim> | V1PersistentVolumeClaim;
 
 export interface DesiredClaimSize {
   readonly name: string;

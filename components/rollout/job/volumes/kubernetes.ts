@@ -1,5 +1,5 @@
 /** Reads and patches PersistentVolumeClaims in this pod's namespace through the API server. */
-import { type ApiServerClient, bodyOrThrow, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
+import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import type { VolumeClaim } from "./claims.ts";
 
 export interface VolumeClaimClient {
@@ -16,7 +16,7 @@ export function createVolumeClaimClient({ send }: ApiServerClient): VolumeClaimC
     read: async (name) => bodyOrUndefined(await send<VolumeClaim>("GET", claimPath(name)), `claim ${name}`),
     grow: async (name, size) => {
       const patch = { spec: { resources: { requests: { storage: size } } } };
-      bodyOrThrow(await send("PATCH", claimPath(name), patch), `claim ${name}`);
+      responseBodyOrThrow(await send("PATCH", claimPath(name), patch), `claim ${name}`);
     },
   };
 }

@@ -6,7 +6,7 @@ import type { SettingsInput } from "../../../../components/schema.ts";
 import { listKubernetesObjects } from "../../../../components/shared/objects.ts";
 import { componentSpecsForSettings } from "../../../../stacks/contents.ts";
 import { stackResourceDemand } from "../../../../stacks/resourceDemand.ts";
-import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { formatRestartPlan, planPodChanges, podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
 import { projectPath } from "../../../support/paths.ts";
 import { ALL_COMPONENTS_ENABLED } from "../../../support/settings/allComponents.ts";
@@ -108,7 +108,7 @@ describe("additions to pods", () => {
 
   it("are named by the restart plan, for their own set alone", () => {
     const next = loadTestSettings({ additions: { kafka: { env: OWN.env } } }).settings;
-    const applied = toAppliedValues(loadTestSettings({}).settings);
+    const applied = flattenAppliedSettings(loadTestSettings({}).settings);
     const ofEarlierRelease = Object.fromEntries(Object.entries(applied).filter(([path]) => path !== "additions"));
     for (const before of [applied, ofEarlierRelease])
       assert.deepEqual(formatRestartPlan(planPodChanges(before, next)), [

@@ -13,7 +13,7 @@ import { DiskGuard } from "../../../../components/balance/job/guard/guard.ts";
 import { DEFAULT_THROTTLE_PACING, minProducerRate } from "../../../../components/balance/job/guard/pacing.ts";
 import {
   type ClientQuotaEntry,
-  currentGuardRate,
+  currentDiskGuardProducerRate,
   guardQuotaChanges,
   LEGACY_GUARD_RATES,
   listExemptProducers,
@@ -146,7 +146,7 @@ describe("quotas of the disk guard", () => {
   it("are found again by a guard that knows nothing, and are all that it removes", () => {
     const found = [...DECLARED, ...set(DECLARED, FIRST)];
     assert.deepEqual(
-      [currentGuardRate(DECLARED), currentGuardRate(found), guardQuotaChanges(found, FIRST)],
+      [currentDiskGuardProducerRate(DECLARED), currentDiskGuardProducerRate(found), guardQuotaChanges(found, FIRST)],
       [undefined, FIRST, []],
     );
     assert.deepEqual(withoutGuardQuotas(found), DECLARED);

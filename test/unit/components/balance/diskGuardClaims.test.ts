@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { needsVolumeExpansion, nextProducerRate } from "../../../../components/balance/job/guard/decision.ts";
 import { DiskGuard } from "../../../../components/balance/job/guard/guard.ts";
-import type { Raw } from "../../../../components/shared/runtime/apiObjects.ts";
+import type { ApiJson } from "../../../../components/shared/runtime/apiObjects.ts";
 import { DiskGuardCluster } from "../../../support/fakes/diskGuardCluster.ts";
 
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
@@ -28,7 +28,7 @@ interface Stack {
 /** Runs two checks of the guard. @returns the expansions that it requested, and its log */
 async function check({ data, max, free = 5, refusal, replicas }: Stack, brokers: readonly Broker[]) {
   const fake = new DiskGuardCluster();
-  const claims = new Map<string, Raw<V1PersistentVolumeClaim>>();
+  const claims = new Map<string, ApiJson<V1PersistentVolumeClaim>>();
   for (const [id, { size, used, day = 1, phase = "Bound" }] of brokers.entries()) {
     fake.volumes.set(id, { total: size * GIB, free: (size - used) * GIB });
     claims.set(`data-${id}`, {

@@ -11,7 +11,7 @@ import {
 } from "../../../../components/balance/job/guard/pacing.ts";
 import { removeGuardQuotas } from "../../../../components/balance/job/guard/quotaRequests.ts";
 import {
-  currentGuardRate,
+  currentDiskGuardProducerRate,
   LEGACY_GUARD_RATES,
   withoutGuardQuotas,
 } from "../../../../components/balance/job/guard/quotas.ts";
@@ -35,7 +35,7 @@ function setUp() {
     rateAt: async (second: number, percentFree: number) => {
       fake.volumes.set(0, { total: 500 * GIB, free: percentFree * 5 * GIB });
       await guard.look(fake.cluster, second * 1000);
-      return currentGuardRate(fake.quotas);
+      return currentDiskGuardProducerRate(fake.quotas);
     },
   };
 }
@@ -101,7 +101,7 @@ describe("the disk guard's throttle", () => {
       const [full, empty] = [setUp(), setUp()];
       [full.fake.quotas, empty.fake.quotas] = [left, left];
       assert.deepEqual(
-        [currentGuardRate(left), await full.rateAt(0, 1), await empty.rateAt(0, 50)],
+        [currentDiskGuardProducerRate(left), await full.rateAt(0, 1), await empty.rateAt(0, 50)],
         [old, LOWEST, undefined],
       );
     });
@@ -133,7 +133,7 @@ describe("the disk guard's throttle", () => {
     await rateAt(0, 50);
     fake.volumes.set(1, new AuthenticationError("revoked"));
     await assert.rejects(rateAt(20, 1), /revoked/);
-    assert.ok(currentGuardRate(fake.quotas));
+    assert.ok(currentDiskGuardProducerRate(fake.quotas));
   });
 
   it("has a lowest rate that pays off the largest record and the other producers' requests in 30 s", () => {

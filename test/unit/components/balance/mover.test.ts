@@ -10,7 +10,7 @@ import {
   findRollingRestart,
   type JobSummary,
 } from "../../../../components/balance/job/otherJobs.ts";
-import { MoveQueue, splitMoveIntoSteps } from "../../../../components/balance/job/queue.ts";
+import { PartitionMoveQueue, splitMoveIntoSteps } from "../../../../components/balance/job/queue.ts";
 import type { PartitionMove } from "../../../../components/rollout/job/planner/model.ts";
 import type { ClusterState, PartitionState } from "../../../../components/rollout/job/reassign/state.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
@@ -65,13 +65,13 @@ describe("the queue of a balance", () => {
   });
 
   it("counts a move as begun whose answer was lost", () => {
-    const queue = new MoveQueue([move(0, [0], [1])], [], 0);
+    const queue = new PartitionMoveQueue([move(0, [0], [1])], [], 0);
     queue.update(stateOf({ replicas: [1, 0], target: [1], moving: true }), 20_000);
     assert.deepEqual([numbers(queue.running), queue.skipped], [[0], []]);
   });
 
   it("has a broker in four copies at most, and begins the next when one is through", () => {
-    const queue = new MoveQueue(
+    const queue = new PartitionMoveQueue(
       [0, 1, 2, 3, 4, 5].map((partition) => move(partition, [0], [1])),
       [],
       0,
@@ -86,7 +86,11 @@ describe("the queue of a balance", () => {
   });
 
   it("begins no copy that has no room beside those that run, but changes leaders", () => {
-    const queue = new MoveQueue([move(0, [0], [1], 600), move(1, [0], [1], 600), move(2, [0, 1], [1, 0], 0)], [], 0);
+    const queue = new PartitionMoveQueue(
+      [move(0, [0], [1], 600), move(1, [0], [1], 600), move(2, [0, 1], [1, 0], 0)],
+      [],
+      0,
+    );
     const state = stateOf([0], [0], [0, 1]);
     const first = queue.next(state, ROOM);
     queue.begun(first, 0);
@@ -94,7 +98,7 @@ describe("the queue of a balance", () => {
   });
 
   it("leaves alone what others have changed or deleted, but not for metadata that is a moment late", () => {
-    const queue = new MoveQueue([move(0, [0], [1]), move(1, [0], [1]), move(2, [0], [1])], [], 0);
+    const queue = new PartitionMoveQueue([move(0, [0], [1]), move(1, [0], [1]), move(2, [0], [1])], [], 0);
     queue.begun([move(0, [0], [1])], 0);
     const state = stateOf([0], [0, 2]);
     queue.update(state, 1_000);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { type BenchmarkMeasurements, evaluateBenchmark } from "../../../../components/benchmark/job/judge.ts";
 import { LatencyHistogram } from "../../../../components/benchmark/job/latencies.ts";
 import { generateRecordValues } from "../../../../components/benchmark/job/payload.ts";
-import { SendSchedule, splitByWeight } from "../../../../components/benchmark/job/schedule.ts";
+import { BenchmarkSendSchedule, splitByWeight } from "../../../../components/benchmark/job/schedule.ts";
 import { configureBenchmarkPod, planBenchmarkJob } from "../../../../deploy/commands/benchmarkRun.ts";
 import { presetSettings } from "../../../support/settings/load.ts";
 
@@ -38,7 +38,7 @@ describe("benchmark figures", () => {
   });
 
   it("plans every record before the first is sent, so that a pause makes none of them fall due later", () => {
-    const lane = new SendSchedule(100, 500);
+    const lane = new BenchmarkSendSchedule(100, 500);
     assert.equal(lane.due(0), 1);
     lane.sent = 1;
     assert.equal(lane.due(2e9), 200);

@@ -4,7 +4,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import {
   type ConnectorSpec,
-  DECLARED_CONNECTOR_KEY,
+  MANAGED_CONNECTOR_MARKER_KEY,
   parseConnector,
   renderConnector,
   SWITCHED_OVER_CONNECTOR_KEY,
@@ -193,7 +193,7 @@ describe("agent connectors", () => {
   });
 
   it("knows a connector too whose status no worker has told yet", async () => {
-    connect.connectors.set("a", { config: { [DECLARED_CONNECTOR_KEY]: "true" }, state: "" });
+    connect.connectors.set("a", { config: { [MANAGED_CONNECTOR_MARKER_KEY]: "true" }, state: "" });
     assert.equal(await run(connector("a", { state: "absent" })), AGENT_EXIT_CODES.ok);
     assert.deepEqual(connect.writes, ["DELETE a"]);
   });
@@ -267,7 +267,7 @@ describe("agent connectors", () => {
     assert.deepEqual(connect.writes, ["DELETE b", "PUT a stop"]);
     assert.match(said, /no longer declared, stopped: a/);
     assert.match(said, /left alone: by-hand/);
-    assert.equal(connect.connectors.get("a")?.config[DECLARED_CONNECTOR_KEY], "true");
+    assert.equal(connect.connectors.get("a")?.config[MANAGED_CONNECTOR_MARKER_KEY], "true");
   });
 
   it("leaves stopped what clients have changed over from, with settings as they are declared", async () => {

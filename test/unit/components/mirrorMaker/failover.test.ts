@@ -18,9 +18,9 @@ import {
   selectTopicsByPatterns,
 } from "../../../../components/mirrorMaker/job/flow.ts";
 import {
+  dropOffsetsBehindCommitted,
   restrictOffsetsToTopics,
   translateOffset,
-  withoutPassedOffsets,
 } from "../../../../components/mirrorMaker/job/groups.ts";
 import {
   endsWithSameRecord,
@@ -30,7 +30,10 @@ import {
   readLastRecord,
 } from "../../../../components/mirrorMaker/job/recordSearch.ts";
 import { compareMirroredPartition } from "../../../../components/mirrorMaker/job/rehearse.ts";
-import { parseEndOffsetsSnapshot, toEndOffsetsGroup } from "../../../../components/mirrorMaker/job/sourceEndOffsets.ts";
+import {
+  encodeEndOffsetsAsGroup,
+  parseEndOffsetsSnapshot,
+} from "../../../../components/mirrorMaker/job/sourceEndOffsets.ts";
 import { formatMirrorStatus } from "../../../../components/mirrorMaker/job/status.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import type { Acl } from "../../../../kafka/access/acl.ts";
@@ -240,8 +243,8 @@ describe("groups and losses", () => {
       offsets: { orders: { 0: { offset: 5 }, 1: { offset: 7 } }, stock: { 0: { offset: 1 } } },
     };
     const there = { name: "shop", offsets: { orders: { 0: { offset: 9 } }, stock: { 0: { offset: 1 } } } };
-    assert.deepEqual(withoutPassedOffsets(wanted, there).offsets, { orders: { 1: { offset: 7 } } });
-    assert.deepEqual(withoutPassedOffsets(wanted, undefined), wanted);
+    assert.deepEqual(dropOffsetsBehindCommitted(wanted, there).offsets, { orders: { 1: { offset: 7 } } });
+    assert.deepEqual(dropOffsetsBehindCommitted(wanted, undefined), wanted);
     assert.deepEqual(Object.keys(restrictOffsetsToTopics(wanted, new Set(["stock"])).offsets), ["stock"]);
   });
 
@@ -269,7 +272,7 @@ describe("groups and losses", () => {
   it("R-DR-05 what was known of the source tells which offsets are missing", () => {
     const source = memoryLog(numbered(12), 100);
     const logs = new Map([["orders", [source]]]);
-    const note = toEndOffsetsGroup("old", logs, logs, 5_000);
+    const note = encodeEndOffsetsAsGroup("old", logs, logs, 5_000);
     const known = parseEndOffsetsSnapshot([note], "old");
     assert.equal(known.time, 5_000);
     assert.deepEqual(computeTopicDataLoss("orders", 1, new Map([["orders/0", 109]]), known), {

@@ -5,8 +5,8 @@ import {
   type CertificateRestartTiming,
   type CertManagerCertificate,
   findStaleCertificates,
+  type NodeSetCertificateState,
   nextCertificateRestartStep,
-  type ObservedCertificateNodeSet,
   type PodWithStartTime,
 } from "../../../../components/rollout/job/renewals/nodes.ts";
 import {
@@ -43,13 +43,13 @@ const set = (
   name: string,
   pods: readonly (PodWithStartTime | undefined)[],
   found: CertManagerCertificate | undefined = certificate(),
-): ObservedCertificateNodeSet => ({
+): NodeSetCertificateState => ({
   certificate: { name: `${name}-certificate`, found },
   nodes: pods.map((one, ordinal) => ({ name: `${name}-${ordinal}`, pod: one })),
 });
 const old = pod(LONG_AGO);
 const step = (
-  sets: readonly ObservedCertificateNodeSet[],
+  sets: readonly NodeSetCertificateState[],
   now = DUE,
   restarted: readonly string[] = [],
   timing = TIMING,

@@ -1,9 +1,9 @@
 /** What a deployment that changes the number of brokers passes to its preflight and settle Jobs. */
 import assert from "node:assert/strict";
-import { preflightCommand, settleCommand } from "../../../../components/rollout/job/index.ts";
+import { postRolloutCommand, preflightCommand } from "../../../../components/rollout/job/index.ts";
 import { platformComponentSpecs } from "../../../../stacks/contents.ts";
 import { createPlatformContext } from "../../../../stacks/context.ts";
-import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { readCommandInput } from "../../../support/agent/commandInputs.ts";
@@ -17,14 +17,14 @@ const PROGRAMS = {
 };
 const settingsWith = (replicas: number) =>
   loadTestSettings({ preset: "none", kafka: { replicas, diskGuard: { free: 20 } } }).settings;
-const deployed = (replicas: number): PreviousUpdate => ({ applied: toAppliedValues(settingsWith(replicas)) });
+const deployed = (replicas: number): PreviousUpdate => ({ applied: flattenAppliedSettings(settingsWith(replicas)) });
 
 function orders(last: PreviousUpdate, replicas: number) {
   const settings = settingsWith(replicas);
   const inputs = platformComponentSpecs(createPlatformContext(settings, PROGRAMS, createRolloutRecord(settings, last)));
   return {
     preflight: readCommandInput(preflightCommand, { inputs }),
-    settle: readCommandInput(settleCommand, { inputs }),
+    settle: readCommandInput(postRolloutCommand, { inputs }),
   };
 }
 

@@ -3,16 +3,16 @@ import assert from "node:assert/strict";
 import { UnsupportedApiError } from "@platformatic/kafka";
 import { readClusterState } from "../../../../components/rollout/job/reassign/state.ts";
 import {
-  findUnderfilledBrokers,
-  type SettleOptions,
-  settleCluster,
+  findBrokersWithFewReplicas,
+  type PostRolloutOptions,
+  runPostRolloutTasks,
 } from "../../../../components/rollout/job/settle/settle.ts";
 import { countLeftoverConfigs, replicaLayout, runAgentCommand } from "../../../support/agent/runCommand.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 
-const settling = (fake: FakeBrokers, change: Partial<SettleOptions> = {}) =>
+const settling = (fake: FakeBrokers, change: Partial<PostRolloutOptions> = {}) =>
   runAgentCommand((out) =>
-    settleCluster(
+    runPostRolloutTasks(
       fake.cluster,
       {
         replicas: fake.up.size,
@@ -100,7 +100,7 @@ describe("settle", () => {
     const { report, lines } = await settling(fake, { spread: false });
     assert.equal(report["spread"], 0);
     assert.match(lines.join("\n"), /broker 1 hold few replicas; kafka.rebalance.onScaleUp says to leave it so/);
-    assert.deepEqual(findUnderfilledBrokers(await readClusterState(fake.cluster)), [1]);
+    assert.deepEqual(findBrokersWithFewReplicas(await readClusterState(fake.cluster)), [1]);
   });
 
   it("brings leaders back to the first replica, where that one is in sync", async () => {

@@ -6,11 +6,11 @@ import fc from "fast-check";
 import { nextClaimExpansionStep, type VolumeClaim } from "../../../../components/rollout/job/volumes/claims.ts";
 import { expandClaims } from "../../../../components/rollout/job/volumes/grow.ts";
 import type { VolumeClaimClient } from "../../../../components/rollout/job/volumes/kubernetes.ts";
-import type { Raw } from "../../../../components/shared/runtime/apiObjects.ts";
+import type { ApiJson } from "../../../../components/shared/runtime/apiObjects.ts";
 import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
 import { parseQuantityBytes } from "../../../../kafka/values/units.ts";
 
-type ClaimStatus = Raw<V1PersistentVolumeClaimStatus>;
+type ClaimStatus = ApiJson<V1PersistentVolumeClaimStatus>;
 
 const claim = (asked: string, capacity = asked, change: ClaimStatus = {}): VolumeClaim => ({
   spec: { resources: { requests: { storage: asked } } },

@@ -4,9 +4,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createVolumeClaimClient } from "../../../../components/rollout/job/volumes/kubernetes.ts";
 import {
-  bodyOrThrow,
   bodyOrUndefined,
   createInClusterApiClient,
+  responseBodyOrThrow,
 } from "../../../../components/shared/runtime/apiServer.ts";
 import { TransientError } from "../../../../kafka/client/retry.ts";
 import {
@@ -70,7 +70,7 @@ describe("the agent at the API server", () => {
       answer = { status, body: { message: "because" } };
       const refused = await own().send("GET", CLAIM);
       assert.throws(
-        () => bodyOrThrow(refused, "claim a"),
+        () => responseBodyOrThrow(refused, "claim a"),
         (error: Error) => {
           assert.equal(error.message, `claim a: the API server answered ${status} because`);
           assert.equal(error instanceof TransientError, passes, String(status));

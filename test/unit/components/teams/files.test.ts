@@ -10,7 +10,7 @@ import { explainSettings } from "../../../../stacks/settings/explain.ts";
 import { type LoadedSettings, loadSettings, SettingsError } from "../../../../stacks/settings/load.ts";
 import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
 import { createTeamFileReader } from "../../../../stacks/settings/teams/files.ts";
-import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { enforceChangeRules } from "../../../../stacks/state/rules/check.ts";
 import { TODAY } from "../../../support/settings/load.ts";
 
@@ -174,7 +174,7 @@ describe("files of teams", () => {
     const before = load(FILES, production).settings;
     const { settings } = load({ "billing.yaml": "" }, production);
     assert.throws(
-      () => enforceChangeRules(toAppliedValues(before), settings),
+      () => enforceChangeRules(flattenAppliedSettings(before), settings),
       (error) => {
         assert.ok(error instanceof SettingsError);
         const left = error.problems.map(({ rule, severity, path }) => [rule, severity, path]).sort();
@@ -196,7 +196,7 @@ describe("files of teams", () => {
       teams: { items: { shop: { names: ["old_orders"] } } },
       topics: { items: { old_orders: { partitions }, "shop.older": { partitions } } },
     });
-    const before = toAppliedValues(load(FILES, withPartitions(6)).settings);
+    const before = flattenAppliedSettings(load(FILES, withPartitions(6)).settings);
     assert.throws(
       () => enforceChangeRules(before, load(FILES, withPartitions(3)).settings),
       (error) => {
@@ -212,7 +212,7 @@ describe("files of teams", () => {
 
   it("take over no user of the stack file, whose password would be another at once", () => {
     const own: SettingsInput = { users: { items: { "shop.checkout": {} } } };
-    const before = toAppliedValues(load({}, own).settings);
+    const before = flattenAppliedSettings(load({}, own).settings);
     const problemsAfter = (text: string): string[] => {
       try {
         return enforceChangeRules(before, load({ "shop.yaml": text }).settings).map(({ rule }) => rule);
@@ -226,7 +226,7 @@ describe("files of teams", () => {
 
   it("leave a stack alone that has no teams", () => {
     const plain = loadSettings({}, { today: TODAY }).settings;
-    assert.ok(!Object.keys(toAppliedValues(plain)).some((path) => path.startsWith("teams")));
+    assert.ok(!Object.keys(flattenAppliedSettings(plain)).some((path) => path.startsWith("teams")));
     mkdirSync(join(dir, "teams"));
     writeFileSync(join(dir, "teams", "shop.yaml"), SHOP);
     const { settings, warnings } = loadSettings({}, { today: TODAY, teamFiles: createTeamFileReader(dir, "prod") });

@@ -1,6 +1,6 @@
 /** What becomes of requests in teams' namespaces: decisions and answers, without Kafka and without an API server. */
 import assert from "node:assert/strict";
-import { buildRequestAnswer } from "../../../../components/teams/job/answer.ts";
+import { buildTeamRequestReply } from "../../../../components/teams/job/answer.ts";
 import {
   deriveTeamPasswords,
   teamSecretEntries,
@@ -118,7 +118,7 @@ describe("requests in a team's namespace", () => {
     const outcome = { problems: [] };
     const [request] = decision.requests;
     assert.ok(request);
-    assert.equal(buildRequestAnswer(request, decision, outcome, 0).text, "text 0123abcd: 2 done\n");
+    assert.equal(buildTeamRequestReply(request, decision, outcome, 0).text, "text 0123abcd: 2 done\n");
   });
 
   it("are refused item by item, with the reason, while the others go through", () => {
@@ -136,7 +136,7 @@ users:
     const decision = rounds()({ shop: heard(request) });
     assert.deepEqual(names(decision), [["shop.orders"], ["shop.app present"]]);
     assert.deepEqual(aclsOf(decision, "shop.app").length, 2, "its group and its own topic");
-    const { text, isRefused } = buildRequestAnswer(request, decision, { problems: [] }, 0);
+    const { text, isRefused } = buildTeamRequestReply(request, decision, { problems: [] }, 0);
     assert.ok(isRefused);
     assert.match(text, /^text 0123abcd: 1 done, 5 refused\n/);
     assert.match(text, /refused {2}topics\["billing\.x"\] \(line 3\) \[team-name-outside\]: found "billing\.x", which/);
@@ -146,7 +146,7 @@ users:
 
   it("are answered in whole characters, which the API server gives back as they were", () => {
     const request = asked("shop/a", `topics: { shop.a: { retention: "${"x".repeat(75)}${"\u{1f600}".repeat(9)}" } }`);
-    const { text } = buildRequestAnswer(request, rounds()({ shop: heard(request) }), { problems: [] }, 0);
+    const { text } = buildTeamRequestReply(request, rounds()({ shop: heard(request) }), { problems: [] }, 0);
     assert.match(text, /xxx/);
     assert.equal(Buffer.from(text).toString(), text);
   });
@@ -163,7 +163,7 @@ users:
     const [request] = refused.requests;
     assert.ok(request);
     assert.match(
-      buildRequestAnswer(request, refused, { problems: [] }, 0).text,
+      buildTeamRequestReply(request, refused, { problems: [] }, 0).text,
       /1 waits\nwaits .*readers: \[shop\].*#billing/,
     );
     next({ shop, billing: invoices(", readers: [shop]") });
@@ -302,7 +302,7 @@ users:
     const [request] = waits.requests;
     assert.ok(request);
     assert.match(
-      buildRequestAnswer(request, waits, { problems: [] }, 2 * HOUR).text,
+      buildTeamRequestReply(request, waits, { problems: [] }, 2 * HOUR).text,
       /waits .*every record in it; take state: absent out/,
     );
     assert.deepEqual(

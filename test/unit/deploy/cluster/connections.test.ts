@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { formatConnections, parseTcpPeers } from "../../../../deploy/cluster/connections.ts";
+import { formatClientTcpConnections, parseTcpPeers } from "../../../../deploy/cluster/connections.ts";
 
 /** As a broker's pod has it: two listeners, a connection of its own to a peer, and clients by IPv4, mapped IPv4 and IPv6. */
 const TABLES = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
@@ -25,9 +25,9 @@ describe("connections to brokers", () => {
   it("say which of them the next up ends", () => {
     const of = (port: number, closes: boolean) => ({ port, from: "shop/orders-0", count: 2, closes });
     assert.equal(
-      formatConnections([of(9092, true), of(9192, false)]),
+      formatClientTcpConnections([of(9092, true), of(9192, false)]),
       "9092  shop/orders-0  2  closes\n9192  shop/orders-0  2",
     );
-    assert.match(formatConnections([]), /^Nobody/);
+    assert.match(formatClientTcpConnections([]), /^Nobody/);
   });
 });

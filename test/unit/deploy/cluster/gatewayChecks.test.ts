@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { describeRouteRejection, type TlsRoute } from "../../../../deploy/cluster/rejectedRoutes.ts";
-import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { assertGatewayApiInstalled } from "../../../../stacks/state/rules/gatewayApi.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
 
@@ -65,7 +65,7 @@ describe("a cluster without TLSRoute v1", () => {
       assertGatewayApiInstalled({}, settings(), serves()),
       /\[gateway-api-missing\].*no Gateway API.*1\.5 or later/,
     );
-    const running = { applied: toAppliedValues(settings(null)) };
+    const running = { applied: flattenAppliedSettings(settings(null)) };
     await assert.rejects(
       assertGatewayApiInstalled(running, settings(), serves("gateways", "httproutes")),
       /has no TLSRoute v1/,
@@ -75,6 +75,6 @@ describe("a cluster without TLSRoute v1", () => {
 
   it("is of no concern to a stack without routes, or with the same as before", async () => {
     await assertGatewayApiInstalled({}, settings(null), serves());
-    await assertGatewayApiInstalled({ applied: toAppliedValues(settings()) }, settings(), serves());
+    await assertGatewayApiInstalled({ applied: flattenAppliedSettings(settings()) }, settings(), serves());
   });
 });

@@ -6,9 +6,9 @@ import { V1PodSpec } from "@kubernetes/client-node";
 import { stringify } from "yaml";
 import {
   type ComponentProbeClient,
-  filterWaitingWarnings,
   findFailingComponents,
   formatComponentProblems,
+  selectBlockedComponentWarnings,
 } from "../../../../deploy/cluster/blockedComponents.ts";
 
 const BACKUP = { enabled: true, endpoint: "http://127.0.0.1:9", bucket: "kafka-backups", secret: "bucket-keys" };
@@ -81,7 +81,7 @@ describe("deploy: parts that cannot do their work", () => {
     assert.deepEqual(await found({ enabled: false }, never), []);
     assert.deepEqual(await found({ ...BACKUP, secret: null }, never), []);
     const said = ["[backup-waits] backup.secret: found nothing", "[heap-large] kafka.heap: found 8g", "Retry #1"];
-    assert.deepEqual(filterWaitingWarnings(said), said.slice(0, 1));
+    assert.deepEqual(selectBlockedComponentWarnings(said), said.slice(0, 1));
   });
 
   it("fail no command where the cluster gives no answer, and stand at its end", async () => {

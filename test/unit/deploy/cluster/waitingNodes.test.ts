@@ -1,6 +1,6 @@
 /** What is told of nodes that wait before their server starts. */
 import assert from "node:assert/strict";
-import { describeWaitingServers } from "../../../../deploy/cluster/waitingNodes.ts";
+import { describeWaitingKafkaNodes } from "../../../../deploy/cluster/waitingNodes.ts";
 import { startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
 
 describe("deploy: nodes that wait", () => {
@@ -27,7 +27,7 @@ describe("deploy: nodes that wait", () => {
         return undefined;
       };
       api.log = "waits for room: /var/lib/kafka/data has 0 MiB free\n";
-      const look = () => describeWaitingServers({ kubeconfig: api.kubeconfig }, ["kafka"]);
+      const look = () => describeWaitingKafkaNodes({ kubeconfig: api.kubeconfig }, ["kafka"]);
       assert.deepEqual(await look(), [
         "Pod kafka/kafka-1 waits for room: /var/lib/kafka/data has 0 MiB free",
         "Pod kafka/zookeeper-1 waits for room: /var/lib/kafka/data has 0 MiB free",

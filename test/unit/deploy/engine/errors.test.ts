@@ -3,7 +3,7 @@ import { exitCodeForError } from "../../../../deploy/commands/exitCodes.ts";
 import {
   classifyEngineFailure,
   type EngineFailureContext,
-  parseRefusedProblems,
+  parseBlockingRuleViolations,
   stripStackTrace,
 } from "../../../../deploy/engine/classify.ts";
 import type { EngineEventSummary } from "../../../../deploy/engine/collect.ts";
@@ -92,7 +92,7 @@ describe("deploy: from a failure to a typed error", () => {
 
   it("takes no other bracket for a rule", () => {
     assert.deepEqual(
-      parseRefusedProblems("[error] kafka: found nothing to do\n[DEP0180] x: found 1, expected 2 — 3"),
+      parseBlockingRuleViolations("[error] kafka: found nothing to do\n[DEP0180] x: found 1, expected 2 — 3"),
       [],
     );
   });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { defaultEngineEnvironment } from "../../../../deploy/engine/engine.ts";
-import { forwardStopOnce } from "../../../../deploy/engine/stopOnce.ts";
+import { forwardFirstAbortSignal } from "../../../../deploy/engine/stopOnce.ts";
 import { preview, SettingsNotFoundError, up } from "../../../../deploy/index.ts";
 
 const event = (message: string) => ({ sequence: 0, timestamp: 0, stdoutEvent: { message, color: "never" } });
@@ -13,15 +13,15 @@ describe("deploy: a request to stop", () => {
       ["updating", true],
     ] as const) {
       const caller = new AbortController();
-      const { signal, onEvent: heard } = forwardStopOnce(caller.signal);
+      const { signal, onEvent: heard } = forwardFirstAbortSignal(caller.signal);
       caller.abort("SIGTERM");
       heard(event(message));
       await sleep(1_100);
       assert.equal(signal?.aborted, isPassedOn, message);
     }
-    assert.equal(forwardStopOnce(undefined).signal, undefined);
+    assert.equal(forwardFirstAbortSignal(undefined).signal, undefined);
     const caller = new AbortController();
-    const { signal } = forwardStopOnce(caller.signal);
+    const { signal } = forwardFirstAbortSignal(caller.signal);
     caller.abort();
     assert.equal(signal?.aborted, true, "at once where nobody else can have told it");
   });

@@ -5,7 +5,7 @@ import type { Settings } from "../../../../components/settings.ts";
 import { editStackFile } from "../../../../deploy/next/edit.ts";
 import { listMultiStepProcedures, type MultiStepProcedure } from "../../../../deploy/next/steps.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
-import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { enforceChangeRules } from "../../../../stacks/state/rules/check.ts";
 
 const today = "2027-01-01";
@@ -28,7 +28,7 @@ function follow(text: string, name: string): { readonly states: string[]; readon
     if (found?.forward === undefined || (round > 0 && !found.isUnderWay)) return { states, settings };
     file = editStackFile(file, "kafka-platform", found.forward.changes);
     const next = settingsOf(file);
-    enforceChangeRules(toAppliedValues(settings), next, []);
+    enforceChangeRules(flattenAppliedSettings(settings), next, []);
     settings = next;
   }
   throw new Error(`no end: ${states.join(", ")}`);
@@ -91,6 +91,6 @@ describe("steps of long changes", () => {
     const back = listMultiStepProcedures(settingsOf(open)).find(({ name }) => name === "ca")?.back;
     const settings = settingsOf(editStackFile(open, "kafka-platform", back?.changes ?? []));
     assert.equal(settings.certificates.authority.generation, 1);
-    enforceChangeRules(toAppliedValues(settingsOf(open)), settings, []);
+    enforceChangeRules(flattenAppliedSettings(settingsOf(open)), settings, []);
   });
 });

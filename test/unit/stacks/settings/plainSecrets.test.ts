@@ -11,7 +11,7 @@ import { readClusterFromStrimzi } from "../../../../deploy/import/strimzi.ts";
 import { createPlanRecorder } from "../../../../deploy/plan/fingerprint.ts";
 import { explainSettings, formatExplainedSettings } from "../../../../stacks/settings/explain.ts";
 import { type LoadedSettings, SettingsError, type SettingsProblem } from "../../../../stacks/settings/load.ts";
-import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { formatRestartPlan, planPodChanges } from "../../../../stacks/state/restartPlan.ts";
 import { formatTopicPlan } from "../../../../stacks/state/topicPlan.ts";
 import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
@@ -77,7 +77,7 @@ function attempt(input: JsonObject): LoadedSettings | readonly SettingsProblem[]
 }
 
 const before = loadTestSettings({}).settings;
-const old = toAppliedValues(before);
+const old = flattenAppliedSettings(before);
 
 /** As a preview tells of settings, from the engine's events. */
 function settingsPlan(previous: object, next: object): string[] {
@@ -92,7 +92,7 @@ function settingsPlan(previous: object, next: object): string[] {
 
 function shownOf({ settings, warnings, ...loaded }: LoadedSettings): string[] {
   const explanations = explainSettings({ settings, warnings, ...loaded });
-  const next = toAppliedValues(settings);
+  const next = flattenAppliedSettings(settings);
   return [
     ...problemTexts(warnings),
     formatExplainedSettings(explanations),

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import zlib from "node:zlib";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { platformPodSelector } from "../../../../components/shared/labels.ts";
-import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import {
   assertNoForeignObjects,
   findOwnersInCluster,
@@ -38,7 +38,7 @@ async function problems(there: Readonly<Record<string, ObjectOwnership>>, next: 
     asked.push(...names);
     return Promise.resolve(names.map((name) => there[name]));
   };
-  const last = before ? { applied: toAppliedValues(settings(before)) } : {};
+  const last = before ? { applied: flattenAppliedSettings(settings(before)) } : {};
   const text = await assertNoForeignObjects(last, settings(next), find).then(
     () => "",
     (error: unknown) => String(error),
@@ -142,7 +142,7 @@ describe("what is there before a stack makes it", () => {
       delete process.env["PULUMI_K8S_UPSERT_EXISTING_OBJECTS"];
     }
     const deaf: OwnerLookup = () => Promise.reject(new Error("connect ECONNREFUSED"));
-    const last = { applied: toAppliedValues(settings(shop())) };
+    const last = { applied: flattenAppliedSettings(settings(shop())) };
     const [warning] = await assertNoForeignObjects(last, settings(shop(true)), deaf);
     assert.match(warning?.found ?? "", /ECONNREFUSED/);
   });

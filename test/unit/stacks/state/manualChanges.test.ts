@@ -1,7 +1,7 @@
 /** What the plan reports about fields that were changed with kubectl. test/engine/manualChanges.test.ts has it with a real API server. */
 import assert from "node:assert/strict";
 import { formatProblem } from "../../../../components/shared/settings/problem.ts";
-import { toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { findManualChanges, type LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
 
@@ -23,7 +23,9 @@ const brokers = (replicas: number, manager = "kubectl") =>
   live("StatefulSet", "kafka", manager, REPLICAS, { spec: { replicas } });
 
 async function find(objects: readonly LiveKubernetesObject[], next = THREE, previous = THREE) {
-  const found = await findManualChanges({ applied: toAppliedValues(previous) }, next, () => Promise.resolve(objects));
+  const found = await findManualChanges({ applied: flattenAppliedSettings(previous) }, next, () =>
+    Promise.resolve(objects),
+  );
   return { lines: found.warnings.map(formatProblem), hasExtraNodes: found.hasExtraNodes };
 }
 
@@ -72,7 +74,7 @@ describe("changes made by hand", () => {
 
   it("are not passed over silently if the API server does not answer", async () => {
     const unreachable = () => Promise.reject(new Error("connection refused"));
-    const { warnings } = await findManualChanges({ applied: toAppliedValues(THREE) }, THREE, unreachable);
+    const { warnings } = await findManualChanges({ applied: flattenAppliedSettings(THREE) }, THREE, unreachable);
     assert.match(warnings.map(formatProblem).join(), /^\[manual-changes-not-checked\].*connection refused/);
   });
 });

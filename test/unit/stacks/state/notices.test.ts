@@ -5,14 +5,14 @@ import type { SettingsInput } from "../../../../components/schema.ts";
 import type { Settings } from "../../../../components/settings.ts";
 import { memoizeByValue } from "../../../../components/shared/memoize.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
-import { settingsDigest, toAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings, settingsDigest } from "../../../../stacks/state/appliedSettings.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
 import {
   planPodChangesWithHistory,
   type RolledOutTemplates,
   readRolledOutTemplates,
 } from "../../../../stacks/state/interruptedPods.ts";
-import { findLossNotices } from "../../../../stacks/state/notices.ts";
+import { findDataAndAccessLosses } from "../../../../stacks/state/notices.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan, podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
 import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
@@ -37,14 +37,14 @@ function finished(last: PreviousUpdate, input: SettingsInput): PreviousUpdate {
   return {
     record,
     stepsFinished: record?.number,
-    applied: toAppliedValues(next),
+    applied: flattenAppliedSettings(next),
     podTemplates: podTemplateDigests(next),
   };
 }
 
 const deployed = (...inputs: readonly SettingsInput[]): PreviousUpdate => inputs.reduce(finished, {});
 const lost = (last: PreviousUpdate, next: SettingsInput): readonly string[] =>
-  findLossNotices(last, settings(next)).lostData;
+  findDataAndAccessLosses(last, settings(next)).lostData;
 
 describe("the records that a plan reports as lost", () => {
   const COMPACTED = { cleanupPolicy: "compact" } as const;
@@ -165,9 +165,10 @@ describe("the records that a plan reports as lost", () => {
       return loadSettings({ security: { mode: "scram" }, teams: { items: { shop: {} } } }, { today: TODAY, teamFiles });
     });
     assert.ok(before && after);
-    assert.deepEqual(findLossNotices({ applied: toAppliedValues(before.settings) }, after.settings).lostData, [
-      "shop.orders: retention.ms 5d → 1d: older records are deleted",
-    ]);
+    assert.deepEqual(
+      findDataAndAccessLosses({ applied: flattenAppliedSettings(before.settings) }, after.settings).lostData,
+      ["shop.orders: retention.ms 5d → 1d: older records are deleted"],
+    );
   });
 
   it("a topic that was left out for some deployments, and returns as absent or with a shorter retention", () => {
@@ -189,8 +190,10 @@ describe("the records that a plan reports as lost", () => {
 
   it("an absent topic of a new stack only if the stack takes over volumes", () => {
     const next = settings(orders({ state: "absent" }));
-    assert.deepEqual(findLossNotices({}, next).lostData, []);
-    assert.deepEqual(findLossNotices({}, next, true).lostData, ["orders: deleted if it exists, with all its records"]);
+    assert.deepEqual(findDataAndAccessLosses({}, next).lostData, []);
+    assert.deepEqual(findDataAndAccessLosses({}, next, true).lostData, [
+      "orders: deleted if it exists, with all its records",
+    ]);
   });
 
   it("an absent topic after a first deployment that failed", () => {
@@ -211,7 +214,7 @@ describe("the access that a plan reports as revoked", () => {
   const app = (user?: User): SettingsInput =>
     orders({}, { security: { mode: "scram" }, users: { items: user ? { app: user } : {} } });
   const revoked = (last: PreviousUpdate, next: SettingsInput): string => {
-    const { lostData, revokedAccess } = findLossNotices(last, settings(next));
+    const { lostData, revokedAccess } = findDataAndAccessLosses(last, settings(next));
     assert.deepEqual(lostData, []);
     return revokedAccess.join("\n");
   };
@@ -251,7 +254,8 @@ describe("the access that a plan reports as revoked", () => {
 describe("the safeguards that a plan reports as switched off", () => {
   it("the disk guard, in the deployment that switches it off", () => {
     const off: SettingsInput = { kafka: { diskGuard: null } };
-    const lines = (last: PreviousUpdate): string => findLossNotices(last, settings(off)).disabledSafeguards.join();
+    const lines = (last: PreviousUpdate): string =>
+      findDataAndAccessLosses(last, settings(off)).disabledSafeguards.join();
     assert.match(lines(deployed({})), /^kafka\.diskGuard: the disk guard is switched off/);
     assert.equal(lines(deployed({}, off)), "");
   });

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import type { Settings } from "../../../../components/settings.ts";
 import {
-  type AppliedValues,
-  fillInNewSettings,
+  type AppliedSettingsByPath,
+  addSettingsMissingFromState,
+  flattenAppliedSettings,
   toAppliedSettings,
-  toAppliedValues,
 } from "../../../../stacks/state/appliedSettings.ts";
 import {
   formatPodSetLines,
@@ -17,10 +17,10 @@ import { loadTestSettings, type SetValues } from "../../../support/settings/load
 
 const settings = (set: SetValues = {}): Settings => loadTestSettings({}, set).settings;
 /** As a program wrote them that did not have the setting yet. */
-const older = (values: AppliedValues, setting: string): AppliedValues =>
+const older = (values: AppliedSettingsByPath, setting: string): AppliedSettingsByPath =>
   Object.fromEntries(Object.entries(values).filter(([path]) => !path.startsWith(setting)));
 const plan = (before: SetValues, after: SetValues): string[] =>
-  formatRestartPlan(planPodChanges(toAppliedValues(settings(before)), settings(after)));
+  formatRestartPlan(planPodChanges(flattenAppliedSettings(settings(before)), settings(after)));
 
 describe("the restart plan", () => {
   it("is empty where no pod is touched", () => {
@@ -51,13 +51,13 @@ describe("the restart plan", () => {
     const before = { "kafka.replicas": 1, "controllers.replicas": 1 };
     const after = { ...before, "kafka.replicas": 3, "kafka.heap": "512m", "clients.namespaces.billing.create": true };
     assert.notEqual(settings(before).schemaRegistry.replicas, settings(after).schemaRegistry.replicas);
-    const [controllers, brokers] = planPodChanges(toAppliedValues(settings(before)), settings(after));
+    const [controllers, brokers] = planPodChanges(flattenAppliedSettings(settings(before)), settings(after));
     assert.deepEqual(controllers?.reasons, ["kafka.replicas: 1 → 3", "kafka.replicationFactor: 1 → 3"]);
     assert.match(brokers?.reasons.join("\n") ?? "", /^kafka\.heap: .*(?:\nkafka\..*)+$/);
   });
 
   it("announces a new default release to a stack that names none, which no rule keeps from it", () => {
-    const applied = toAppliedValues(settings({ "kafka.version": "4.3.1" }));
+    const applied = flattenAppliedSettings(settings({ "kafka.version": "4.3.1" }));
     assert.deepEqual(enforceChangeRules(applied, settings()), []);
     assert.deepEqual(formatRestartPlan(planPodChanges(applied, settings())), [
       "controllers: kafka-controller-0 to kafka-controller-2 restart, one at a time, because of",
@@ -96,7 +96,7 @@ describe("the restart plan", () => {
   });
 
   it("notices that a new program makes other pods of the same settings", () => {
-    const applied = toAppliedValues(settings());
+    const applied = flattenAppliedSettings(settings());
     const own = podTemplateDigests(settings());
     assert.deepEqual(formatRestartPlan(planPodChanges(applied, settings(), own)), []);
     const lines = formatRestartPlan(planPodChanges(applied, settings(), { ...own, kafka: "00000000" }));
@@ -107,7 +107,7 @@ describe("the restart plan", () => {
   });
 
   it("is made of a shape to which settings have been added since", () => {
-    const former = older(toAppliedValues(settings()), "agent.sidecarResources");
+    const former = older(flattenAppliedSettings(settings()), "agent.sidecarResources");
     assert.deepEqual(formatRestartPlan(planPodChanges(former, settings())), []);
   });
 });
@@ -137,7 +137,7 @@ describe("what tells that nodes change", () => {
 describe("a shape that an older program wrote", () => {
   it("gets the settings that it cannot know, and nothing that was left out on purpose", () => {
     const before = settings({ "labels.team": "payments", "namespace.quota": null, "users.items.carts": {} });
-    const former = older(toAppliedValues(before), "verify.enabled");
+    const former = older(flattenAppliedSettings(before), "verify.enabled");
     const after = settings({
       "labels.floor": "3",
       "users.items.carts": {},
@@ -148,22 +148,22 @@ describe("a shape that an older program wrote", () => {
     });
     const plain = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
     assert.deepEqual(
-      plain(toAppliedSettings(fillInNewSettings(former, after))),
-      plain(toAppliedSettings(toAppliedValues(before))),
+      plain(toAppliedSettings(addSettingsMissingFromState(former, after))),
+      plain(toAppliedSettings(flattenAppliedSettings(before))),
     );
   });
 
   it("had none of what is none by default, so that rules see it come", () => {
-    const former = older(toAppliedValues(settings()), "kafka.storage.logs");
+    const former = older(flattenAppliedSettings(settings()), "kafka.storage.logs");
     const after = settings({ "kafka.storage.logs": "5Gi" });
-    assert.equal(toAppliedSettings(fillInNewSettings(former, after)).kafka.storage.logs, null);
+    assert.equal(toAppliedSettings(addSettingsMissingFromState(former, after)).kafka.storage.logs, null);
   });
 
   it("had no object that may be missing, so that the preview tells of a roll", () => {
     const encrypted = { "security.mode": "scram-tls" };
     const after = settings({ ...encrypted, "security.tokens": { client: { issuer: "kubernetes" } } });
-    const former = toAppliedValues(settings(encrypted));
-    assert.equal(toAppliedSettings(fillInNewSettings(former, after)).security.tokens, undefined);
+    const former = flattenAppliedSettings(settings(encrypted));
+    assert.equal(toAppliedSettings(addSettingsMissingFromState(former, after)).security.tokens, undefined);
     const [change] = planPodChanges(former, after).filter(({ role }) => role === "brokers");
     assert.equal(change?.restart, true);
     assert.match(change.reasons.join(), /security\.tokens\.client/);
@@ -171,8 +171,11 @@ describe("a shape that an older program wrote", () => {
 
   it("had the list of now where it knows none, so that nothing seems to change", () => {
     const after = settings({ "namespace.imagePullSecrets": ["registry-login"] });
-    const former = older(toAppliedValues(after), "namespace.imagePullSecrets");
-    assert.notDeepEqual(former, toAppliedValues(after));
-    assert.deepEqual(toAppliedSettings(fillInNewSettings(former, after)), toAppliedSettings(toAppliedValues(after)));
+    const former = older(flattenAppliedSettings(after), "namespace.imagePullSecrets");
+    assert.notDeepEqual(former, flattenAppliedSettings(after));
+    assert.deepEqual(
+      toAppliedSettings(addSettingsMissingFromState(former, after)),
+      toAppliedSettings(flattenAppliedSettings(after)),
+    );
   });
 });

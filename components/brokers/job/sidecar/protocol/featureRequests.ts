@@ -61,7 +61,7 @@ const readLevels = (reader: KafkaResponseReader) =>
   });
 
 /** A registered node that does not support a given metadata version. */
-export interface OutdatedNode {
+export interface NodeBelowFeatureLevel {
   readonly node: "broker" | "controller";
   readonly id: number;
 }
@@ -78,7 +78,7 @@ const INVALID_UPDATE_VERSION = 95;
  * Builds a request for the first registered node that does not support `level`, which is above the current metadata
  * version. Send it to the quorum leader.
  */
-export function findOutdatedNodeRequest(level: number): SidecarRequest<OutdatedNode | undefined> {
+export function findOutdatedNodeRequest(level: number): SidecarRequest<NodeBelowFeatureLevel | undefined> {
   const update = Buffer.concat([
     encodeCompactString(METADATA_VERSION_FEATURE),
     encodeInt16(level),
@@ -105,7 +105,9 @@ export function findOutdatedNodeRequest(level: number): SidecarRequest<OutdatedN
       // Parse the error text, because no other response reveals a controller's registered levels.
       const [, node, id] =
         /(broker|controller) (\d+) (?:only|does not|has not)/i.exec([errorMessage, ...featureErrors].join()) ?? [];
-      return node === undefined ? undefined : { node: node.toLowerCase() as OutdatedNode["node"], id: Number(id) };
+      return node === undefined
+        ? undefined
+        : { node: node.toLowerCase() as NodeBelowFeatureLevel["node"], id: Number(id) };
     },
   };
 }

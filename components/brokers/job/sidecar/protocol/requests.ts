@@ -103,7 +103,7 @@ export function brokerMetadataRequest(
 }
 
 /** Builds a request for the `topic-partition` names of the replicas that a reassignment is adding to broker `id`. */
-export function addingReplicasRequest(id: number): SidecarRequest<ReadonlySet<string>> {
+export function listAddingReplicasRequest(id: number): SidecarRequest<ReadonlySet<string>> {
   const TIMEOUT_MS = 5_000;
   return {
     name: "ListPartitionReassignments",

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { clusterWideBrokerConfig } from "../../../../../components/brokers/config/serverProperties.ts";
 import type { SettingsInput } from "../../../../../components/schema.ts";
-import { toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
 import { planPodChanges } from "../../../../../stacks/state/restartPlan.ts";
 import { loadTestSettings } from "../../../../support/settings/load.ts";
 
@@ -65,7 +65,7 @@ describe("time of a segment", () => {
       [long, short],
       [short, long],
     ] as const) {
-      const brokers = planPodChanges(toAppliedValues(before), after).find(({ role }) => role === "brokers");
+      const brokers = planPodChanges(flattenAppliedSettings(before), after).find(({ role }) => role === "brokers");
       assert.equal(brokers?.restart, false);
       assert.ok(
         brokers.live.some((line) => /^log\.roll\.ms: \d+ → \d+$/.test(line)),

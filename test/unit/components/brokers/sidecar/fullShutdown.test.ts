@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import {
   type ClusterMembers,
-  isFullShutdown,
-  type PeerHistory,
-  updatePeerHistory,
+  isWholeClusterStopping,
+  type LastPeerStatesByNodeId,
+  updateLastPeerStates,
 } from "../../../../../components/brokers/job/sidecar/fullShutdown.ts";
 import type { SidecarPeerState } from "../../../../../components/brokers/job/sidecar/rules.ts";
 import { peerStates, runningPeer } from "../../../../support/fakes/peers.ts";
@@ -20,13 +20,13 @@ const stops = (id: number, seen: number[] = []) => runningPeer(id, { stopping: t
 
 /** Whether node 0 takes it for a whole stop after the last look. */
 function judged(...looks: readonly Look[]): boolean {
-  let history: PeerHistory = new Map();
+  let history: LastPeerStatesByNodeId = new Map();
   let whole = false;
   for (const [index, { answers, active = ALL, at = index }] of looks.entries()) {
     const members: ClusterMembers = { hosts: new Map(), active: new Set(active), all: new Set(ALL) };
     const heard = peerStates(...answers);
-    history = updatePeerHistory(history, members, heard, at * 1000);
-    whole = isFullShutdown(history, heard, at * 1000);
+    history = updateLastPeerStates(history, members, heard, at * 1000);
+    whole = isWholeClusterStopping(history, heard, at * 1000);
   }
   return whole;
 }

@@ -1,8 +1,8 @@
 /** The gate: among peers that run at the same time, in every order that a scheduler finds, and alone. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import type { ClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
-import { createStopGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
+import type { SidecarClusterReader } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import { createSafeShutdownGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
 import type { LocalKafkaNode } from "../../../../../components/brokers/job/sidecar/node.ts";
 import { ResponseTimeoutError } from "../../../../../components/brokers/job/sidecar/protocol/kafkaConnection.ts";
 import type { HostedReplica } from "../../../../../components/brokers/job/sidecar/protocol/requests.ts";
@@ -66,7 +66,7 @@ describe("sidecar gate", function () {
     const replica: HostedReplica = { topic: "orders", partition: 0, leader: 0, replicas: [0, 1, 2], isr: [0, 1] };
     const node: LocalKafkaNode = { id: 0, broker: address, controller: undefined, kraft: true, voters: new Map() };
     /** Two peers go on; the stop of node 0 would take its partition below its minISR. */
-    const held: ClusterView = {
+    const held: SidecarClusterReader = {
       node,
       metadata: () => Promise.resolve({ brokers: new Map(), controller: 0, held: [replica] }),
       minIsr: () => Promise.resolve(new Map([["orders", 2]])),
@@ -80,7 +80,7 @@ describe("sidecar gate", function () {
       peers: () => Promise.resolve(peerStates(runningPeer(1), runningPeer(2))),
     };
     const silent = () => Promise.reject(new ResponseTimeoutError(5_000));
-    const enter = async (change: Partial<ClusterView>, budget = STOP_BUDGET_MS) => {
+    const enter = async (change: Partial<SidecarClusterReader>, budget = STOP_BUDGET_MS) => {
       let clock = 0;
       const lines: string[] = [];
       const options = {
@@ -92,7 +92,7 @@ describe("sidecar gate", function () {
           return Promise.resolve();
         },
       };
-      const gate = createStopGate({ ...held, ...change }, options);
+      const gate = createSafeShutdownGate({ ...held, ...change }, options);
       return { gate, why: await gate.enter(), lines, seconds: clock / 1000 };
     };
 
@@ -128,7 +128,7 @@ describe("sidecar gate", function () {
     it("R-BRK-28 tells peers that the node leaves as soon as time is up, though its server has still to answer", async () => {
       let clock = 0;
       const metadata = () => new Promise<never>(() => undefined);
-      const gate = createStopGate(
+      const gate = createSafeShutdownGate(
         { ...held, metadata },
         { budget: STOP_BUDGET_MS, log: () => undefined, now: () => clock },
       );

@@ -1,6 +1,6 @@
 /** Which brokers stay in service while parts of a cluster do not hear each other. */
 import assert from "node:assert/strict";
-import type { ClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import type { SidecarClusterReader } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
 import type { QuorumStatus } from "../../../../../components/brokers/job/sidecar/protocol/quorumRequests.ts";
 import type { BrokerMetadataView } from "../../../../../components/brokers/job/sidecar/protocol/requests.ts";
 import { findUnreadyReasons } from "../../../../../components/brokers/job/sidecar/readiness.ts";
@@ -26,7 +26,7 @@ const ADDRESS = { host: "localhost", port: 1 };
 
 describe("a broker that nobody hears", () => {
   const asked: number[] = [];
-  const viewOf = (id: number, network: Network): ClusterView => {
+  const viewOf = (id: number, network: Network): SidecarClusterReader => {
     const { brokers, parts, dead = [], busy = [], leader, combined = false, kraft = true, fenced = [] } = network;
     const ids = [...Array(brokers).keys()];
     const hears = (one: number, other: number) =>

@@ -6,9 +6,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { ClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import type { SidecarClusterReader } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
 import type { QuorumStatus } from "../../../../../components/brokers/job/sidecar/protocol/quorumRequests.ts";
-import { createGateServer, type SidecarState } from "../../../../../components/brokers/job/sidecar/server.ts";
+import { createShutdownGateServer, type SidecarState } from "../../../../../components/brokers/job/sidecar/server.ts";
 import { isQuorumGone } from "../../../../../components/brokers/job/sidecar/shutdown.ts";
 import { renderShellTemplate } from "../../../../../components/shared/shellTemplate.ts";
 import { peerStates, runningPeer } from "../../../../support/fakes/peers.ts";
@@ -19,7 +19,7 @@ describe("a combined node that stops last", () => {
     const address = { host: "localhost", port: 1 };
     const voters = new Map([0, 1, 2].map((id) => [id, address]));
     /** The verdict and its second, where the server would close its port after 300 s. */
-    const verdict = async (at: (second: number) => Partial<ClusterView>) => {
+    const verdict = async (at: (second: number) => Partial<SidecarClusterReader>) => {
       let clock = 0;
       const now = () => at(clock / 1000);
       const gone = await isQuorumGone(
@@ -64,7 +64,7 @@ describe("a combined node that stops last", () => {
     /** @returns how the container ends, and whether the server was its first process */
     async function stopped(properties: string, isGone: boolean) {
       const folder = mkdtempSync(join(tmpdir(), "kafka-combined-"));
-      const sidecar = createGateServer(() => ({ isQuorumGone: () => Promise.resolve(isGone) }) as SidecarState);
+      const sidecar = createShutdownGateServer(() => ({ isQuorumGone: () => Promise.resolve(isGone) }) as SidecarState);
       await once(sidecar.listen(0, "127.0.0.1"), "listening");
       try {
         writeFileSync(join(folder, "properties"), properties);

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import type { AddressInfo } from "node:net";
 import { brokerProperties, controllerProperties } from "../../../../../components/brokers/config/serverProperties.ts";
-import { type ClusterView, createClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import {
+  createSidecarClusterReader,
+  type SidecarClusterReader,
+} from "../../../../../components/brokers/job/sidecar/clusterView.ts";
 import { findVoterReplacement, watchLostVoter } from "../../../../../components/brokers/job/sidecar/lostVoter.ts";
 import { parseLocalKafkaNode } from "../../../../../components/brokers/job/sidecar/node.ts";
 import {
@@ -65,8 +68,8 @@ describe("a voter that has lost its volume", () => {
       view(replica(100), replica(101), next),
     ];
     const node = { id: 102, kraft: true, broker: undefined, controller: undefined, voters: new Map() };
-    const clusterView: ClusterView = {
-      ...createClusterView(node),
+    const clusterView: SidecarClusterReader = {
+      ...createSidecarClusterReader(node),
       quorum: () => Promise.resolve(looks.shift()),
       askLeader: ({ name }) => {
         asked.push(name);
@@ -147,7 +150,7 @@ describe("a node of a dynamic quorum", () => {
     const servers = await Promise.all([0, 100].map((id) => quorumServer(() => (leads.id === id ? id : undefined))));
     const [broker = 0, controller = 0] = servers.map((server) => (server.address() as AddressInfo).port);
     const at = (port: number) => ({ host: "127.0.0.1", port });
-    const clusterView = createClusterView({
+    const clusterView = createSidecarClusterReader({
       id: 100,
       kraft: true,
       broker: undefined,

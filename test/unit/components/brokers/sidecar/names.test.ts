@@ -4,8 +4,11 @@ import dns from "node:dns";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type ClusterView, createClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
-import { createStopGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
+import {
+  createSidecarClusterReader,
+  type SidecarClusterReader,
+} from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import { createSafeShutdownGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
 import { createMinimalHttpServer } from "../../../../../components/brokers/job/sidecar/http.ts";
 import { runningPeer } from "../../../../support/fakes/peers.ts";
 import { quorumServer } from "../../../../support/fakes/quorumServer.ts";
@@ -55,15 +58,18 @@ describe("sidecar names", () => {
   });
 
   /** A controller whose server takes connections and leads nothing. */
-  const controller = (change: Partial<Parameters<typeof createClusterView>[0]> = {}) => {
+  const controller = (change: Partial<Parameters<typeof createSidecarClusterReader>[0]> = {}) => {
     const own = { host: "127.0.0.1", port };
     const voters = new Map([[100, own], ...[...HOSTS].map(([id, host]) => [id, { host, port: 1 }] as const)]);
-    return createClusterView({ id: 100, kraft: true, broker: undefined, controller: own, voters, ...change }, port);
+    return createSidecarClusterReader(
+      { id: 100, kraft: true, broker: undefined, controller: own, voters, ...change },
+      port,
+    );
   };
-  const looks = async (clusterView: ClusterView, times: number) => {
+  const looks = async (clusterView: SidecarClusterReader, times: number) => {
     for (let look = 0; look < times; look += 1) await clusterView.quorum();
   };
-  const asked = async (clusterView: ClusterView) => [...(await clusterView.peers(HOSTS)).keys()];
+  const asked = async (clusterView: SidecarClusterReader) => [...(await clusterView.peers(HOSTS)).keys()];
 
   it("are not needed to find peers that were found before, once none has one", async () => {
     const clusterView = controller();
@@ -109,7 +115,7 @@ describe("sidecar names", () => {
     await looks(clusterView, 2);
     names = {};
     const started = Date.now();
-    const gate = createStopGate(clusterView, { budget: 60_000, log: () => undefined, pause: () => sleep(10) });
+    const gate = createSafeShutdownGate(clusterView, { budget: 60_000, log: () => undefined, pause: () => sleep(10) });
     assert.equal(await gate.enter(), "no controller goes on, and no broker is left");
     assert.ok(Date.now() - started < 5_000);
   });

@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
-import { type ClusterView, createClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import {
+  createSidecarClusterReader,
+  type SidecarClusterReader,
+} from "../../../../../components/brokers/job/sidecar/clusterView.ts";
 import type { LocalKafkaNode } from "../../../../../components/brokers/job/sidecar/node.ts";
 import type {
   FeatureLevels,
-  OutdatedNode,
+  NodeBelowFeatureLevel,
 } from "../../../../../components/brokers/job/sidecar/protocol/featureRequests.ts";
 import type { QuorumStatus } from "../../../../../components/brokers/job/sidecar/protocol/quorumRequests.ts";
 import { watchRemovedControllers } from "../../../../../components/brokers/job/sidecar/removedControllers.ts";
@@ -18,7 +21,7 @@ interface Place {
   /** Nodes of which the voters' addresses are listed. */
   readonly bootstrap?: readonly number[];
   /** Registrations that are older than the release, in the order in which the controller finds them. */
-  readonly behind: readonly OutdatedNode[];
+  readonly behind: readonly NodeBelowFeatureLevel[];
   readonly finalised?: number;
 }
 
@@ -46,8 +49,8 @@ async function watched(id: number, place: Place, most = 20) {
     supported: new Map([["metadata.version", [7, 30]]]),
     finalised: new Map([["metadata.version", finalised]]),
   };
-  const clusterView: ClusterView = {
-    ...createClusterView(node),
+  const clusterView: SidecarClusterReader = {
+    ...createSidecarClusterReader(node),
     quorum: () => Promise.resolve(quorum),
     askLeader: ({ name, body }) => {
       if (name === "UpdateFeatures") return Promise.resolve(behind[0] as never);
@@ -74,7 +77,7 @@ async function watched(id: number, place: Place, most = 20) {
   return { registered, looks: ended ? looks : undefined };
 }
 
-const controller = (id: number): OutdatedNode => ({ node: "controller", id });
+const controller = (id: number): NodeBelowFeatureLevel => ({ node: "controller", id });
 
 describe("controllers that have left the quorum", () => {
   const dedicated = { voters: [100, 101, 102], observers: [0, 1, 2], bootstrap: [100, 101, 102] };
@@ -104,7 +107,7 @@ describe("controllers that have left the quorum", () => {
   });
 
   it("can wait while brokers have yet to restart, and need nothing once the version is raised", async () => {
-    const behind: OutdatedNode[] = [{ node: "broker", id: 0 }, controller(0)];
+    const behind: NodeBelowFeatureLevel[] = [{ node: "broker", id: 0 }, controller(0)];
     assert.deepEqual(await watched(100, { ...dedicated, behind }), { registered: [], looks: undefined });
     assert.deepEqual(await watched(100, { ...dedicated, behind, finalised: 30 }), { registered: [], looks: 2 });
   });

@@ -12,7 +12,7 @@ import {
   controllerUnreadyReasons,
   topicsNeedingMinIsrCheck,
 } from "../../../../../components/brokers/job/sidecar/rules.ts";
-import { peersAheadInQueue } from "../../../../../components/brokers/job/sidecar/stopQueue.ts";
+import { peersAheadInShutdownQueue } from "../../../../../components/brokers/job/sidecar/stopQueue.ts";
 import { peerStates, runningPeer } from "../../../../support/fakes/peers.ts";
 
 const replica = (isr: number[], change: Partial<HostedReplica> = {}): HostedReplica => ({
@@ -180,12 +180,12 @@ describe("sidecar rules", () => {
         runningPeer(3),
         runningPeer(4, { passed: true }),
       ];
-      assert.deepEqual(peersAheadInQueue(1, ticket, peerStates(...others)), []);
+      assert.deepEqual(peersAheadInShutdownQueue(1, ticket, peerStates(...others)), []);
       assert.deepEqual(
-        peersAheadInQueue(3, ticket, peerStates(runningPeer(2, { number: 4 }), runningPeer(5, { number: 3 }))),
+        peersAheadInShutdownQueue(3, ticket, peerStates(runningPeer(2, { number: 4 }), runningPeer(5, { number: 3 }))),
         [2, 5],
       );
-      assert.deepEqual(peersAheadInQueue(1, ticket, peerStates(runningPeer(7, { choosing: true }))), [7]);
+      assert.deepEqual(peersAheadInShutdownQueue(1, ticket, peerStates(runningPeer(7, { choosing: true }))), [7]);
     });
   });
 });

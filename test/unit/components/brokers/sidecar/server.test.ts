@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, type Server } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { createClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
-import { createStopGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
+import { createSidecarClusterReader } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import { createSafeShutdownGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
 import type { LocalKafkaNode } from "../../../../../components/brokers/job/sidecar/node.ts";
 import { ResponseTimeoutError } from "../../../../../components/brokers/job/sidecar/protocol/kafkaConnection.ts";
 import {
-  createGateServer,
+  createShutdownGateServer,
   createStatusServer,
   type SidecarState,
 } from "../../../../../components/brokers/job/sidecar/server.ts";
@@ -50,7 +50,7 @@ describe("sidecar", () => {
       kraft: true,
       voters: new Map(),
     };
-    const gate = createStopGate(createClusterView(node), { budget: 1_000, log: () => undefined });
+    const gate = createSafeShutdownGate(createSidecarClusterReader(node), { budget: 1_000, log: () => undefined });
     const readiness: { reasons: string[] } = { reasons: [] };
     let serving = () => Promise.resolve(true);
     let leaving = false;
@@ -63,7 +63,7 @@ describe("sidecar", () => {
     };
     let prepared = false;
     const current = (): SidecarState | undefined => (prepared ? sidecar : undefined);
-    const servers: readonly Server[] = [createStatusServer(current), createGateServer(current)];
+    const servers: readonly Server[] = [createStatusServer(current), createShutdownGateServer(current)];
     const portOf = (index: number) => (servers[index]?.address() as AddressInfo).port;
     let port = 0;
     before(async () => {
@@ -87,7 +87,7 @@ describe("sidecar", () => {
       assert.deepEqual(await get("/livez"), [200, "alive\n"]);
       assert.deepEqual(await get("/readyz"), [503, "the node is not prepared yet\n"]);
       assert.deepEqual(await getInside("/gate"), [200, "no server runs yet\n"]);
-      assert.deepEqual([...(await createClusterView(node, port).peers(new Map([[0, "127.0.0.1"]])))], []);
+      assert.deepEqual([...(await createSidecarClusterReader(node, port).peers(new Map([[0, "127.0.0.1"]])))], []);
       prepared = true;
       assert.deepEqual(await get("/livez"), [200, "alive\n"]);
     });
@@ -100,17 +100,17 @@ describe("sidecar", () => {
 
     it("tell peers where the node is, who leave out what is silent or somebody else", async () => {
       const state = { id: 0, choosing: false, number: 0, stopping: false, passed: false, seen: [], serving: true };
-      const asked = await createClusterView(node, port).peers(new Map([0, 7].map((id) => [id, "127.0.0.1"])));
+      const asked = await createSidecarClusterReader(node, port).peers(new Map([0, 7].map((id) => [id, "127.0.0.1"])));
       assert.deepEqual([...asked], [[0, state]]);
       serving = () => Promise.reject(new ResponseTimeoutError(1_000));
-      const busy = await createClusterView(node, port).peers(new Map([[0, "127.0.0.1"]]));
+      const busy = await createSidecarClusterReader(node, port).peers(new Map([[0, "127.0.0.1"]]));
       assert.deepEqual([...busy], [[0, { ...state, serving: false }]], "it is not to be relied on");
-      assert.deepEqual([...(await createClusterView(node, 1).peers(new Map([[0, "127.0.0.1"]])))], []);
+      assert.deepEqual([...(await createSidecarClusterReader(node, 1).peers(new Map([[0, "127.0.0.1"]])))], []);
     });
 
     it("tell peers that the pod stops where no server runs for which the gate could be asked", async () => {
       const stopping = async () =>
-        (await createClusterView(node, port).peers(new Map([[0, "127.0.0.1"]]))).get(0)?.stopping;
+        (await createSidecarClusterReader(node, port).peers(new Map([[0, "127.0.0.1"]]))).get(0)?.stopping;
       leaving = true;
       serving = () => Promise.resolve(true);
       const asked = [await stopping()];

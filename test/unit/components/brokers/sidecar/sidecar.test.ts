@@ -5,8 +5,8 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createServer as createSecureServer } from "node:tls";
 import { brokerProperties, controllerProperties } from "../../../../../components/brokers/config/serverProperties.ts";
-import { createClusterView } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
-import { createStopGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
+import { createSidecarClusterReader } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
+import { createSafeShutdownGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
 import { type LocalKafkaNode, parseLocalKafkaNode } from "../../../../../components/brokers/job/sidecar/node.ts";
 import { isResponseTimeout } from "../../../../../components/brokers/job/sidecar/protocol/kafkaConnection.ts";
 import { describeQuorumRequest } from "../../../../../components/brokers/job/sidecar/protocol/quorumRequests.ts";
@@ -165,7 +165,7 @@ describe("sidecar", () => {
     it("name all voters to a controller that is to stop, also while none of them says who keeps up", async () => {
       const voters = new Map([100, 101, 102].map((id) => [id, { host: "127.0.0.1", port: 1 }]));
       const node = { id: 100, broker: undefined, controller: { host: "127.0.0.1", port: 1 }, kraft: true, voters };
-      const { all, active, hosts } = await createClusterView(node).members();
+      const { all, active, hosts } = await createSidecarClusterReader(node).members();
       assert.deepEqual(
         [[...all], [...active], [...hosts.keys()]],
         [
@@ -214,7 +214,7 @@ describe("sidecar", () => {
       });
     const brokers = new Map([[0, { host: "127.0.0.1", port: 1 }]]);
     const behind = { topic: "orders", partition: 0, leader: 1, replicas: [0, 1], isr: [1] };
-    const whole = { ...createClusterView(node), quorum: () => quorumOf(0) };
+    const whole = { ...createSidecarClusterReader(node), quorum: () => quorumOf(0) };
 
     it("of a combined node is that of the broker and of the controller", async () => {
       const metadata = { brokers, controller: 0, held: [behind] };
@@ -242,7 +242,7 @@ describe("sidecar", () => {
       };
       const lines: string[] = [];
       const clusterView = { ...whole, metadata };
-      const gate = createStopGate(clusterView, { budget: 1_000, log: () => undefined });
+      const gate = createSafeShutdownGate(clusterView, { budget: 1_000, log: () => undefined });
       const readiness = watchReadiness(clusterView, gate, (line) => lines.push(line));
       assert.deepEqual(readiness.reasons, ["not looked at yet"]);
       const start = Date.now();

@@ -10,7 +10,7 @@ import {
 import { repairStuckPods } from "../../../../../components/rollout/job/preflight/repair.ts";
 import { planPodRepair } from "../../../../../components/rollout/job/preflight/repairPlan.ts";
 import { TransientError } from "../../../../../kafka/client/retry.ts";
-import { toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
 import { createRolloutRecord, unfinishedNodeSettings } from "../../../../../stacks/state/interrupted.ts";
 import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
 import { usePreflightRunner } from "../../../../support/agent/preflight.ts";
@@ -355,7 +355,7 @@ describe("the rules for changes after a failed deployment", () => {
       resources: { limits: { memory: "3Gi" } },
       jvmOptions: ["-Xss1k"],
     };
-    const applied = toAppliedValues(settings);
+    const applied = flattenAppliedSettings(settings);
     const finished = { applied, record: createRolloutRecord(settings), stepsFinished: 1 };
     const failed = { ...finished, record: createRolloutRecord(loadTestSettings({ kafka }).settings, finished) };
     assert.notDeepEqual(unfinishedNodeSettings(failed), []);

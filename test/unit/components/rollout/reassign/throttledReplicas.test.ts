@@ -6,7 +6,7 @@ import {
   reassignAndWait,
 } from "../../../../../components/rollout/job/reassign/reassign.ts";
 import { findReplicationFactorBlocker } from "../../../../../components/rollout/job/reassign/replicationFactor.ts";
-import { ThrottleBudget } from "../../../../../components/rollout/job/reassign/throttledWrites.ts";
+import { ReplicationThrottleBudget } from "../../../../../components/rollout/job/reassign/throttledWrites.ts";
 import { MIB } from "../../../../../kafka/values/units.ts";
 import {
   countReplicasOnBroker,
@@ -133,7 +133,9 @@ describe("writes that use up the throttle", function () {
   };
 
   it("count on the leader for every follower, and on each new replica once", () => {
-    const writes = new ThrottleBudget([{ topic: "t", partition: 0, replicas: [0, 1, 2], size: 1, write: 10, read: 0 }]);
+    const writes = new ReplicationThrottleBudget([
+      { topic: "t", partition: 0, replicas: [0, 1, 2], size: 1, write: 10, read: 0 },
+    ]);
     const move = { topic: "t", partition: 0, from: [0, 1, 2], replicas: [0, 1, 3], bytes: 1 };
     assert.deepEqual(writes.reaching([move], 10), [
       { broker: 0, direction: "send", bytes: 30 },

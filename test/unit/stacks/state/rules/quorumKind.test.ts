@@ -1,7 +1,7 @@
 /** Which kind of quorum a stack gets that states none. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../../components/schema.ts";
-import { toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
 import { nextRolloutRecord } from "../../../../../stacks/state/interrupted.ts";
 import { chooseInitialQuorumKind, keepAppliedQuorumKind } from "../../../../../stacks/state/pinnedDefaults.ts";
 import { loadTestSettings } from "../../../../support/settings/load.ts";
@@ -26,17 +26,17 @@ describe("the kind of quorum of a stack that states none", () => {
 
   it("is that of the volumes that are there, and of a first up that did not finish", () => {
     assert.equal(kindOf(chooseInitialQuorumKind(settings(), "static", undefined)), null);
-    const begun = (voters?: number[]) => nextRolloutRecord({}, toAppliedValues(settings()), [], voters);
+    const begun = (voters?: number[]) => nextRolloutRecord({}, flattenAppliedSettings(settings()), [], voters);
     assert.equal(kindOf(chooseInitialQuorumKind(settings(), undefined, begun())), null);
     assert.equal(kindOf(chooseInitialQuorumKind(settings(), undefined, begun([0]))), "dynamic");
   });
 
   it("stays what it is in a stack that runs", () => {
     const dynamic = settings({ coordination: { quorum: "dynamic" } });
-    assert.equal(kindOf(keepAppliedQuorumKind(settings(), toAppliedValues(dynamic))), "dynamic");
-    assert.equal(kindOf(keepAppliedQuorumKind(settings(), toAppliedValues(settings()))), null);
+    assert.equal(kindOf(keepAppliedQuorumKind(settings(), flattenAppliedSettings(dynamic))), "dynamic");
+    assert.equal(kindOf(keepAppliedQuorumKind(settings(), flattenAppliedSettings(settings()))), null);
     const older = Object.fromEntries(
-      Object.entries(toAppliedValues(settings())).filter(([path]) => path !== "coordination.quorum"),
+      Object.entries(flattenAppliedSettings(settings())).filter(([path]) => path !== "coordination.quorum"),
     );
     assert.equal(kindOf(keepAppliedQuorumKind(settings(), older)), null);
   });

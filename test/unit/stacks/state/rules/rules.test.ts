@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { formatProblem, SettingsError } from "../../../../../components/shared/settings/problem.ts";
-import { parseRefusedProblems } from "../../../../../deploy/engine/classify.ts";
+import { parseBlockingRuleViolations } from "../../../../../deploy/engine/classify.ts";
 import { SETTINGS_RULES } from "../../../../../stacks/settings/rules/index.ts";
-import { parseAppliedValues, toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { flattenAppliedSettings, parseAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
 import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
 import { firstDeploymentWarnings } from "../../../../../stacks/state/rules/firstDeployment.ts";
 import { CHANGE_RULES, UNREADABLE_SETTINGS_RULE } from "../../../../../stacks/state/rules/table.ts";
@@ -75,7 +75,7 @@ describe("change rules", () => {
 
   it("has nothing against the same settings again, for every stack", () => {
     for (const stack of ALL_STACKS) {
-      assert.deepEqual(enforceChangeRules(toAppliedValues(stack.settings()), stack.settings()), [], stack.title);
+      assert.deepEqual(enforceChangeRules(flattenAppliedSettings(stack.settings()), stack.settings()), [], stack.title);
     }
   });
 
@@ -146,7 +146,7 @@ describe("a refused change", () => {
     let message = "";
     try {
       enforceChangeRules(
-        toAppliedValues(uncheckedSettings({ topics: { items: { "user.events": { partitions: 3 } } } })),
+        flattenAppliedSettings(uncheckedSettings({ topics: { items: { "user.events": { partitions: 3 } } } })),
         uncheckedSettings({ kafka: { storage: { data: "1Gi" } }, names: { headless: "x" }, profile: "development" }),
       );
     } catch (error) {
@@ -157,7 +157,7 @@ describe("a refused change", () => {
     // A warning refuses nothing, so it is not among them.
     assert.match(message, /\[topic-left-out\]/);
     assert.deepEqual(
-      parseRefusedProblems(message).map(({ rule }) => rule),
+      parseBlockingRuleViolations(message).map(({ rule }) => rule),
       ["identity-changed", "volume-shrunk"],
     );
   });

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
-import { type AppliedValues, toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { type AppliedSettingsByPath, flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
 import { pinKafkaReleaseLine } from "../../../../../stacks/state/pinnedDefaults.ts";
 import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
 import { loadTestSettings } from "../../../../support/settings/load.ts";
 
-const applied = (version: string): AppliedValues => toAppliedValues(loadTestSettings({ kafka: { version } }).settings);
+const applied = (version: string): AppliedSettingsByPath =>
+  flattenAppliedSettings(loadTestSettings({ kafka: { version } }).settings);
 
 describe("the release of a running stack that names none", () => {
   it("stays on its line where the default is another one, and no rule refuses the stack", () => {

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { SettingsError } from "../../../../../components/shared/settings/problem.ts";
 import type { MigrationPhase } from "../../../../../kafka/coordination.ts";
-import { type AppliedValues, toAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
+import { type AppliedSettingsByPath, flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
 import { nextRolloutRecord, unfinishedNodeSettings } from "../../../../../stacks/state/interrupted.ts";
 import { type PreviousUpdate, parseRolloutRecord } from "../../../../../stacks/state/read.ts";
 import { formatPodSetLines } from "../../../../../stacks/state/restartPlan.ts";
@@ -35,7 +35,7 @@ class Ups {
   private up(input: SettingsInput, ends: boolean): void {
     const settings = uncheckedSettings(input);
     enforceChangeRules(this.last.applied, settings, unfinishedNodeSettings(this.last));
-    const applied = toAppliedValues(settings);
+    const applied = flattenAppliedSettings(settings);
     const record = nextRolloutRecord(this.last, applied, formatPodSetLines(settings));
     this.last = ends ? { applied, record, stepsFinished: record.number } : { ...this.last, record };
   }
@@ -160,7 +160,7 @@ describe("a step after an up that did not finish", () => {
 
 describe("the record of steps", () => {
   const pods = ["kafka × 3: 1a2b"];
-  const shape = (place: number): AppliedValues => ({ "security.mode": String(place), "kafka.replicas": "3" });
+  const shape = (place: number): AppliedSettingsByPath => ({ "security.mode": String(place), "kafka.replicas": "3" });
   const up = fc.record({ place: fc.nat(3), ends: fc.boolean() });
 
   it("knows every place that a node may be at, whatever ups came before", () => {
@@ -274,7 +274,7 @@ describe("the record of steps", () => {
   });
 
   it("keeps what security needs of a real stack, and nothing else", () => {
-    const [shared = {}] = nextRolloutRecord({}, toAppliedValues(uncheckedSettings(IN_USE)), pods).begun;
+    const [shared = {}] = nextRolloutRecord({}, flattenAppliedSettings(uncheckedSettings(IN_USE)), pods).begun;
     const paths = Object.keys(shared);
     for (const path of ["security.mode", "security.alongside.mode", "listeners.client.port"]) {
       assert.ok(paths.includes(path), path);
