@@ -12,11 +12,19 @@ export type EmbeddedModule = typeof embedded;
 
 const isModuleNotFound = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === "ERR_MODULE_NOT_FOUND";
 
-/** @throws LocalSetupError if the package is not installed */
+/** @throws LocalSetupError if the package is from an earlier commit, which exported other names */
+export function assertCompatibleEmbeddedModule(module: Partial<EmbeddedModule>): EmbeddedModule {
+  if (module.clusterStartupSteps !== undefined) return module as EmbeddedModule;
+  throw new LocalSetupError(
+    `The installed ${PACKAGE_NAME} is older than kafka-platform. Install both archives from the same release; see docs/package.md.`,
+  );
+}
+
+/** @throws LocalSetupError if the package is not installed, or is too old */
 export async function loadEmbeddedModule(): Promise<EmbeddedModule> {
   for (const load of [() => import("./embedded.ts"), () => import(PACKAGE_NAME) as Promise<EmbeddedModule>]) {
     try {
-      return await load();
+      return assertCompatibleEmbeddedModule(await load());
     } catch (error) {
       if (!isModuleNotFound(error)) throw error;
     }

@@ -10,7 +10,8 @@ import { deferredValuesToOutputs } from "../outputs.ts";
 import type { LegacyComponentOutputs } from "../parts/types.ts";
 
 /** @param change differs for each change of the stack, so that each change gets a backup */
-export function createPreChangeBackup(context: BackupArgs["context"], change: string): pulumi.Resource[] {
+/** The name is fixed, because `resources()` of the released backup part returns this module itself. */
+export function beforeChange(context: BackupArgs["context"], change: string): pulumi.Resource[] {
   const { backup } = context.stack;
   if (findMissingBackupSetting(backup)) return [];
   const [, partition = "", account = ""] = OIDC_PROVIDER_ARN_PATTERN.exec(backup.oidcProvider ?? "") ?? [];

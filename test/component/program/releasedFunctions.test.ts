@@ -200,7 +200,7 @@ describe("a program for 7152b08", () => {
   });
 
   it("registers a list of components, each after those that it names", async () => {
-    const { registerComponentSpecs } = await importReleased<typeof Register>(
+    const { registerGroups } = await importReleased<{ registerGroups: typeof Register.registerComponentSpecs }>(
       "kafka-platform/components/shared/register",
     );
     const run = await runWithMocks(() => {
@@ -210,7 +210,7 @@ describe("a program for 7152b08", () => {
         componentSpec("Second", "second", objects),
         componentSpec("Third", "third", [], ["second/config"]),
       ];
-      const registered = registerComponentSpecs(specs, { namespace: "kafka", prefix: "my-", options: {}, others });
+      const registered = registerGroups(specs, { namespace: "kafka", prefix: "my-", options: {}, others });
       return registered.resource("first") === others.first;
     });
     assert.equal(run.result, true);
