@@ -9,8 +9,10 @@ import { generatedBackupBucketName, resolveBackupBucket } from "../backupBucket.
 import { deferredValuesToOutputs } from "../outputs.ts";
 import type { LegacyComponentOutputs } from "../parts/types.ts";
 
-/** @param change differs for each change of the stack, so that each change gets a backup */
-/** The name is fixed, because `resources()` of the released backup part returns this module itself. */
+/**
+ * The name is fixed, because `resources()` of the released backup part returns this module itself.
+ * @param change differs for each change of the stack, so that each change gets a backup
+ */
 export function beforeChange(context: BackupArgs["context"], change: string): pulumi.Resource[] {
   const { backup } = context.stack;
   if (findMissingBackupSetting(backup)) return [];
