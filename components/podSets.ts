@@ -8,7 +8,7 @@ import { brokerProperties, controllerProperties, splitStaticAndDynamic } from ".
 import { brokerObjects, controllerObjects } from "./brokers/objects.ts";
 import { buildAllNodeSetArgs, type PodAffectingSettings } from "./nodeSets.ts";
 import { shortDigest } from "./shared/digest.ts";
-import { memoizeByValue } from "./shared/memoize.ts";
+import { memoize, memoizeByValue } from "./shared/memoize.ts";
 import { listWorkloads } from "./shared/objects.ts";
 import { zookeeperObjects } from "./zookeeper/objects.ts";
 
@@ -25,33 +25,37 @@ export interface PodSet {
   readonly live: ReadonlyMap<string, string>;
 }
 
-export const describePodSets = memoizeByValue((settings: PodAffectingSettings): readonly PodSet[] => {
-  const { ensemble, controllers, brokers } = buildAllNodeSetArgs(settings);
-  const unprotected = { deletionProtection: false };
-  const dynamicConfig = (properties: typeof brokerProperties) =>
-    new Map(splitStaticAndDynamic(properties(settings), settings.kafka.version).dynamic);
-  const sets = [
-    ...(ensemble
-      ? [{ role: "zookeeper", objects: zookeeperObjects({ ...ensemble, ...unprotected }), live: new Map() }]
-      : []),
-    ...(controllers
-      ? [
-          {
-            role: "controllers",
-            objects: controllerObjects({ ...controllers, ...unprotected }),
-            live: dynamicConfig(controllerProperties),
-          },
-        ]
-      : []),
-    { role: "brokers", objects: brokerObjects({ ...brokers, ...unprotected }), live: dynamicConfig(brokerProperties) },
-  ];
-  return sets.flatMap(({ objects, ...set }) =>
-    listWorkloads(applyPodAdditions(objects, settings), "StatefulSet").map(({ name, replicas, template }) => ({
-      ...set,
-      name,
-      replicas,
-      template,
-      digest: shortDigest(template),
-    })),
-  );
-});
+/** Returns the StatefulSets with their final pod templates, in the order in which a deployment updates them. */
+export const describePodTemplates = memoize(
+  (settings: PodAffectingSettings): readonly Omit<PodSet, "digest" | "live">[] => {
+    const { ensemble, controllers, brokers } = buildAllNodeSetArgs(settings);
+    const unprotected = { deletionProtection: false };
+    const sets = [
+      ...(ensemble ? [{ role: "zookeeper", objects: zookeeperObjects({ ...ensemble, ...unprotected }) }] : []),
+      ...(controllers ? [{ role: "controllers", objects: controllerObjects({ ...controllers, ...unprotected }) }] : []),
+      { role: "brokers", objects: brokerObjects({ ...brokers, ...unprotected }) },
+    ];
+    return sets.flatMap(({ role, objects }) =>
+      listWorkloads(applyPodAdditions(objects, settings), "StatefulSet").map(({ name, replicas, template }) => ({
+        role,
+        name,
+        replicas,
+        template,
+      })),
+    );
+  },
+);
+
+export const describePodSets = memoizeByValue((settings: PodAffectingSettings): readonly PodSet[] =>
+  describePodTemplates(settings).map((set) => ({
+    ...set,
+    digest: shortDigest(set.template),
+    live: dynamicProperties(settings, set.role),
+  })),
+);
+
+function dynamicProperties(settings: PodAffectingSettings, role: string): ReadonlyMap<string, string> {
+  if (role === "zookeeper") return new Map();
+  const properties = role === "controllers" ? controllerProperties(settings) : brokerProperties(settings);
+  return new Map(splitStaticAndDynamic(properties, settings.kafka.version).dynamic);
+}

@@ -13,8 +13,8 @@ export type EmbeddedModule = typeof embedded;
 const isModuleNotFound = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === "ERR_MODULE_NOT_FOUND";
 
 /** @throws LocalSetupError if the package is from an earlier commit, which exported other names */
-export function assertCompatibleEmbeddedModule(module: Partial<EmbeddedModule>): EmbeddedModule {
-  if (module.clusterStartupSteps !== undefined) return module as EmbeddedModule;
+export function assertCompatibleEmbeddedModule(module: object): EmbeddedModule {
+  if ("clusterStartupSteps" in module) return module as EmbeddedModule;
   throw new LocalSetupError(
     `The installed ${PACKAGE_NAME} is older than kafka-platform. Install both archives from the same release; see docs/package.md.`,
   );

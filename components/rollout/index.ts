@@ -7,7 +7,7 @@ import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId } from "../dependencies.ts";
 import { buildAllNodeSetArgs, kafkaNodeSets } from "../nodeSets.ts";
-import { describePodSets } from "../podSets.ts";
+import { describePodTemplates } from "../podSets.ts";
 import type { Settings } from "../settings.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { zookeeperSetArgs } from "../zookeeper/ensembleSet.ts";
@@ -120,7 +120,7 @@ const rollingRestartJobArgs = (context: PlatformContext) => ({
  * Returns the StatefulSets of the nodes with their final templates, in the order in which a deployment updates them.
  */
 function plannedNodeSets(settings: Settings): NodeSetTemplate[] {
-  const sets = describePodSets(settings);
+  const sets = describePodTemplates(settings);
   return sets.map(({ role, name, replicas, template }) => ({
     name,
     role: role as NodeSetTemplate["role"],

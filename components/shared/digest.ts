@@ -18,8 +18,8 @@ function withSortedKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withSortedKeys);
   const fields = value as Record<string, unknown>;
   if (typeof fields["toJSON"] === "function") return withSortedKeys(JSON.parse(JSON.stringify(value)));
-  // Create the copy without a prototype, so that a key named `__proto__` is stored like any other key.
-  const sorted = Object.create(null) as Record<string, unknown>;
+  // A key named `__proto__` can only be stored in an object without a prototype. Such objects are slow to stringify.
+  const sorted = (Object.hasOwn(fields, "__proto__") ? Object.create(null) : {}) as Record<string, unknown>;
   for (const key of Object.keys(fields).sort()) sorted[key] = withSortedKeys(fields[key]);
   return sorted;
 }

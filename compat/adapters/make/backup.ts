@@ -21,8 +21,8 @@ export function beforeChange(context: BackupArgs["context"], change: string): pu
     backup.secret === null
       ? pulumi.interpolate`arn:${partition}:iam::${account}:role/${generatedBackupBucketName(context)}`
       : undefined;
-  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- defineComponentClass extends ComponentResource.
   return [
+    // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- defineComponentClass extends ComponentResource.
     new KafkaBackupAhead(
       "backup-ahead",
       { context, bucket: resolveBackupBucket(context), role, change },

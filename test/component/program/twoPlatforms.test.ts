@@ -1,5 +1,5 @@
 /** Platforms with names, parents and providers, in a program of one's own. */
-import "../../../deploy/engine/lightSdk.ts";
+import "../../support/mocks/fastSdk.ts";
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";

@@ -5,7 +5,7 @@
  * It closes what makes mock runs lie: an exception inside an `apply` (the resource would silently be missing) and a
  * resource that was constructed but never registered both reject the recording.
  */
-import "../../../deploy/engine/lightSdk.ts";
+import "./fastSdk.ts";
 import * as pulumi from "@pulumi/pulumi";
 import {
   READ_STACK_OUTPUTS_TOKEN,

@@ -2,7 +2,7 @@
  * The harness of the component and golden tests: one run of some code under mocks, and questions about what it
  * registered. A failing `apply`, a resource that got lost and an unknown provider call all reject `world()` itself.
  */
-import "../../../deploy/engine/lightSdk.ts";
+import "./fastSdk.ts";
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
 import { type RecordOptions, recordProgram } from "./record.ts";
