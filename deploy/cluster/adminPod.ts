@@ -18,7 +18,7 @@ export const FULL_LOG_LINES = 1_000_000;
 
 /**
  * Returns a pod spec that runs an agent command as the admin.
- * @param invocation the command and its arguments, as returned by the command's `order()` method
+ * @param invocation the command and its arguments, as returned by the command's `withInput()` method
  */
 export async function buildAdminPodSpec(
   { access, settings }: DeployedStack,

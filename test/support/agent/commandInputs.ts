@@ -38,7 +38,7 @@ export function amendCommandInput<Order>(role: JsonAgentCommand<Order>, pod: unk
   command[3] = JSON.stringify({ ...readCommandInput(role, { inputs: pod }), ...change });
 }
 
-/** The agent's arguments for what a role's `order()` gives. */
+/** Returns the agent's arguments for the result of a command's `withInput()`. */
 export const agentArgv = ({ role, args }: { role: string; args: string[] }): [string, ...string[]] => [role, ...args];
 
 /** Arguments of a preflight for brokers on loopback, which have no Service and no names. */
