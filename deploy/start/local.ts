@@ -2,11 +2,10 @@
  * Prepares what `npm start` works with: a cluster, a Pulumi engine that was found or built, and a local state backend.
  */
 import { createHash, randomBytes } from "node:crypto";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import type { Settings } from "../../components/settings.ts";
 import { listContainerImages } from "../../components/shared/objects.ts";
-import type { JsonObject } from "../../components/shared/settings/path.ts";
 import { usesTls } from "../../kafka/security/modes.ts";
 import { cacheFolder, localStateFolder } from "../../local/cache.ts";
 import {
@@ -19,50 +18,23 @@ import {
 } from "../../local/index.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { componentSpecsForSettings } from "../../stacks/contents.ts";
-import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { decodeYamlBytes, parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { readStackFileSettings } from "../../stacks/settings/files/stackFile.ts";
 import { SettingsError } from "../../stacks/settings/load.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import { loadStackSettings } from "../stackSettings.ts";
-import { addLocalhostListener } from "./localhost.ts";
 import {
   describeOmittedComponents,
   disableComponentsInYaml,
   enabledLargeComponents,
   selectOmittedComponents,
 } from "./omittedComponents.ts";
-
-/**
- * The keys under which a stack file can specify its cluster. The engine treats an unprefixed key as belonging to the
- * project.
- */
-const CLUSTER_KEYS = ["kafka-platform:kubernetes", "kubernetes"];
-
-const specifiesCluster = (stackFile: string): boolean =>
-  CLUSTER_KEYS.some((key) => parsePulumiYaml(stackFile).hasIn(["config", key]));
-
-/**
- * Returns the text of a stack file's working copy. It keeps the salt that the engine wrote into the previous copy, and
- * replaces the stack file's cluster with the cluster that the command selected.
- * @param hasLocalPassphrase whether the passphrase was generated here, in which case the stack file's salt belongs to a
- * different passphrase
- */
-export function buildStackWorkingCopy(
-  stackFile: string,
-  previous: string,
-  context?: string,
-  hasLocalPassphrase = false,
-): string {
-  const copy = parsePulumiYaml(stackFile);
-  const previousSalt: unknown = parsePulumiYaml(previous).get("encryptionsalt");
-  const salt = hasLocalPassphrase && previousSalt === copy.get("encryptionsalt") ? undefined : previousSalt;
-  if (hasLocalPassphrase) copy.delete("encryptionsalt");
-  if (typeof salt === "string" && !copy.has("encryptionsalt")) copy.set("encryptionsalt", salt);
-  for (const key of CLUSTER_KEYS) if (copy.hasIn(["config", key])) copy.deleteIn(["config", key]);
-  if (context !== undefined) copy.setIn(["config", "kafka-platform:kubernetes", "context"], context);
-  return copy.toString();
-}
+import {
+  addLocalhostAccess,
+  buildStackWorkingCopy,
+  selectFromStackFile,
+  specifiesCluster,
+  workingCopyName,
+} from "./workingCopy.ts";
 
 /**
  * Returns the folder for a cluster's Pulumi state. The local cluster's state is deleted with the cluster. Other
@@ -115,17 +87,6 @@ export function prepareEngineOptions(
     PULUMI_CONFIG_PASSPHRASE: readFileSync(secret, "utf8"),
   };
   return { env: { ...env, ...backend }, configFile };
-}
-
-/** Adds the listener through which programs on this machine reach a stack on the local cluster. */
-function addLocalhostAccess(copy: string, stack: string, previous: string, folder: string): string {
-  const others = readdirSync(folder)
-    .filter((file) => /^Pulumi\..*\.yaml$/.test(file) && file !== workingCopyName(stack))
-    .map((file) => readFileSync(join(folder, file), "utf8"));
-  const [text = copy] = selectFromStackFile(stack, (stackFile) => [
-    addLocalhostListener(copy, stackFile, previous, others),
-  ]);
-  return text;
 }
 
 const CLOUD_URL = /^(s3|gs|azblob|postgres|awskms|azurekeyvault|gcpkms|hashivault):/;
@@ -194,18 +155,6 @@ export const localClusterRequirements = (settings: Settings | undefined): Cluste
     images: listContainerImages(componentSpecsForSettings(settings)),
     certManager: usesTls(settings),
   };
-
-const workingCopyName = (stack: string): string => `Pulumi.${stack.replaceAll("/", ".")}.yaml`;
-
-function selectFromStackFile(stack: string, select: (stackFile: JsonObject) => string[]): string[] {
-  try {
-    return select(readStackFileSettings(PROJECT_ROOT, basename(stack), requireStackFile(stack)));
-  } catch (error) {
-    // The program reports an invalid stack file itself.
-    if (error instanceof SettingsError) return [];
-    throw error;
-  }
-}
 
 /** Returns the engine options for `npm run deploy -- … --local`, and starts the local cluster if it is not running. */
 export async function prepareLocalTarget(stack: string, say: (line: string) => void): Promise<EngineOptions> {

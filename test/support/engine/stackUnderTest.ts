@@ -24,7 +24,7 @@ import { applyProcedureStep, readProcedureStatuses, selectNextStep } from "../..
 import { replaceStackVolumes } from "../../../deploy/commands/nextVolumes.ts";
 import { openPulumiStack } from "../../../deploy/engine/engine.ts";
 import * as deploy from "../../../deploy/index.ts";
-import { buildStackWorkingCopy } from "../../../deploy/start/local.ts";
+import { buildStackWorkingCopy } from "../../../deploy/start/workingCopy.ts";
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../../local/index.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";

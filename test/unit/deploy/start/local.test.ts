@@ -1,13 +1,9 @@
 /** What `--local` and `npm start` make of a stack file, and what they need for it. */
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
-import {
-  buildStackWorkingCopy,
-  localClusterRequirements,
-  needsCloudAccess,
-  tryLoadLocalSettings,
-} from "../../../../deploy/start/local.ts";
+import { localClusterRequirements, needsCloudAccess, tryLoadLocalSettings } from "../../../../deploy/start/local.ts";
 import { disableComponentsInYaml, selectOmittedComponents } from "../../../../deploy/start/omittedComponents.ts";
+import { buildStackWorkingCopy } from "../../../../deploy/start/workingCopy.ts";
 import { defaultKafkaVersion } from "../../../../kafka/versions.ts";
 
 describe("deploy: parts that the cluster of a machine leaves out", () => {
