@@ -14,6 +14,7 @@ export const EMBEDDED_NETWORK = {
   cniNetwork: "kafka-platform-local",
   api: "https://10.244.0.1:6443",
   etcd: "http://127.0.0.1:23790",
+  certManagerWebhook: "127.0.0.1:10260",
 } as const;
 
 /** The name of the Kubernetes node, and the value of its zone label. */

@@ -22,6 +22,8 @@ export interface GoBuildRecipe {
   /** A command that installs the binary without Go, if there is such a command. */
   instead?: string;
   corrections?: readonly SourcePatch[];
+  /** Whether this project's main package imports internal packages of the module. */
+  importsInternal?: true;
   /** The files of the module that this project's main package embeds. */
   embeds?: readonly string[];
   /** Maps folders of the module to the folders, next to the binaries, that they are copied to. */
@@ -73,6 +75,14 @@ export const GO_BUILD_RECIPES = {
     packages: ["."],
     copies: { "deploy/crds": "crds" },
     corrections: CERT_MANAGER_PATCHES,
+    shares: true,
+  },
+  /** A first `npm start` does not build the webhook. `npm run local -- up` and the tests do. */
+  "cert-manager-webhook": {
+    module: "github.com/cert-manager/cert-manager",
+    version: EMBEDDED_VERSIONS.certManager,
+    packages: ["."],
+    importsInternal: true,
     shares: true,
   },
   /** Evaluates network policies. Only the tests use it. */
@@ -237,7 +247,9 @@ function requirements(recipe: GoBuildRecipe): string[] {
  * its users to repeat.
  */
 async function renderGoMod(name: string, recipe: GoBuildRecipe): Promise<string> {
-  const lines = [`module kafka-platform-local/${name}`, "go 1.25.0", ...requirements(recipe)];
+  // Go only allows importing a module's internal packages from below that module's path.
+  const parent = recipe.importsInternal ? recipe.module : "kafka-platform-local";
+  const lines = [`module ${parent}/${name}`, "go 1.25.0", ...requirements(recipe)];
   if (recipe.corrections) lines.push(`replace ${recipe.module} => ./${PATCHED_FOLDER}`);
   if (recipe.shares) {
     const found = await runHostCommand("go", ["list", "-m", "-json", `k8s.io/kubernetes@v${kubernetesVersion}`]);

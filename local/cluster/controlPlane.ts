@@ -170,6 +170,13 @@ export function controlPlaneProcesses(
       args: [paths.kubeconfig],
       files: [paths.kubeconfig],
     },
+    "cert-manager-webhook": {
+      name: "cert-manager-webhook",
+      command: builtBinary("cert-manager-webhook", "cert-manager-webhook"),
+      args: [paths.kubeconfig, EMBEDDED_NETWORK.certManagerWebhook, pki("webhook/tls.crt"), pki("webhook/tls.key")],
+      files: [paths.kubeconfig, pki("webhook/tls.crt")],
+      healthy: () => isHttpsHealthy(`https://${EMBEDDED_NETWORK.certManagerWebhook}/healthz`),
+    },
   };
 }
 
@@ -184,6 +191,7 @@ export const CLUSTER_PROCESS_NAMES = [
   "coredns",
   "local-path-provisioner",
   "cert-manager",
+  "cert-manager-webhook",
 ] as const;
 
 /** See {@link CLUSTER_PROCESS_NAMES}. */

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { stringify } from "yaml";
 import { buildFolderOnce } from "../cache.ts";
 import { EMBEDDED_NETWORK, EMBEDDED_NODE_NAME, type EmbeddedClusterPaths } from "../layout.ts";
@@ -35,8 +35,9 @@ export async function createPkiAndKubeconfig(paths: EmbeddedClusterPaths): Promi
       (address) => `IP:${address}`,
     );
     await Promise.all([
-      issueCertificate("api", "/CN=kube-apiserver", `subjectAltName=${[...names, ...addresses].join(",")}`),
+      issueCertificate(folder, "api", "/CN=kube-apiserver", `subjectAltName=${[...names, ...addresses].join(",")}`),
       issueCertificate(
+        folder,
         "kubelet-client",
         "/O=system:masters/CN=apiserver-kubelet-client",
         "extendedKeyUsage=clientAuth",
@@ -47,26 +48,31 @@ export async function createPkiAndKubeconfig(paths: EmbeddedClusterPaths): Promi
     for (const secret of ["ca.key", "api.key", "kubelet-client.key", "sa.key", "tokens.csv"]) {
       chmodSync(join(folder, secret), 0o600);
     }
-
-    async function issueCertificate(name: string, subject: string, extensions: string): Promise<void> {
-      writeFileSync(join(folder, `${name}.ext`), `${extensions}\n`);
-      await openssl("req", ...newKey, "-keyout", `${name}.key`, "-out", `${name}.csr`, "-subj", subject);
-      const caFlags = ["-CA", "ca.crt", "-CAkey", "ca.key", "-set_serial", `0x${randomBytes(8).toString("hex")}`];
-      await openssl(
-        "x509",
-        "-req",
-        "-in",
-        `${name}.csr`,
-        ...caFlags,
-        "-out",
-        `${name}.crt`,
-        ...days,
-        "-extfile",
-        `${name}.ext`,
-      );
-    }
+  });
+  // This certificate has its own folder, so that it is also added to a cluster that was created without it.
+  await buildFolderOnce(join(paths.pki, "webhook"), async (folder) => {
+    await issueCertificate(
+      paths.pki,
+      resolve(folder, "tls"),
+      "/CN=cert-manager-webhook",
+      "subjectAltName=IP:127.0.0.1",
+    );
+    chmodSync(join(folder, "tls.key"), 0o600);
   });
   writeFileSync(paths.kubeconfig, renderKubeconfig(paths), { mode: 0o600 });
+}
+
+/**
+ * Writes a new key to `<stem>.key`, and a certificate that the cluster's CA has signed to `<stem>.crt`.
+ * @param stem the path without an extension, which may be relative to the CA's folder
+ */
+async function issueCertificate(caFolder: string, stem: string, subject: string, extensions: string): Promise<void> {
+  const openssl = (...args: string[]): Promise<string> => runHostCommand("openssl", args, { cwd: caFolder });
+  writeFileSync(resolve(caFolder, `${stem}.ext`), `${extensions}\n`);
+  await openssl("req", ...newKey, "-keyout", `${stem}.key`, "-out", `${stem}.csr`, "-subj", subject);
+  const caFlags = ["-CA", "ca.crt", "-CAkey", "ca.key", "-set_serial", `0x${randomBytes(8).toString("hex")}`];
+  const files = ["-in", `${stem}.csr`, "-extfile", `${stem}.ext`, "-out", `${stem}.crt`];
+  await openssl("x509", "-req", ...files, ...caFlags, ...days);
 }
 
 /** Returns the administrator's bearer token. */

@@ -15,7 +15,7 @@ import {
 } from "../host.ts";
 import { EMBEDDED_NODE_NAME, type EmbeddedClusterPaths, embeddedClusterPaths } from "../layout.ts";
 import { isConditionTrue, listClusterObjects } from "./api.ts";
-import { applyCertManagerCrds } from "./certManager.ts";
+import { applyCertManagerCrds, registerCertManagerWebhook } from "./certManager.ts";
 import { writeClusterConfigFiles } from "./config.ts";
 import { type ClusterProcessName, controlPlaneProcesses } from "./controlPlane.ts";
 import { importImagesIntoContainerd } from "./images.ts";
@@ -58,6 +58,11 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
         progress(`waiting for ${name}`);
       });
     }
+  };
+  const startCertManager = async (progress: ProgressCallback): Promise<void> => {
+    await applyCertManagerCrds(cache, paths);
+    if (runsWebhook(paths, needs)) await registerCertManagerWebhook(paths);
+    await startAndWait(["cert-manager"], progress);
   };
   return [
     {
@@ -109,6 +114,8 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
             imported.catch(() => undefined);
           }),
           startAndWait(["etcd"], progress).then(() => startAndWait(["kube-apiserver"], progress)),
+          // After a restart the webhook is still registered, so it must answer before the first object is created.
+          runsWebhook(paths, needs) ? startAndWait(["cert-manager-webhook"], progress) : undefined,
         ]);
       },
     },
@@ -118,9 +125,7 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
         await Promise.all([
           startAndWait(["kube-controller-manager", "kubelet", "kube-proxy", "coredns"], progress),
           applyLocalStorageClasses(paths).then(() => startAndWait(["local-path-provisioner"], progress)),
-          needs?.certManager === false && !wasProcessStarted(paths, "cert-manager")
-            ? undefined
-            : applyCertManagerCrds(cache, paths).then(() => startAndWait(["cert-manager"], progress)),
+          runsCertManager(paths, needs) ? startCertManager(progress) : undefined,
         ]);
         await Promise.all([waitForNodeReady(paths), imported]);
         // The scheduler starts after the images are imported, so that no pod ever tries to pull an image.
@@ -130,6 +135,17 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
   ];
 }
 
+/** Once cert-manager has run in a cluster, it keeps running, because other stacks may have certificates to renew. */
+const runsCertManager = (paths: EmbeddedClusterPaths, needs: ClusterRequirements | undefined): boolean =>
+  needs?.certManager !== false || wasProcessStarted(paths, "cert-manager");
+
+/**
+ * No stack needs cert-manager's webhook, so only a start of the whole cluster adds it. From then on it must run,
+ * because the API server rejects every Certificate while the webhook is down.
+ */
+const runsWebhook = (paths: EmbeddedClusterPaths, needs: ClusterRequirements | undefined): boolean =>
+  needs === undefined || wasProcessStarted(paths, "cert-manager-webhook");
+
 async function buildClusterBinaries(
   cache: string,
   progress: ProgressCallback,
@@ -138,7 +154,9 @@ async function buildClusterBinaries(
   for (const name of ["kubernetes", "coredns", "local-path-provisioner"] as const) {
     await buildGoBinaries(cache, name, progress);
   }
-  if (needs?.certManager !== false) await buildGoBinaries(cache, "cert-manager", progress);
+  const paths = embeddedClusterPaths(cache);
+  if (runsCertManager(paths, needs)) await buildGoBinaries(cache, "cert-manager", progress);
+  if (runsWebhook(paths, needs)) await buildGoBinaries(cache, "cert-manager-webhook", progress);
   if (needs === undefined && findExecutable("kubectl") === undefined) await buildGoBinaries(cache, "kubectl", progress);
 }
 
