@@ -112,7 +112,7 @@ export const CLUSTER_DEBIAN_PACKAGES: DebianPackages = {
 };
 
 /** The packages that are only needed to build images. */
-export const IMAGE_BUILD_PACKAGES: DebianPackages = { debootstrap: "/usr/sbin/debootstrap", maven: "/usr/bin/mvn" };
+export const IMAGE_BUILD_PACKAGES: DebianPackages = { mmdebstrap: "/usr/bin/mmdebstrap", maven: "/usr/bin/mvn" };
 
 /** Installs the missing Debian packages after one `apt-get update`, and reports their names. */
 export async function installDebianPackages(

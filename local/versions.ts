@@ -35,8 +35,8 @@ export const EMBEDDED_VERSIONS = {
   /** The ZooKeeper version that Kafka 3.9 ships with, and the version that a preset specifies. */
   zookeeper: ["3.8.4", "3.8.3"],
   apicurio: "3.3.3",
-  /** The oldest Debian release whose Java can run Apicurio. */
-  debianOfApicurio: "trixie",
+  /** The oldest Debian release with Java 21, which the official images of Kafka and Apicurio have. */
+  debianOfJava21: "trixie",
   node: "24.21.0",
   pause: "3.10",
   debian: "bookworm",

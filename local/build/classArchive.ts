@@ -21,16 +21,20 @@ listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093
 log.dirs=/tmp/data
 END
 export KAFKA_HEAP_OPTS=-Xmx256m EXTRA_ARGS= LOG_DIR=/tmp
+# The archive contains no compiled code, so the optimising compiler would only cost time.
+export KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseG1GC -XX:TieredStopAtLevel=1"
 /opt/kafka/bin/kafka-storage.sh format -t AAAAAAAAAAAAAAAAAAAAAQ -c server.properties
-export KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseG1GC -XX:ArchiveClassesAtExit=$archive"
+export KAFKA_JVM_PERFORMANCE_OPTS="$KAFKA_JVM_PERFORMANCE_OPTS -XX:ArchiveClassesAtExit=$archive"
 /opt/kafka/bin/kafka-server-start.sh server.properties > server.log 2>&1 &
-for _ in $(seq 600); do
+for _ in $(seq 1200); do
   grep -q 'Kafka Server started' server.log && break
-  sleep 0.1
+  kill -0 $! || break
+  sleep 0.25
 done
-kill $!
+kill $! || true
 wait $! || true
 cat server.log
+grep -q 'Kafka Server started' server.log
 [ -s "$archive" ]
 `;
 
@@ -38,8 +42,14 @@ cat server.log
  * Adds /opt/kafka/kafka.jsa to an image's root file system.
  * @param root the folder with the layer's content, including the Kafka installation
  * @param base the underlying layer, which contains the JVM
+ * @param env the image's environment variables, each as `NAME=value`
  */
-export async function addJvmClassArchive(root: string, base: ImageLayerFolder, log: string): Promise<void> {
+export async function addJvmClassArchive(
+  root: string,
+  base: ImageLayerFolder,
+  env: readonly string[],
+  log: string,
+): Promise<void> {
   const mergedRoot = mkdtempSync(join(dirname(root), "whole-"));
   const archive = "/opt/kafka/kafka.jsa";
   await runHostCommand("tar", ["-C", mergedRoot, "-xf", join(base, "layer.tar")], { log });
@@ -48,9 +58,10 @@ export async function addJvmClassArchive(root: string, base: ImageLayerFolder, l
   for (const folder of ["proc", "dev", "tmp"]) mkdirSync(join(mergedRoot, folder), { recursive: true });
   writeFileSync(join(mergedRoot, "train.sh"), CLASS_ARCHIVE_SCRIPT);
   const chrootScript =
-    'ip link set lo up; mount -t proc proc "$0/proc"; mount --bind /dev "$0/dev"; exec chroot "$0" sh /train.sh "$1"';
+    'ip link set lo up; mount -t proc proc "$0/proc"; mount --bind /dev "$0/dev"; exec chroot "$0" /bin/env -i "$@"';
   const namespaces = ["--net", "--mount", "--pid", "--fork", "--kill-child"];
-  await runHostCommand("unshare", [...namespaces, "sh", "-ec", chrootScript, mergedRoot, archive], { log });
+  const command = [...env, "/bin/sh", "/train.sh", archive];
+  await runHostCommand("unshare", [...namespaces, "sh", "-ec", chrootScript, mergedRoot, ...command], { log });
   await runHostCommand("cp", [join(mergedRoot, archive), join(root, archive)], { log });
   rmSync(mergedRoot, { recursive: true });
 }

@@ -6,6 +6,19 @@ import { runHostCommand } from "../run.ts";
 
 export type MavenArtifact = readonly [group: string, name: string, version: string];
 
+/** Maven exits before the optimising compiler would pay off. */
+const JVM_FLAGS = "-XX:TieredStopAtLevel=1";
+
+/** The end of the queue of Maven runs. Maven 3.8 does not lock its local repository, so the runs must not overlap. */
+let lastRun: Promise<unknown> = Promise.resolve();
+
+async function runMaven(args: readonly string[], log: string): Promise<void> {
+  const env = { ...process.env, MAVEN_OPTS: `${process.env["MAVEN_OPTS"] ?? ""} ${JVM_FLAGS}` };
+  const run = lastRun.then(() => runHostCommand("mvn", ["-q", "-B", ...args], { env, log }));
+  lastRun = run.catch(() => undefined);
+  await run;
+}
+
 /** Copies artifacts and their run-time dependencies into a folder. */
 export async function downloadMavenJars(
   artifacts: readonly MavenArtifact[],
@@ -25,7 +38,7 @@ export async function downloadMavenJars(
 <dependencies>${dependencies.join("\n")}</dependencies></project>`,
     );
     const goal = ["dependency:copy-dependencies", `-DoutputDirectory=${folder}`, "-DincludeScope=runtime"];
-    await runHostCommand("nice", ["mvn", "-q", "-B", "-f", join(work, "pom.xml"), ...goal], { log });
+    await runMaven(["-f", join(work, "pom.xml"), ...goal], log);
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
@@ -45,8 +58,6 @@ export async function downloadMavenArchive(
 ): Promise<string> {
   const [type = "", classifier = ""] = kind.split(":");
   const artifactFlag = `-Dartifact=${artifact}:${version}:${kind}`;
-  await runHostCommand("nice", ["mvn", "-q", "-B", "dependency:copy", artifactFlag, `-DoutputDirectory=${folder}`], {
-    log,
-  });
+  await runMaven(["dependency:copy", artifactFlag, `-DoutputDirectory=${folder}`], log);
   return join(folder, `${artifact.split(":")[1] ?? ""}-${version}-${classifier}.${type}`);
 }
