@@ -4,11 +4,11 @@ import {
   CLUSTER_RUNTIME_FOLDER,
   CONTAINERD_SOCKET,
   EMBEDDED_NETWORK,
-  EMBEDDED_NODE_NAME,
   type EmbeddedClusterPaths,
   POD_CGROUP_NAME,
 } from "../layout.ts";
 import { EMBEDDED_IMAGE_NAMES } from "../versions.ts";
+import { volumeProvisionerConfig } from "./storage.ts";
 
 /** Writes the configuration files of all cluster processes. The content depends only on the cache folder. */
 export function writeClusterConfigFiles(paths: EmbeddedClusterPaths): void {
@@ -70,7 +70,7 @@ function configFiles(paths: EmbeddedClusterPaths): Record<string, unknown> {
   }
 }
 `,
-    "local-path.json": { nodePathMap: [{ node: EMBEDDED_NODE_NAME, paths: [paths.volumes] }] },
+    "local-path.json": volumeProvisionerConfig(paths),
     "helper-pod.json": {
       apiVersion: "v1",
       kind: "Pod",

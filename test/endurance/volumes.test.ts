@@ -16,7 +16,9 @@ describe("three brokers whose volumes are to be smaller", function () {
   let platform: PlatformUnderTest;
 
   before(async () => {
-    platform = await PlatformUnderTest.open("volumes", { ...SELFMONITOR_STAGING, kafka: { storage: { data: "2Gi" } } });
+    // The default StorageClass does not allow expansion.
+    const kafka = { storage: { class: "gp3", data: "2Gi" } };
+    platform = await PlatformUnderTest.open("volumes", { ...SELFMONITOR_STAGING, kafka });
     await platform.up();
   });
   after(() => platform.close());

@@ -11,11 +11,12 @@ import { isAccountAllowed } from "../support/cluster/accounts.ts";
 import { Pods } from "../support/cluster/kube.ts";
 import { StackUnderTest } from "../support/engine/stackUnderTest.ts";
 
+/** The default StorageClass does not allow expansion, so the brokers use `gp3`. */
 const BASE: SettingsInput = {
   preset: "none",
   namespace: { create: false },
   deletionProtection: false,
-  kafka: { replicas: 1, replicationFactor: 1, minInSyncReplicas: 1, storage: { data: "1Gi" } },
+  kafka: { replicas: 1, replicationFactor: 1, minInSyncReplicas: 1, storage: { class: "gp3", data: "1Gi" } },
   controllers: {
     mode: "dedicated",
     replicas: 1,
