@@ -8,6 +8,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { NEW_KEY_OPTIONS } from "../security/certificates.ts";
 
 /** What was asked. */
 export interface TlsApiRequest {
@@ -38,10 +39,9 @@ export async function startTlsApi(answer: (asked: TlsApiRequest) => TlsApiRespon
   const access = join(folder, "access");
   mkdirSync(access);
   const [key, cert] = ["api.key", "api.crt"].map((name) => join(folder, name)) as [string, string];
-  const curve = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1".split(" ");
   const names = ["-subj", "/CN=api", "-addext", "subjectAltName=IP:127.0.0.1"];
   const files = ["-keyout", key, "-out", cert];
-  const made = spawnSync("openssl", ["req", "-x509", "-nodes", "-days", "2", ...curve, ...names, ...files]);
+  const made = spawnSync("openssl", ["req", "-x509", "-days", "2", ...NEW_KEY_OPTIONS, ...names, ...files]);
   assert.equal(made.status, 0, String(made.stderr));
   copyFileSync(cert, join(access, "ca.crt"));
   writeFileSync(join(access, "token"), "short-lived\n");

@@ -1,5 +1,6 @@
 /** Certificates of a test's own, by openssl: for clients that are late, early or strangers. */
 import { spawnSync } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,12 +13,19 @@ export interface SignedCertificate {
 /** An authority's own certificate and key, in PEM. */
 export type TestCa = SignedCertificate;
 
+/**
+ * The options of `openssl req` for an unencrypted P-256 key. The `openssl` of macOS is LibreSSL, which by default writes
+ * the curve's parameters instead of its name, and TLS rejects such a key.
+ */
+export const NEW_KEY_OPTIONS: readonly string[] =
+  "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -pkeyopt ec_param_enc:named_curve -nodes".split(" ");
+
 const CONFIG = `[ca]
 default_ca = test
 [test]
 database = index
 new_certs_dir = .
-rand_serial = yes
+serial = serial
 default_md = sha256
 policy = any
 x509_extensions = client
@@ -27,13 +35,32 @@ commonName = supplied
 extendedKeyUsage = clientAuth
 [req]
 distinguished_name = any
+x509_extensions = authority
+[authority]
+basicConstraints = critical,CA:true
+subjectKeyIdentifier = hash
 `;
 
 /** An authority that signed nothing but what the test has it sign. */
 export const createTestCa = (commonName: string): TestCa =>
-  inFolder((openssl, read) => {
-    const curve = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"];
-    openssl("req", "-x509", ...curve, "-subj", `/CN=${commonName}`, "-days", "2", "-keyout", "key", "-out", "crt");
+  inFolder((openssl, read, write) => {
+    // The machine's own configuration may not mark the certificate as that of an authority.
+    write("config", CONFIG);
+    openssl(
+      "req",
+      "-x509",
+      "-config",
+      "config",
+      ...NEW_KEY_OPTIONS,
+      "-subj",
+      `/CN=${commonName}`,
+      "-days",
+      "2",
+      "-keyout",
+      "key",
+      "-out",
+      "crt",
+    );
     return { cert: read("crt"), key: read("key") };
   });
 
@@ -68,16 +95,17 @@ const issue = (
       "ca.key": signer.key,
       config,
       index: "",
+      // LibreSSL has no `rand_serial`.
+      serial: `01${randomBytes(15).toString("hex")}\n`,
     })) {
       write(file, text);
     }
-    const curve = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"];
     openssl(
       "req",
       "-new",
       "-config",
       "config",
-      ...curve,
+      ...NEW_KEY_OPTIONS,
       "-subj",
       `/CN=${commonName}`,
       "-keyout",

@@ -59,7 +59,11 @@ describe("plugins that are fetched", () => {
     mkdirSync(join(content, "shop/lib"), { recursive: true });
     writeFileSync(join(content, "shop/lib/shop.jar"), "a jar ".repeat(1000));
     writeFileSync(join(content, "shop/empty"), "");
-    execFileSync("tar", ["-czf", join(folder, "shop.tar.gz"), "shop"], { cwd: content });
+    execFileSync("tar", ["-czf", join(folder, "shop.tar.gz"), "shop"], {
+      cwd: content,
+      // Otherwise the tar of macOS adds entries for extended attributes.
+      env: { ...process.env, COPYFILE_DISABLE: "1" },
+    });
     const zip = "import shutil,sys; shutil.make_archive(sys.argv[1], 'zip', sys.argv[2])";
     execFileSync("python3", ["-c", zip, join(folder, "shop"), content]);
     for (const name of ["shop.tar.gz", "shop.zip"]) served.set(name, readFileSync(join(folder, name)));
