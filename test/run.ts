@@ -1,14 +1,21 @@
 #!/usr/bin/env node
 /**
  * `npm test`: checks types, lint and format while the unit, component and golden tests run. The last line is
- * `N passed, N failed`, in which a failed check counts as one failed test.
+ * `N passed, N failed`, in which a failed check counts as one failed test. Outside Linux the line also counts the
+ * skipped tests.
  */
 import { spawn } from "node:child_process";
 import { globSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { clearTestResults, loadTestResults } from "./support/reporting/results.ts";
+import {
+  clearTestResults,
+  countTestResults,
+  formatTestCounts,
+  loadTestResults,
+  type TestCounts,
+} from "./support/reporting/results.ts";
 
 const TIERS = ["component", "golden", "unit"];
 
@@ -80,17 +87,18 @@ async function checks(): Promise<number> {
   return [typed, formatted].filter((passed) => !passed).length;
 }
 
-async function tests(): Promise<readonly [passed: number, failed: number]> {
+async function tests(): Promise<TestCounts> {
   clearTestResults(TIERS);
   const jobs = ["--parallel", "--jobs", String(WORKERS)];
   const mocha = [join(packages, "mocha", "bin", "mocha.js"), ...jobs, "--reporter-option", "record", ...testFiles()];
   const passed = await succeeds("tests", mocha, { live: true });
   const results = loadTestResults().filter(({ file }) => TIERS.some((tier) => file.startsWith(`test/${tier}/`)));
-  const failed = results.filter(({ state }) => state === "failed").length;
+  const counts = countTestResults(results);
   // If mocha itself fails, there may be no failed test to count.
-  return [results.length - failed, passed ? failed : Math.max(1, failed)];
+  return passed ? counts : { ...counts, failed: Math.max(1, counts.failed) };
 }
 
-const [broken, [passed, failed]] = await Promise.all([checks(), tests()]);
-console.log(`\n${passed} passed, ${failed + broken} failed`);
-process.exitCode = failed + broken > 0 ? 1 : 0;
+const [broken, counts] = await Promise.all([checks(), tests()]);
+const failed = counts.failed + broken;
+console.log(`\n${formatTestCounts({ ...counts, failed })}`);
+process.exitCode = failed > 0 ? 1 : 0;

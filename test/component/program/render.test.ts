@@ -11,6 +11,7 @@ import { addClusterIdGuard } from "../../../deploy/render/clusterId.ts";
 import { writeManifests } from "../../../deploy/render/folder.ts";
 import { formatManifestYaml, REDACTED_SECRET_VALUE } from "../../../deploy/render/manifests.ts";
 import { dataDirectories, KAFKA_NODE_PATHS } from "../../../kafka/paths.ts";
+import { itOnLinux } from "../../support/linuxOnly.ts";
 import { recordedManifests } from "../../support/mocks/recordedManifests.ts";
 import { GOLDEN_STACKS, renderedManifests } from "../../support/mocks/stacks.ts";
 import { runWithMocks } from "../../support/mocks/world.ts";
@@ -121,43 +122,49 @@ spec:
       );
     });
 
-    it("without a cluster id have nodes refuse to begin, and go on where they have begun under the placeholder", async () => {
-      const [dev] = GOLDEN_STACKS;
-      assert.ok(dev);
-      const config = (await renderedManifests(dev)).find(({ file }) => file === "configmap-kafka-kafka-config.yaml");
-      assert.ok(config);
-      const manifest = formatManifestYaml(addClusterIdGuard(config).object);
-      const root = folder();
-      const paths = nodePathsUnder(root);
-      for (const path of Object.values(paths) as string[]) mkdirSync(path);
-      writeFileSync(join(paths.config, "server.properties"), "");
-      const start = (clusterId: string, text = manifest) => {
-        const { data } = parse(text) as { data: Record<string, string> };
-        const script = (["data", "config", "rendered"] as const).reduce(
-          (all, name) => all.replaceAll(KAFKA_NODE_PATHS[name], paths[name]),
-          data["init.sh"] ?? "",
-        );
-        const env = {
-          PATH: process.env["PATH"],
-          HOSTNAME: "kafka-0",
-          CLUSTER_ID: clusterId,
-          TERMINATION_LOG: join(root, "why"),
+    itOnLinux(
+      "without a cluster id have nodes refuse to begin, and go on where they have begun under the placeholder",
+      async () => {
+        const [dev] = GOLDEN_STACKS;
+        assert.ok(dev);
+        const config = (await renderedManifests(dev)).find(({ file }) => file === "configmap-kafka-kafka-config.yaml");
+        assert.ok(config);
+        const manifest = formatManifestYaml(addClusterIdGuard(config).object);
+        const root = folder();
+        const paths = nodePathsUnder(root);
+        for (const path of Object.values(paths) as string[]) mkdirSync(path);
+        writeFileSync(join(paths.config, "server.properties"), "");
+        const start = (clusterId: string, text = manifest) => {
+          const { data } = parse(text) as { data: Record<string, string> };
+          const script = (["data", "config", "rendered"] as const).reduce(
+            (all, name) => all.replaceAll(KAFKA_NODE_PATHS[name], paths[name]),
+            data["init.sh"] ?? "",
+          );
+          const env = {
+            PATH: process.env["PATH"],
+            HOSTNAME: "kafka-0",
+            CLUSTER_ID: clusterId,
+            TERMINATION_LOG: join(root, "why"),
+          };
+          return spawnSync("sh", ["-c", script], { encoding: "utf8", env }).stderr;
         };
-        return spawnSync("sh", ["-c", script], { encoding: "utf8", env }).stderr;
-      };
-      const placeholder = "REPLACE-WITH-CLUSTER-ID";
-      const id = "MkU3OEVBNTcwNTJENDM2Qk";
-      assert.match(start(placeholder), /^refused: CLUSTER_ID is a placeholder\. Render again with --cluster-id <id>/m);
-      assert.deepEqual(readdirSync(paths.data), [], "nothing was begun");
-      // There is no Kafka here: who comes as far as that was let through.
-      const formats = /refused: formatting the storage failed/;
-      assert.match(start(id, manifest.replaceAll(placeholder, id)), formats);
-      for (const directory of Object.values(dataDirectories(paths))) {
-        mkdirSync(directory);
-        writeFileSync(join(directory, "meta.properties"), `cluster.id=${placeholder}\nnode.id=0\n`);
-      }
-      assert.doesNotMatch(start(placeholder), /refused/);
-    });
+        const placeholder = "REPLACE-WITH-CLUSTER-ID";
+        const id = "MkU3OEVBNTcwNTJENDM2Qk";
+        assert.match(
+          start(placeholder),
+          /^refused: CLUSTER_ID is a placeholder\. Render again with --cluster-id <id>/m,
+        );
+        assert.deepEqual(readdirSync(paths.data), [], "nothing was begun");
+        // There is no Kafka here: who comes as far as that was let through.
+        const formats = /refused: formatting the storage failed/;
+        assert.match(start(id, manifest.replaceAll(placeholder, id)), formats);
+        for (const directory of Object.values(dataDirectories(paths))) {
+          mkdirSync(directory);
+          writeFileSync(join(directory, "meta.properties"), `cluster.id=${placeholder}\nnode.id=0\n`);
+        }
+        assert.doesNotMatch(start(placeholder), /refused/);
+      },
+    );
   });
 
   describe("folder", () => {

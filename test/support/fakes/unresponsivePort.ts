@@ -8,7 +8,7 @@ const server = require("node:net").createServer().listen({ host: "127.0.0.1", po
   require("node:fs").writeSync(1, String(server.address().port));
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
 });`;
-/** The kernel keeps one more than the backlog. */
+/** Linux keeps one more than the backlog. Other kernels differ, so a test that uses this port must use `itOnLinux`. */
 const WAITING = 2;
 
 /** Runs work with such a port. */

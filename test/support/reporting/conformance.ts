@@ -23,7 +23,7 @@ export interface RequirementRegister {
 export interface TestResult {
   readonly title: string;
   readonly file: string;
-  readonly state: "passed" | "failed";
+  readonly state: "passed" | "failed" | "skipped";
 }
 
 /** Row id → lines, each naming a test file and a title. */
@@ -44,6 +44,17 @@ export function parseClaims(page: string): Set<string> {
     proofs.map((proof) => [id, proof] as const),
   );
   return new Set(lines.map(([id, proof]) => `${id} by ${PROOF.exec(proof)?.[1] ?? ""}`));
+}
+
+/**
+ * Leaves out the files in which tests were skipped and none failed. Such a run does not disprove what the page lists for
+ * a file, so the file is treated as if it had not run.
+ */
+export function conclusiveResults(results: readonly TestResult[]): TestResult[] {
+  const filesWith = (wanted: TestResult["state"]): Set<string> =>
+    new Set(results.filter(({ state }) => state === wanted).map(({ file }) => file));
+  const [skipped, failed] = [filesWith("skipped"), filesWith("failed")];
+  return results.filter(({ file }) => failed.has(file) || !skipped.has(file));
 }
 
 /** The rows that passing tests prove, by the ids in their titles. */

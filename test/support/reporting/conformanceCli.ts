@@ -5,6 +5,7 @@ import { Command } from "commander";
 import { projectPath } from "../paths.ts";
 import {
   collectProofs,
+  conclusiveResults,
   parseClaims,
   type RequirementRegister,
   renderConformance,
@@ -25,7 +26,7 @@ const { check } = new Command("conformance")
   .opts<{ check: boolean }>();
 
 const register = JSON.parse(readFileSync(projectPath("test", "register.json"), "utf8")) as RequirementRegister;
-const tests = loadTestResults();
+const tests = conclusiveResults(loadTestResults());
 const ran = new Set(tests.map(({ file }) => file));
 const isOver = (file: string): boolean => ran.has(file) || !existsSync(projectPath(file));
 const written = existsSync(page) ? readFileSync(page, "utf8") : "";

@@ -4,11 +4,11 @@
  */
 import { relative } from "node:path";
 import Mocha from "mocha";
-import { type StoredTestResult, saveTestResults } from "./results.ts";
+import { countTestResults, formatTestCounts, type StoredTestResult, saveTestResults } from "./results.ts";
 
 const WHY_LINES = 12;
 
-const { EVENT_TEST_PASS, EVENT_TEST_FAIL, EVENT_RUN_END } = Mocha.Runner.constants;
+const { EVENT_TEST_PASS, EVENT_TEST_FAIL, EVENT_TEST_PENDING, EVENT_RUN_END } = Mocha.Runner.constants;
 
 export default class Reporter extends Mocha.reporters.Spec {
   constructor(runner: Mocha.Runner, options: Mocha.MochaOptions) {
@@ -28,11 +28,11 @@ export default class Reporter extends Mocha.reporters.Spec {
       };
     runner.on(EVENT_TEST_PASS, note("passed"));
     runner.on(EVENT_TEST_FAIL, note("failed"));
+    runner.on(EVENT_TEST_PENDING, note("skipped"));
     runner.once(EVENT_RUN_END, () => {
       const { record } = (options.reporterOptions ?? {}) as { readonly record?: true | string };
       if (record !== undefined) saveTestResults(results, record === true ? undefined : record);
-      const failed = results.filter((result) => result.state === "failed").length;
-      console.log(`${results.length - failed} passed, ${failed} failed`);
+      console.log(formatTestCounts(countTestResults(results)));
     });
   }
 }

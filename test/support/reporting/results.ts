@@ -10,7 +10,7 @@ export interface StoredTestResult {
   readonly title: string;
   /** `test/<tier>/…`. */
   readonly file: string;
-  readonly state: "passed" | "failed";
+  readonly state: "passed" | "failed" | "skipped";
   readonly ms: number;
   /** Why it failed, in the first lines of the error's own words. */
   readonly why?: string;
@@ -40,6 +40,19 @@ export function loadTestResults(folder = FOLDER): StoredTestResult[] {
   const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith(".json")) : [];
   return files.flatMap((file) => read(join(folder, file)));
 }
+
+/** The number of tests in each state. */
+export type TestCounts = Readonly<Record<StoredTestResult["state"], number>>;
+
+export function countTestResults(results: readonly StoredTestResult[]): TestCounts {
+  const counts = { passed: 0, failed: 0, skipped: 0 };
+  for (const { state } of results) counts[state] += 1;
+  return counts;
+}
+
+/** Returns `N passed, N failed`, followed by `, N skipped` if any test was skipped. */
+export const formatTestCounts = ({ passed, failed, skipped }: TestCounts): string =>
+  `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
 
 /** Forgets what these tiers have said. */
 export function clearTestResults(tiers: readonly string[], folder = FOLDER): void {

@@ -19,6 +19,7 @@ import {
   migrationPhaseLayout,
 } from "../../../kafka/coordination.ts";
 import { flattenProperties } from "../../../kafka/properties.ts";
+import { describeOnLinux } from "../../support/linuxOnly.ts";
 import { withKafka } from "../../support/nodes/serverInput.ts";
 
 const input = (phase: MigrationPhase | "done") =>
@@ -122,7 +123,7 @@ describe("the way from ZooKeeper to KRaft", () => {
   });
 });
 
-describe("the scripts between two phases", () => {
+describeOnLinux("the scripts between two phases", () => {
   let root: string;
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "migration-scripts-"));

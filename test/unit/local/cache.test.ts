@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { goBinariesFolder, stagingModuleDirectives } from "../../../local/build/go.ts";
 import { buildFolderOnce, cacheFolder, cacheKey, withCacheLock } from "../../../local/cache.ts";
+import { itOnLinux } from "../../support/linuxOnly.ts";
 
 describe("local cache: built once, never half", () => {
   let root: string;
@@ -66,7 +67,8 @@ describe("local cache: built once, never half", () => {
     assert.deepEqual(readdirSync(root).sort(), [".toolbox.x1y2z3", "tool"]);
   });
 
-  it("lets one run at a time hold the lock, and frees it after a failure", async () => {
+  // The lock needs flock.
+  itOnLinux("lets one run at a time hold the lock, and frees it after a failure", async () => {
     const order: string[] = [];
     const work = (name: string) => async (): Promise<void> => {
       order.push(`${name} begins`);

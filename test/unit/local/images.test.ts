@@ -31,6 +31,7 @@ import { importImagesIntoContainerd } from "../../../local/cluster/images.ts";
 import type { EmbeddedClusterPaths } from "../../../local/layout.ts";
 import { EMBEDDED_VERSIONS } from "../../../local/versions.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
+import { describeOnLinux } from "../../support/linuxOnly.ts";
 import { projectPath } from "../../support/paths.ts";
 
 /** A folder for the test that runs. */
@@ -54,7 +55,8 @@ describe("local images: releases of Kafka", () => {
   });
 });
 
-describe("local images: docker-archives", () => {
+// Layers are packed with options of GNU tar.
+describeOnLinux("local images: docker-archives", () => {
   inFolder();
 
   const layer = (name: string, files: Record<string, string>, exclude: string[] = []): Promise<string> =>

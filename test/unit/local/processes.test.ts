@@ -13,8 +13,10 @@ import {
   waitForProcessHealthy,
 } from "../../../local/cluster/processes.ts";
 import { type EmbeddedClusterPaths, embeddedClusterPaths } from "../../../local/layout.ts";
+import { describeOnLinux } from "../../support/linuxOnly.ts";
 
-describe("local processes: only what was started is ended", () => {
+// Processes are identified through /proc.
+describeOnLinux("local processes: only what was started is ended", () => {
   let root: string;
   let at: EmbeddedClusterPaths;
   const part = (...args: string[]): ControlPlaneProcess => ({

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { parse } from "yaml";
 import { type Review, reviewMarkdown } from "../../../deploy/index.ts";
+import { describeOnLinux } from "../../support/linuxOnly.ts";
 import { projectPath } from "../../support/paths.ts";
 
 interface Workflow {
@@ -49,6 +50,17 @@ describe("workflows", () => {
     assert.deepEqual([inputs["command"], inputs["refresh"], inputs["expect-no-changes"]], ["preview", true, true]);
   });
 
+  it("run the commands of README's quick start as they are printed", () => {
+    const block = /## Quick start\n[^]*?```sh\n([^`]+)```/.exec(readFileSync(projectPath("README.md"), "utf8"))?.[1];
+    const printed = (block ?? assert.fail("README has no quick start")).replaceAll(/ +#.*/g, "").trim().split("\n");
+    const steps = Object.values(workflow("quick-start.yml").jobs).flatMap((job) => job.steps);
+    const commands = steps.flatMap(({ run = "" }) => run.split("\n"));
+    assert.deepEqual(
+      printed.filter((command) => !commands.includes(command)),
+      [],
+    );
+  });
+
   it("publish a tag by a job that runs none of the project's code, and let no other one write", () => {
     const { permissions, jobs } = workflow("release.yml");
     assert.deepEqual([permissions, jobs["build"]?.permissions], [{ contents: "read" }, undefined]);
@@ -79,7 +91,7 @@ describe("publishing a release", () => {
   });
 });
 
-describe("the workflows' scripts", () => {
+describeOnLinux("the workflows' scripts", () => {
   const PLAN: Review = {
     stack: "a/b/prod",
     outcome: "changes",

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { projectPath } from "../../support/paths.ts";
 import {
   collectProofs,
+  conclusiveResults,
   parseClaims,
   type RequirementRegister,
   renderConformance,
@@ -35,6 +36,15 @@ describe("conformance page", () => {
     assert.match(page, /\*\*R-UI-01\*\* later: ui\.enabled/);
     assert.match(page, /\*\*R-UI-02\*\* out: not asked for/);
     assert.match(page, /All 4 rows: 1 proved, 0 documented, 1 later, 1 out, 1 open\./);
+  });
+
+  it("takes no proof from a skipped test, and treats its file as not run unless a test there failed", () => {
+    const skipped: TestResult = { ...passed("R-BRK-02 version"), state: "skipped" };
+    const failed: TestResult = { ...passed("R-BRK-01 named"), state: "failed" };
+    const other = passed("R-UI-01 shown", "test/unit/b.test.ts");
+    assert.equal(collectProofs([skipped]).size, 0);
+    assert.deepEqual(conclusiveResults([passed("R-BRK-01 named"), skipped, other]), [other]);
+    assert.deepEqual(conclusiveResults([failed, skipped, other]), [failed, skipped, other]);
   });
 
   it("shows a row as documented, with its page, unless a test proves it", () => {

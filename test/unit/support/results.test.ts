@@ -39,6 +39,26 @@ describe("results of tests", () => {
     assert.deepEqual(titles(), ["other passed"]);
   });
 
+  for (const [platform, line, state] of [
+    ["linux", "3 passed, 0 failed", "passed"],
+    ["darwin", "1 passed, 0 failed, 2 skipped", "skipped"],
+  ] as const) {
+    it(`count the tests that need Linux as ${state} on ${platform}`, () => {
+      const [preload, file] = [join(folder, "platform.cjs"), join(folder, "a.test.mjs")];
+      writeFileSync(preload, `Object.defineProperty(process, "platform", { value: "${platform}" });`);
+      writeFileSync(
+        file,
+        `import { describeOnLinux, itOnLinux } from ${JSON.stringify(projectPath("test/support/linuxOnly.ts"))};
+        describe("a", () => { it("anywhere", () => {}); itOnLinux("test", () => {}); });
+        describeOnLinux("b", () => { it("suite", () => {}); });`,
+      );
+      const args = ["--require", preload, MOCHA, "--reporter-option", `record=${folder}`, file];
+      const { stdout, status } = spawnSync(process.execPath, args, { cwd: projectPath(), encoding: "utf8" });
+      assert.deepEqual([status, stdout.trim().split("\n").at(-1)], [0, line]);
+      assert.deepEqual(titles(), ["a anywhere passed", `a test ${state}`, `b suite ${state}`]);
+    });
+  }
+
   it("are counted by file where files run side by side, and one that does not load is a failure", () => {
     const files = {
       a: 'describe("a", () => { it("passes", () => {}); it("fails", () => { throw new Error("because"); }); });',

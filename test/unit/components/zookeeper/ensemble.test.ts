@@ -23,6 +23,7 @@ import {
   zookeeperPreStopCommand,
 } from "../../../../components/zookeeper/zookeeperScripts.ts";
 import { flattenProperties } from "../../../../kafka/properties.ts";
+import { describeOnLinux } from "../../../support/linuxOnly.ts";
 import { INPUT, withKafka } from "../../../support/nodes/serverInput.ts";
 
 const ensemble = (
@@ -97,7 +98,7 @@ describe("a ZooKeeper ensemble", () => {
   });
 });
 
-describe("a member's init script", () => {
+describeOnLinux("a member's init script", () => {
   let root: string;
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "zookeeper-init-"));

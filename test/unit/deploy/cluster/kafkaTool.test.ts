@@ -11,6 +11,7 @@ import { createKafkaToolRunner } from "../../../../deploy/cluster/topicUsage.ts"
 import { resolveStackCluster } from "../../../../deploy/commands/clusterFlags.ts";
 import { loadStackSettings } from "../../../../deploy/stackSettings.ts";
 import { type FakeExec, startFakeExec } from "../../../support/fakes/fakeExec.ts";
+import { itOnLinux } from "../../../support/linuxOnly.ts";
 
 describe("deploy: tool", function () {
   this.timeout(180_000);
@@ -61,9 +62,8 @@ describe("deploy: tool", function () {
     });
   });
 
-  it("ends the tool in the pod on Ctrl-C", async () => {
-    // Pods have /proc, and so has every machine that runs them.
-    if (!existsSync("/proc/self/environ")) return;
+  // The tool is found through /proc.
+  itOnLinux("ends the tool in the pod on Ctrl-C", async () => {
     const ended = join(api.folder, "ended");
     program("kafka-topics.sh", `trap 'touch ${ended}; exit' TERM; echo begun; for _ in $(seq 120); do sleep 1; done`);
     const child = command("kafka-topics.sh");

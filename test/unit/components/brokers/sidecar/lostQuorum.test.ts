@@ -12,6 +12,7 @@ import { createShutdownGateServer, type SidecarState } from "../../../../../comp
 import { isQuorumGone } from "../../../../../components/brokers/job/sidecar/shutdown.ts";
 import { renderShellTemplate } from "../../../../../components/shared/shellTemplate.ts";
 import { peerStates, runningPeer } from "../../../../support/fakes/peers.ts";
+import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 import { projectPath } from "../../../../support/paths.ts";
 
 describe("a combined node that stops last", () => {
@@ -54,7 +55,7 @@ describe("a combined node that stops last", () => {
     });
   });
 
-  describe("process 1 of its container", () => {
+  describeOnLinux("process 1 of its container", () => {
     const SHELL = projectPath("components/brokers/start/shell");
     const THREE = "process.roles=broker,controller\ncontroller.quorum.voters=0@a:1,1@b:1,2@c:1\n";
     /** Takes SIGTERM as a stuck broker does, and ends at SIGQUIT. */

@@ -12,12 +12,14 @@ import { createSafeShutdownGate } from "../../../../../components/brokers/job/si
 import { createMinimalHttpServer } from "../../../../../components/brokers/job/sidecar/http.ts";
 import { runningPeer } from "../../../../support/fakes/peers.ts";
 import { quorumServer } from "../../../../support/fakes/quorumServer.ts";
+import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 
 const hostOf = (id: number) => `controller-${id - 100}.headless.kafka.svc.test`;
 const ADDRESSES: Readonly<Record<string, string>> = { [hostOf(101)]: "127.0.0.2", [hostOf(102)]: "127.0.0.3" };
 const HOSTS = new Map([101, 102].map((id) => [id, hostOf(id)]));
 
-describe("sidecar names", () => {
+// Only Linux answers on loopback addresses other than 127.0.0.1.
+describeOnLinux("sidecar names", () => {
   const usual = dns.lookup;
   let servers: Server[] = [];
   /** Names that exist; each of the others is refused as a DNS server does it. */

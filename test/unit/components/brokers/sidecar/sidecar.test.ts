@@ -17,6 +17,7 @@ import { isNodeListening, sendSidecarRequest } from "../../../../../components/b
 import { POD_CONFIG_PLACEHOLDERS } from "../../../../../kafka/listeners.ts";
 import { renderProperties } from "../../../../../kafka/properties.ts";
 import { withUnresponsivePort } from "../../../../support/fakes/unresponsivePort.ts";
+import { itOnLinux } from "../../../../support/linuxOnly.ts";
 import { testCluster } from "../../../../support/mocks/fixtures.ts";
 import { createTestCa, serverCertificate } from "../../../../support/security/certificates.ts";
 
@@ -188,12 +189,15 @@ describe("sidecar", () => {
       assert.equal(await isNodeListening({ host: "localhost", port: 1 }), false);
     });
 
-    it("do not take a port for closed that answers nothing: more may have come at once than it can take", async () => {
-      await assert.rejects(
-        withUnresponsivePort((port) => isNodeListening({ host: "127.0.0.1", port }, 300)),
-        (error) => isResponseTimeout(error) && /no answer within 300 ms/.test(String(error)),
-      );
-    });
+    itOnLinux(
+      "do not take a port for closed that answers nothing: more may have come at once than it can take",
+      async () => {
+        await assert.rejects(
+          withUnresponsivePort((port) => isNodeListening({ host: "127.0.0.1", port }, 300)),
+          (error) => isResponseTimeout(error) && /no answer within 300 ms/.test(String(error)),
+        );
+      },
+    );
   });
 
   describe("its readiness", () => {

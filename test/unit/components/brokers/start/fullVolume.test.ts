@@ -9,13 +9,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { brokerProperties } from "../../../../../components/brokers/config/serverProperties.ts";
 import { kafkaInitScript } from "../../../../../components/brokers/start/startScripts.ts";
 import { renderProperties } from "../../../../../kafka/properties.ts";
+import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 import { nodePathsUnder } from "../../../../support/nodes/nodePaths.ts";
 import { INPUT } from "../../../../support/nodes/serverInput.ts";
 import { stubVolumeSize } from "../../../../support/nodes/volumeSize.ts";
 
 const GIB = 2 ** 20;
 
-describe("init script on a full volume", () => {
+describeOnLinux("init script on a full volume", () => {
   let root: string;
   let script: ChildProcess | undefined;
   const at = (file: string) => join(root, file);

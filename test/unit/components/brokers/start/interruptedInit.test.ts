@@ -9,11 +9,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { brokerProperties } from "../../../../../components/brokers/config/serverProperties.ts";
 import { kafkaInitScript } from "../../../../../components/brokers/start/startScripts.ts";
 import { renderProperties } from "../../../../../kafka/properties.ts";
+import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 import { nodePathsUnder } from "../../../../support/nodes/nodePaths.ts";
 import { INPUT } from "../../../../support/nodes/serverInput.ts";
 import { stubVolumeSize } from "../../../../support/nodes/volumeSize.ts";
 
-describe("init script that is told to stop", () => {
+describeOnLinux("init script that is told to stop", () => {
   let root: string;
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "kafka-init-"));

@@ -11,10 +11,11 @@ import {
 import { dataDirectories, KAFKA_NODE_PATHS } from "../../../../../kafka/paths.ts";
 import { renderProperties } from "../../../../../kafka/properties.ts";
 import { secretFileReference } from "../../../../../kafka/security/secretFiles.ts";
+import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 import { CLUSTER, initRuns } from "../../../../support/nodes/initRuns.ts";
 import { INPUT } from "../../../../support/nodes/serverInput.ts";
 
-describe("init script", () => {
+describeOnLinux("init script", () => {
   const { paths, at, run, refused } = initRuns();
 
   it("becomes the command that it is given, once the node is prepared and not before", () => {

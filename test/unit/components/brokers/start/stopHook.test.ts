@@ -6,6 +6,7 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { promisify } from "node:util";
 import { stopGateScript } from "../../../../../components/brokers/start/probes.ts";
+import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 
 /** Runs the hook against a gate that treats each request in its own way, and gives what it was asked. */
 async function hook(limit: number, ...gate: ((response: ServerResponse) => unknown)[]) {
@@ -31,7 +32,7 @@ async function hook(limit: number, ...gate: ((response: ServerResponse) => unkno
   }
 }
 
-describe("the hook before a stop", () => {
+describeOnLinux("the hook before a stop", () => {
   const open = (response: ServerResponse) => response.end("this node may stop\n");
 
   it("R-BRK-28 ends when the gate lets the node go, and not before", async () => {

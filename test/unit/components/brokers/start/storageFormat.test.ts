@@ -4,9 +4,10 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node
 import { join } from "node:path";
 import { kafkaInitScript } from "../../../../../components/brokers/start/startScripts.ts";
 import type { QuorumVoter } from "../../../../../kafka/quorum.ts";
+import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 import { CLUSTER, initRuns } from "../../../../support/nodes/initRuns.ts";
 
-describe("init script", () => {
+describeOnLinux("init script", () => {
   const { at, run, refused } = initRuns();
 
   describe("with users from the start", () => {

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { kafkaInitScript } from "../../../../../components/brokers/start/startScripts.ts";
 import type { NodeCoordinationMode } from "../../../../../kafka/coordination.ts";
 import type { KafkaNodePaths } from "../../../../../kafka/paths.ts";
+import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 import { nodePathsUnder } from "../../../../support/nodes/nodePaths.ts";
 import { stubVolumeSize } from "../../../../support/nodes/volumeSize.ts";
 
@@ -26,7 +27,7 @@ while read -r command path value; do
 done
 `;
 
-describe("init script of a node that uses ZooKeeper", () => {
+describeOnLinux("init script of a node that uses ZooKeeper", () => {
   let root: string;
   let paths: KafkaNodePaths;
   const at = (...parts: string[]) => join(root, ...parts);

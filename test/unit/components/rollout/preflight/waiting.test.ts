@@ -6,6 +6,7 @@ import { throttledConfigs, usePreflightRunner } from "../../../../support/agent/
 import { countLeftoverConfigs, replicaLayout } from "../../../../support/agent/runCommand.ts";
 import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
 import { withUnresponsivePort } from "../../../../support/fakes/unresponsivePort.ts";
+import { itOnLinux } from "../../../../support/linuxOnly.ts";
 
 describe("preflight", function () {
   this.timeout(240_000);
@@ -69,30 +70,39 @@ describe("preflight", function () {
     assert.equal((await flight(fake, { wait: 10_000 })).code, 0);
   });
 
-  it("waits for a broker that starts, and no longer for one whose pod has no address or whose host is silent", async () => {
-    const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
-    fake.up.delete(0);
-    Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [1, 2], leader: 1 });
-    const well = createServer((socket) => socket.end()).listen(0, "127.0.0.1");
-    await once(well, "listening");
-    const other = `127.0.0.1:${(well.address() as AddressInfo).port}`;
-    const refused = async (address: string, wait: number) => {
-      const start = Date.now();
-      const brokers = [address, other, other];
-      const { code, report } = await flight(fake, { wait, deadline: start + wait, absence: 500, replicas: 3, brokers });
-      assert.equal(code, 3);
-      return { problems: report["problems"] as string[], seconds: (Date.now() - start) / 1000 };
-    };
-    const nameless = await refused("kafka-0.invalid:9092", 120_000);
-    assert.match(
-      nameless.problems.at(-1) ?? "",
-      /^broker 0 at kafka-0\.invalid:9092 has no address: no node has taken/,
-    );
-    const silent = await withUnresponsivePort((port) => refused(`127.0.0.1:${port}`, 120_000));
-    assert.match(silent.problems.at(-1) ?? "", /does not answer, nor refuse to: its host may be down$/);
-    const starting = await refused("127.0.0.1:1", 12_000);
-    well.close();
-    assert.match(starting.problems.at(-1) ?? "", /under-replicated/);
-    assert.ok(nameless.seconds < 60 && starting.seconds > 3, `${nameless.seconds} s, ${starting.seconds} s`);
-  });
+  itOnLinux(
+    "waits for a broker that starts, and no longer for one whose pod has no address or whose host is silent",
+    async () => {
+      const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
+      fake.up.delete(0);
+      Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [1, 2], leader: 1 });
+      const well = createServer((socket) => socket.end()).listen(0, "127.0.0.1");
+      await once(well, "listening");
+      const other = `127.0.0.1:${(well.address() as AddressInfo).port}`;
+      const refused = async (address: string, wait: number) => {
+        const start = Date.now();
+        const brokers = [address, other, other];
+        const { code, report } = await flight(fake, {
+          wait,
+          deadline: start + wait,
+          absence: 500,
+          replicas: 3,
+          brokers,
+        });
+        assert.equal(code, 3);
+        return { problems: report["problems"] as string[], seconds: (Date.now() - start) / 1000 };
+      };
+      const nameless = await refused("kafka-0.invalid:9092", 120_000);
+      assert.match(
+        nameless.problems.at(-1) ?? "",
+        /^broker 0 at kafka-0\.invalid:9092 has no address: no node has taken/,
+      );
+      const silent = await withUnresponsivePort((port) => refused(`127.0.0.1:${port}`, 120_000));
+      assert.match(silent.problems.at(-1) ?? "", /does not answer, nor refuse to: its host may be down$/);
+      const starting = await refused("127.0.0.1:1", 12_000);
+      well.close();
+      assert.match(starting.problems.at(-1) ?? "", /under-replicated/);
+      assert.ok(nameless.seconds < 60 && starting.seconds > 3, `${nameless.seconds} s, ${starting.seconds} s`);
+    },
+  );
 });
