@@ -18,7 +18,7 @@ jobs:
       - run: npm ci
       - run: mkdir -p dist && npm run --silent release -- --notes "$GITHUB_REF_NAME" > dist/notes.md
       - run: npm test
-      - run: npm run pack && cd dist && sha256sum *.tgz > SHA256SUMS
+      - run: npm run pack && cd dist && sha256sum -- *.tgz > SHA256SUMS
       - uses: actions/upload-artifact@v4
         with:
           name: release

@@ -1,0 +1,127 @@
+# Runs README's quick start, unedited, on kind with the official images and the released Pulumi, and `npm test` on macOS. The steps
+# rely on exit codes and records, not on the wording of messages. It needs no secrets. This workflow has not run on GitHub.
+name: quick-start
+on:
+  pull_request:
+    paths-ignore: ["teams/**"]
+  push:
+    branches: [main]
+    paths-ignore: ["teams/**"]
+  schedule:
+    # A new release of Pulumi or of a runner's image can break the quick start without a commit.
+    - cron: "17 4 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: quick-start-${{ github.ref }}
+  cancel-in-progress: true
+defaults:
+  run:
+    # Naming the shell turns on pipefail.
+    shell: bash
+env:
+  # The oldest release that README allows.
+  NODE_VERSION: "20.19"
+jobs:
+  kind:
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { runner: ubuntu-24.04, pulumi: latest }
+          - { runner: ubuntu-24.04-arm, pulumi: latest }
+          - { runner: ubuntu-24.04, pulumi: none }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ env.NODE_VERSION }}
+          package-manager-cache: false
+      - uses: helm/kind-action@v1
+        with:
+          install_only: true
+      - if: matrix.pulumi != 'none'
+        uses: pulumi/actions@v7
+        with:
+          pulumi-version: ${{ matrix.pulumi }}
+      - name: Remove the runner's Pulumi, so that npm start has to download it
+        if: matrix.pulumi == 'none'
+        run: |
+          sudo rm -f /usr/local/bin/pulumi*
+          if command -v pulumi; then exit 1; fi
+      - name: Quick start
+        run: |
+          npm run init -- --stack shop
+          npm start -- --stack shop
+      - name: Check that it used kind and the released plugins, and left nothing to change
+        run: |
+          kind get clusters | grep -x kafka-platform
+          ls -d ~/.pulumi/plugins/resource-kubernetes-v*/ ~/.pulumi/plugins/resource-random-v*/
+          npm run deploy -- preview shop --local --refresh --expect-no-changes
+      - name: Write and read a record with each codec, which loads the image's native libraries
+        run: |
+          for codec in gzip snappy lz4 zstd; do
+            echo "$codec" | npm run -s deploy -- tool shop --local kafka-console-producer.sh --topic orders --compression-codec "$codec"
+          done
+          npm run -s deploy -- tool shop --local kafka-console-consumer.sh --topic orders --from-beginning --timeout-ms 30000 > "$RUNNER_TEMP/records"
+          for codec in gzip snappy lz4 zstd; do grep -x "$codec" "$RUNNER_TEMP/records"; done
+      - name: Restart the broker by changing a setting
+        run: |
+          sed -i 's/{ replicas: 1 }/{ replicas: 1, heap: 768m }/' Pulumi.shop.yaml
+          grep 'heap: 768m' Pulumi.shop.yaml
+          npm run deploy -- up shop --local --yes
+      - name: Resume a stopped cluster, as after a reboot
+        run: |
+          docker stop kafka-platform-control-plane
+          npm start -- --stack shop
+      - name: Destroy the stack and deploy it again on the same cluster
+        run: |
+          npm run deploy -- destroy shop --local --yes
+          npm start -- --stack shop
+          npm run deploy -- destroy shop --local --yes
+      - name: On your cluster, into a namespace that already exists
+        if: matrix.pulumi != 'none'
+        run: |
+          kind export kubeconfig --name kafka-platform
+          kubectl create namespace kafka-shop
+          pulumi login --local
+          pulumi stack init shop
+          npm run deploy -- up shop --yes
+          pulumi preview --stack shop --expect-no-changes
+          npm run deploy -- destroy shop --yes
+        env:
+          KUBECONFIG: ${{ runner.temp }}/kubeconfig
+          PULUMI_CONFIG_PASSPHRASE: only-for-this-run
+      # The runners of a private repository have two cores, which is too few for this stack.
+      - name: Deploy the dev stack with its optional components
+        if: ${{ !github.event.repository.private }}
+        run: npm start
+      - if: failure()
+        run: kind export logs --name kafka-platform "$RUNNER_TEMP/logs"
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: kind-logs-${{ matrix.runner }}-${{ matrix.pulumi }}
+          path: ${{ runner.temp }}/logs
+  # These runners can't run kind, so they check the installation and the commands that need no cluster.
+  without-cluster:
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ env.NODE_VERSION }}
+          package-manager-cache: false
+      - run: npm run init -- --stack shop
+      - run: npm run config -- check shop
+      - run: npm run render -- --stack shop --out "$RUNNER_TEMP/rendered"
+      - if: runner.os == 'macOS'
+        run: npm test
