@@ -1,5 +1,4 @@
 import { existsSync } from "node:fs";
-import { delimiter, dirname } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import { Listr } from "listr2";
 import { cacheFolder, type ProgressCallback, withCacheLock } from "./cache.ts";
@@ -8,6 +7,7 @@ import { loadEmbeddedModule } from "./embeddedPackage.ts";
 import { LocalSetupError, messageFromThrownValue, readLastLines } from "./errors.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine, findLocalCluster } from "./index.ts";
 import { CLUSTER_RUNTIME_FOLDER, embeddedClusterPaths } from "./layout.ts";
+import { buildShellEnvironment, formatExports } from "./shellEnvironment.ts";
 
 const cache = cacheFolder();
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -102,14 +102,11 @@ async function logs(component: string | undefined, options: { lines: number }): 
 }
 
 async function env(): Promise<void> {
-  const progress = (line: string): void => void process.stderr.write(`${line}\n`);
-  const engine = await ensurePulumiEngine({ progress });
-  const kubectl = await (await loadEmbeddedModule()).ensureKubectl(cache, progress);
-  const path = [...new Set([...(engine.env["PATH"] ?? "").split(delimiter), dirname(kubectl)])].join(delimiter);
-  const { kubeconfig } = findLocalCluster() ?? embeddedClusterPaths(cache);
-  for (const [name, value] of Object.entries({ ...engine.env, KUBECONFIG: kubeconfig, PATH: path })) {
-    print(`export ${name}='${value.replaceAll("'", "'\\''")}'`);
-  }
+  const report = (line: string): void => void process.stderr.write(`${line}\n`);
+  const cluster = findLocalCluster();
+  if (!cluster) report("warning: there is no local cluster yet. Run `npm start`, and then this command again.");
+  const { kubeconfig } = cluster ?? embeddedClusterPaths(cache);
+  for (const line of formatExports(await buildShellEnvironment(kubeconfig, report))) print(line);
 }
 
 function positiveInteger(text: string): number {
@@ -137,7 +134,7 @@ program
   .action(logs);
 program
   .command("env")
-  .description('print what a shell needs to use both: eval "$(npm run -s local -- env)"')
+  .description('point kubectl and pulumi to the local cluster and its stacks: eval "$(npm run -s local -- env)"')
   .action(env);
 
 // It is not an error if a reader such as `head` closes the pipe early.

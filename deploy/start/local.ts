@@ -80,13 +80,17 @@ export function prepareEngineOptions(
   if (!usesLocalBackend) {
     return access.context === undefined && !specifiesCluster(source) ? { env } : { env, configFile };
   }
+  return { env: { ...env, ...localBackendEnvironment(folder) }, configFile };
+}
+
+/** Returns the variables that select the state backend in a folder. The passphrase is generated on first use. */
+export function localBackendEnvironment(folder: string): Record<string, string> {
   const secret = join(folder, "passphrase");
   if (!existsSync(secret)) writeFileSync(secret, randomBytes(24).toString("base64url"), { mode: 0o600 });
-  const backend = {
+  return {
     PULUMI_BACKEND_URL: `file://${join(folder, "backend")}`,
     PULUMI_CONFIG_PASSPHRASE: readFileSync(secret, "utf8"),
   };
-  return { env: { ...env, ...backend }, configFile };
 }
 
 const CLOUD_URL = /^(s3|gs|azblob|postgres|awskms|azurekeyvault|gcpkms|hashivault):/;

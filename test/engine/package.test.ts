@@ -38,6 +38,15 @@ async function checkTypes(cwd: string, ...args: readonly string[]): Promise<void
   });
 }
 
+/** Runs plain `pulumi` on the started stack `dev`, in a shell that has evaluated the output of `local env`. */
+async function assertPlainPulumiWorks(cwd: string, exports: string): Promise<void> {
+  const stackFile = readFileSync(join(cwd, "Pulumi.dev.yaml"), "utf8");
+  const pulumi = async (args: string) => (await run("sh", ["-c", `${exports}pulumi ${args}`], { cwd })).stdout;
+  assert.match(await pulumi("up --stack dev --yes --skip-preview --expect-no-changes"), /\d+ unchanged/);
+  assert.match(await pulumi("stack output --stack dev externalBrokers"), /^localhost:300\d\d$/m);
+  assert.equal(readFileSync(join(cwd, "Pulumi.dev.yaml"), "utf8"), stackFile);
+}
+
 describe("the package", function () {
   this.timeout(900_000);
   let home: string;
@@ -77,6 +86,7 @@ describe("the package", function () {
     appendFileSync(join(home, name, "Pulumi.dev.yaml"), namespace);
     try {
       assert.match(await command("start"), /Kafka is up/);
+      if (name === "archive") await assertPlainPulumiWorks(join(home, name), await command("local", "env"));
       assert.match(await command("deploy", "up", "dev", "--local", "--yes"), /^up of stack "dev": .*unchanged/);
       assert.match(await command("deploy", "verify", "dev", "--local"), /topics as declared: 1\/1/);
       assert.match(await command("deploy", "connections", "dev", "--local"), /^(?:\d+ {2}|Nobody is connected)/);
