@@ -44,6 +44,21 @@ export async function readBrokerVolume(
 
 export const totalReplicaBytes = ({ sizes }: BrokerVolume): number => sum([...sizes.values()]);
 
+const otherDataBytes = (volume: BrokerVolume): number =>
+  Math.max(0, volume.total - volume.free - totalReplicaBytes(volume));
+
+/**
+ * Whether a volume is a directory on a disk that also holds other data. Even a dedicated volume has a few percent of
+ * other data, such as ext4's reserved blocks, indexes and the reserved space.
+ */
+const holdsOtherData = (volume: BrokerVolume): boolean => otherDataBytes(volume) > 0.15 * volume.total;
+
+/** Brokers on the same disk report its free space at slightly different times. */
+const SAME_DISK_TOLERANCE_BYTES = 64 * 2 ** 20;
+
+const isSameDisk = (one: BrokerVolume, other: BrokerVolume): boolean =>
+  one.total === other.total && Math.abs(one.free - other.free) <= SAME_DISK_TOLERANCE_BYTES;
+
 /**
  * Returns the capacity of each broker. A directory on a larger shared disk, such as a hostPath volume, counts as a
  * volume of the declared size, and so does a volume that a broker does not report. If that size is needed but unknown,
@@ -56,11 +71,8 @@ export function computeBrokerCapacities(
 ): BrokerCapacity[] {
   const measured = new Map(
     volumes.map((volume) => {
-      const other = Math.max(0, volume.total - volume.free - totalReplicaBytes(volume));
-      // Even a dedicated volume has a few percent of other data, such as ext4's reserved blocks, indexes and the
-      // reserved space.
-      const isShared = volume.total > 1.25 * (declared ?? 0) && other > 0.15 * volume.total;
-      return [volume.id, isShared ? undefined : { capacity: volume.total, other }];
+      const isShared = volume.total > 1.25 * (declared ?? 0) && holdsOtherData(volume);
+      return [volume.id, isShared ? undefined : { capacity: volume.total, other: otherDataBytes(volume) }];
     }),
   );
   const assumed = { capacity: declared ?? Math.max(1, ...volumes.map(({ total }) => total)), other: 0 };
@@ -69,7 +81,8 @@ export function computeBrokerCapacities(
 }
 
 /**
- * Checks that the volumes have room for the moves.
+ * Checks that the volumes have room for the moves. On a disk that also holds other data, the copies only have to fit into
+ * the free space, because a share of the whole disk says nothing about what Kafka needs.
  * @param keepFree the fraction of a volume that must stay free for new records, and to keep the disk guard from
  * throttling producers
  * @returns a message for each broker that would be too full if all moves started at once
@@ -82,10 +95,22 @@ export function findDiskSpaceShortages(
   const incomingBytes = incomingBytesByBroker(moves);
   const reason = keepFree > reservedDiskPercent(null) / 100 ? " because of kafka.diskGuard.free" : "";
   const reserve = `${Number((100 * keepFree).toFixed(1))} % must stay free${reason}`;
-  return volumes.flatMap(({ id, total, free }) => {
+  const shared = volumes.filter(holdsOtherData);
+  return volumes.flatMap((volume) => {
+    const { id, total, free } = volume;
     const addedBytes = incomingBytes.get(id) ?? 0;
+    if (addedBytes === 0) return [];
+    if (shared.includes(volume)) {
+      const onSameDisk = shared.filter((other) => isSameDisk(volume, other));
+      const copiedBytes = sum(onSameDisk.map((other) => incomingBytes.get(other.id) ?? 0));
+      return copiedBytes > free
+        ? [
+            `the shared disk of broker ${id} would receive ${formatBytes(copiedBytes)}, but has ${formatBytes(free)} free`,
+          ]
+        : [];
+    }
     const usedBytes = total - free + addedBytes;
-    return addedBytes > 0 && usedBytes > (1 - keepFree) * total
+    return usedBytes > (1 - keepFree) * total
       ? [`broker ${id} would hold ${formatBytes(usedBytes)} of ${formatBytes(total)} (${reserve})`]
       : [];
   });

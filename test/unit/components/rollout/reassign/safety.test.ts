@@ -6,6 +6,7 @@ import {
   applyReplicationFactors,
   findReplicationFactorBlocker,
 } from "../../../../../components/rollout/job/reassign/replicationFactor.ts";
+import { findDiskSpaceShortages } from "../../../../../components/rollout/job/reassign/volumes.ts";
 import { reconcileCommand } from "../../../../../components/topics/job/index.ts";
 import type { KafkaClusterClient } from "../../../../../kafka/client/connection.ts";
 import { agentArgv } from "../../../../support/agent/commandInputs.ts";
@@ -107,6 +108,18 @@ describe("the share of a volume that the disk guard needs", () => {
     assert.equal(await findReplicationFactorBlocker(fake.cluster, factor(2), true), undefined);
   });
 
+  it("is not checked again once a change of the replication factor has begun", async () => {
+    const fake = sized(
+      fakeBrokers(
+        2,
+        topicLayout("t", 95, (at) => [at % 2]),
+      ),
+    );
+    assert.match((await findReplicationFactorBlocker(fake.cluster, factor(2), true)) ?? "", /would hold 95 GiB/);
+    await applyReplicationFactors(fake.cluster, factor(2), { retry: testRetryOptions(), throttle: null });
+    assert.equal(countReplicasOnBroker(fake, 0), 95);
+  });
+
   it("stays free in a scale-up", async () => {
     const fake = sized(
       fakeBrokers(
@@ -116,6 +129,33 @@ describe("the share of a volume that the disk guard needs", () => {
     );
     await assert.rejects(runSettle(fake, { keepFree: 0.5, deadline: Date.now() + 300 }), /50 % must stay free/);
     assert.equal(countReplicasOnBroker(fake, 2), 0);
+  });
+});
+
+describe("a nearly full disk that brokers share with the host", () => {
+  const volume = (id: number, free: number, replicas = 0) => ({
+    id,
+    total: 500 * GIB,
+    free: free * GIB,
+    sizes: new Map([["other-0", replicas * GIB]]),
+  });
+  /** A move that copies `bytes` to each of the brokers 1 and 2. */
+  const copy = (bytes: number) => [{ topic: "t", partition: 0, from: [0], replicas: [0, 1, 2], bytes: 2 * bytes }];
+
+  it("takes a copy that fits into the free space, unlike a volume that Kafka has filled", () => {
+    assert.deepEqual(findDiskSpaceShortages([volume(1, 20)], copy(19 * GIB)), []);
+    assert.match(findDiskSpaceShortages([volume(1, 20, 470)], copy(2048)).join(), /would hold 480 GiB of 500 GiB/);
+  });
+
+  it("refuses a copy that does not fit", () => {
+    assert.deepEqual(findDiskSpaceShortages([volume(0, 20), volume(1, 20)], copy(21 * GIB)), [
+      "the shared disk of broker 1 would receive 21 GiB, but has 20 GiB free",
+    ]);
+  });
+
+  it("adds up the copies of the brokers on one disk, but not those on different disks", () => {
+    assert.match(findDiskSpaceShortages([volume(1, 20), volume(2, 20.01)], copy(15 * GIB)).join(), /receive 30 GiB/);
+    assert.deepEqual(findDiskSpaceShortages([volume(1, 20), volume(2, 25)], copy(15 * GIB)), []);
   });
 });
 
