@@ -15,6 +15,9 @@ import {
   serviceNamesSchema,
 } from "../shared/settings/values.ts";
 
+/** The version in Confluent Platform 7.4. Confluent publishes this image only for amd64. */
+export const DEFAULT_KSQLDB_IMAGE = "docker.io/confluentinc/ksqldb-server:0.29.0";
+
 export const ksqldbSettings = defineSettingsSection({
   key: "ksqldb",
   description: "ksqlDB",
@@ -37,7 +40,7 @@ export const ksqldbSettings = defineSettingsSection({
   }),
   defaults: {
     enabled: false,
-    image: "docker.io/confluentinc/ksqldb-server:0.29.0", // the version in Confluent Platform 7.4
+    image: DEFAULT_KSQLDB_IMAGE,
     replicas: 1,
     resources: { requests: { cpu: "500m", memory: "2Gi" }, limits: { memory: "2Gi" } }, // our choice
     storage: { class: null, data: "10Gi" }, // our choice

@@ -22,6 +22,7 @@ import {
 import { isOutputKnown } from "./engineCalls.ts";
 import { withUnmanagedTopics } from "./history.ts";
 import { planPodChangesWithHistory, type RolledOutTemplates } from "./interruptedPods.ts";
+import { formatKsqldbMove } from "./ksqldbPlan.ts";
 import {
   FINISHED_UPDATE_STASH_NAME,
   type FinishedUpdateRecord,
@@ -165,10 +166,10 @@ function buildPlans(previous: PreviousUpdate, settings: Settings, rolledOut: Rol
   const before = applied && restoreAppliedSettings(withUnmanagedTopics(applied, previous), settings);
   if (applied === undefined || before === undefined || before instanceof Error) return {};
   return {
-    restartPlan: distinctFrom(
-      previous.restartPlan,
-      formatRestartPlan(planPodChangesWithHistory(previous, applied, settings, rolledOut)),
-    ),
+    restartPlan: distinctFrom(previous.restartPlan, [
+      ...formatRestartPlan(planPodChangesWithHistory(previous, applied, settings, rolledOut)),
+      ...formatKsqldbMove(settings, rolledOut),
+    ]),
     topicPlan: distinctFrom(previous.topicPlan, formatTopicPlan(before, settings)),
     userPlan: distinctFrom(previous.userPlan, formatUserPlan(before, settings)),
   };

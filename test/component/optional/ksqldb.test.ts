@@ -1,8 +1,11 @@
 import assert from "node:assert/strict";
+import * as pulumi from "@pulumi/pulumi";
 import { expandVolumesCommand } from "../../../components/rollout/job/index.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
+import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
+import { buildChangeOutputs } from "../../../stacks/state/write.ts";
 import { readCommandInput } from "../../support/agent/commandInputs.ts";
 import { STUB_PROGRAMS } from "../../support/mocks/stacks.ts";
 import { inputAt, runWithMocks } from "../../support/mocks/world.ts";
@@ -25,6 +28,33 @@ describe("KafkaKsqldb", () => {
     const properties = String(inputAt(one("ConfigMap", "ksqldb-config"), "data[server.properties]"));
     assert.match(properties, /^bootstrap\.servers=kafka-0\.kafka-headless\.kafka\.svc\.cluster\.local:9092,/m);
     assert.match(properties, /^ksql\.streams\.processing\.guarantee=exactly_once_v2$/m);
+  });
+
+  it("runs the default image on amd64, unless the stack has another image or selects an architecture", async () => {
+    const selectorOf = async (nodeSelector: Record<string, string>, own: { image?: string } = {}) => {
+      const { one } = await make({ ksqldb: { ...ksqldb, ...own }, scheduling: { nodeSelector } });
+      return inputAt(one("StatefulSet", "ksqldb-servers"), "spec.template.spec.nodeSelector");
+    };
+    assert.deepEqual(await selectorOf({ pool: "kafka" }), { pool: "kafka", "kubernetes.io/arch": "amd64" });
+    assert.deepEqual(await selectorOf({ pool: "kafka" }, { image: "example.test/ksqldb:1" }), { pool: "kafka" });
+    for (const label of ["kubernetes.io/arch", "beta.kubernetes.io/arch"])
+      assert.deepEqual(await selectorOf({ [label]: "arm64" }), { [label]: "arm64" });
+  });
+
+  it("announces the restart of servers that ran without that selector, and only once", async () => {
+    const { settings } = loadTestSettings({ ksqldb });
+    const previous = { applied: flattenAppliedSettings(settings) };
+    const planFor = async (spec: object) => {
+      const { outputs } = await runWithMocks(() =>
+        buildChangeOutputs(previous, settings, [], pulumi.output(true), { ksqldb: { spec } }),
+      );
+      return outputs["restartPlan"];
+    };
+    assert.deepEqual(await planFor({}), [
+      "ksqldb: its servers restart, one at a time, because of",
+      '  their node selector: {} → {"kubernetes.io/arch":"amd64"}',
+    ]);
+    assert.equal(await planFor({ nodeSelector: { "kubernetes.io/arch": "amd64" } }), undefined);
   });
 
   it("keeps its statements with all replicas, and the state of queries on a volume that stays", async () => {

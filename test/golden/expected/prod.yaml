@@ -2993,6 +2993,8 @@ resources:
                     mountPath: /run/secrets/kafka-platform/login
                     readOnly: true
             enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/arch: amd64
             securityContext:
               fsGroup: 1000
               fsGroupChangePolicy: OnRootMismatch

@@ -2421,6 +2421,8 @@ resources:
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/arch: amd64
             securityContext:
               fsGroup: 1000
               fsGroupChangePolicy: OnRootMismatch

@@ -1,0 +1,24 @@
+/**
+ * Announces that ksqlDB's servers restart with another node selector. The selector depends on the image and on the
+ * release of this program, so a comparison of the settings alone would not show the restart.
+ */
+
+import { isDeepStrictEqual } from "node:util";
+import { ksqldbScheduling } from "../../components/ksqldb/objects.ts";
+import type { Settings } from "../../components/settings.ts";
+import { SHARED_SERVICES } from "../../components/shared/services.ts";
+import { getAtPath, isJsonObject } from "../../components/shared/settings/path.ts";
+import type { RolledOutTemplates } from "./interruptedPods.ts";
+
+/** Returns the lines for the restart plan, or none if the servers keep their node selector. */
+export function formatKsqldbMove(settings: Settings, rolledOut: RolledOutTemplates): string[] {
+  const running = rolledOut[SHARED_SERVICES.ksqldb.app];
+  if (!settings.ksqldb.enabled || !isJsonObject(running)) return [];
+  const before = getAtPath(running, ["spec", "nodeSelector"]) ?? {};
+  const after = ksqldbScheduling(settings).nodeSelector;
+  if (isDeepStrictEqual(before, after)) return [];
+  return [
+    "ksqldb: its servers restart, one at a time, because of",
+    `  their node selector: ${JSON.stringify(before)} → ${JSON.stringify(after)}`,
+  ];
+}
