@@ -69,7 +69,7 @@ config:
     default: {}
   certificates:
     type: object
-    description: "Certificates of scram-tls: certManager, issuer, authority, jks, duration, renewBefore"
+    description: "Certificates of scram-tls: certManager, certManagerVersion, issuer, authority, jks, duration, renewBefore"
     default: {}
   users:
     type: object

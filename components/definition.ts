@@ -3,6 +3,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { Acl } from "../kafka/access/acl.ts";
 import type { TopicSpec } from "../kafka/topicFile.ts";
+import type { CertManagerRelease } from "./certificates/release.ts";
 import type { PlatformContext } from "./context.ts";
 import type { SettingsRule } from "./rule.ts";
 import type { Settings } from "./settings.ts";
@@ -78,6 +79,8 @@ export interface ResourceContext {
   };
   /** The resources that the component's `dependsOn` refers to. */
   readonly dependsOn: readonly pulumi.Resource[];
+  /** The release of cert-manager that an earlier deployment of this platform installed, if there is one. */
+  readonly installedCertManager?: CertManagerRelease | undefined;
   /** Turns a string that may be deferred into an Output. */
   readonly text: (text: StringInput) => pulumi.Output<string>;
 }

@@ -1,6 +1,8 @@
 /** Runs every check that can refuse a deployment, before anything in the cluster is changed. */
 
 import * as pulumi from "@pulumi/pulumi";
+import { certManager } from "../components/certificates/index.ts";
+import type { CertManagerRelease } from "../components/certificates/release.ts";
 import type { Settings } from "../components/settings.ts";
 import { formatProblem, SettingsError } from "../components/shared/settings/problem.ts";
 import { loadDeploymentSettings } from "./deploymentSettings.ts";
@@ -18,9 +20,15 @@ import { readRolledOutTemplates } from "./state/interruptedPods.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
 import { findDataAndAccessLosses } from "./state/notices.ts";
 import { formatLossNotices } from "./state/noticeText.ts";
-import { type PreviousUpdate, type RolloutRecord, readPreviousUpdate, readStackState } from "./state/read.ts";
+import {
+  type PreviousUpdate,
+  type RolloutRecord,
+  readCertManagerRelease,
+  readPreviousUpdate,
+  readStackState,
+} from "./state/read.ts";
 import { assertSafeChange } from "./state/rules/check.ts";
-import { assertGatewayApiInstalled } from "./state/rules/gatewayApi.ts";
+import { assertCustomResourcesServed } from "./state/rules/customResources.ts";
 import { beginPlatformState } from "./state/runningPlatform.ts";
 
 /** A deployment that has passed all checks. */
@@ -36,6 +44,8 @@ export interface CheckedDeployment {
   readonly overwrite: boolean;
   /** The pod template of each StatefulSet whose rollout was complete according to Pulumi's state. */
   readonly rolledOut: ReturnType<typeof readRolledOutTemplates>;
+  /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
+  readonly certManager: CertManagerRelease | undefined;
 }
 
 /**
@@ -66,8 +76,9 @@ async function runChecks(
   const lookups = createClusterLookups(options.kubernetes, overrides);
   // Tests pass `findVolumes` when they run without a cluster, so in that case skip the checks that need a real cluster.
   const queriesCluster = overrides.findVolumes === undefined;
+  const isWholeProgram = input === readPulumiConfig;
 
-  const state = await readStackState(input === readPulumiConfig);
+  const state = await readStackState(isWholeProgram);
   const previous = await readPreviousUpdate(state, location);
   const { settings, identity, warnings } = await loadDeploymentSettings(previous, input, lookups.findVolumes);
 
@@ -79,13 +90,15 @@ async function runChecks(
 
   const claims = queriesCluster ? identity.claims : undefined;
   const ownerWarnings = await assertNoForeignObjects(previous, settings, lookups.findOwners, claims !== undefined);
-  if (queriesCluster) await assertGatewayApiInstalled(previous, settings, lookups.findResources);
+  const kindWarnings = queriesCluster
+    ? await assertCustomResourcesServed(previous, settings, lookups.findServedKinds, isWholeProgram)
+    : [];
   const manualChanges = await findManualChanges(previous, settings, lookups.listLiveObjects);
   const hasClaims = (claims?.length ?? 0) > 0;
   const stash = await beginPlatformState(previous, settings, identity.former, lookups.findBrokers, scope, hasClaims);
 
   const notices = formatLossNotices(findDataAndAccessLosses(previous, settings, identity.claims?.length !== 0));
-  const problems = [...warnings, ...changeWarnings, ...ownerWarnings, ...manualChanges.warnings];
+  const problems = [...warnings, ...changeWarnings, ...ownerWarnings, ...kindWarnings, ...manualChanges.warnings];
   for (const warning of [...notices, ...problems.map(formatProblem)])
     await pulumi.log.warn(warning, scope.options.parent);
 
@@ -100,6 +113,7 @@ async function runChecks(
     stash,
     overwrite: mayOverwriteFields(problems),
     rolledOut: readRolledOutTemplates(state, location),
+    certManager: certManager.isEnabled(settings) ? await readCertManagerRelease(state, location) : undefined,
   };
 }
 

@@ -5,6 +5,7 @@ import { defineSettingsSection } from "../shared/settings/section.ts";
 import { markSharedByNodes } from "../shared/settings/sharedByNodes.ts";
 import { durationSchema } from "../shared/settings/values.ts";
 import { CA_ROTATION_PHASES } from "./caRotation.ts";
+import { DEFAULT_CERT_MANAGER_VERSION } from "./release.ts";
 
 const issuer = z.strictObject({
   name: z.string().meta({ description: "Name of an issuer that exists" }),
@@ -21,6 +22,15 @@ export const certificatesSettings = defineSettingsSection({
     certManager: z.enum(["present", "install"]).meta({
       description: "present: the cluster has cert-manager; install: this stack installs it for the whole cluster",
     }),
+    certManagerVersion: z
+      .string()
+      .regex(/^v?1\.(?:1[5-9]|[2-9]\d)\.\d+(?:-[\w.]+)?$/, {
+        error: `a version of cert-manager from 1.15.0 on, such as ${DEFAULT_CERT_MANAGER_VERSION}`,
+      })
+      .nullable()
+      .meta({
+        description: `Version that certManager: install deploys; null keeps the installed version, or installs ${DEFAULT_CERT_MANAGER_VERSION}`,
+      }),
     issuer: markSharedByNodes(
       issuer.nullable().meta({
         description: "cert-manager issuer of the nodes' certificates; null creates a cluster CA",
@@ -49,6 +59,7 @@ export const certificatesSettings = defineSettingsSection({
   }),
   defaults: {
     certManager: "present",
+    certManagerVersion: null,
     issuer: null,
     authority: { generation: 1, rotation: "done" },
     jks: false,

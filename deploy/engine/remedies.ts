@@ -19,6 +19,11 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     "cert-manager is not installed: install it (cert-manager.io/docs/installation) or set certificates.certManager=install.",
   ],
   [
+    /cert-manager[^]*(?:invalid ownership metadata|cannot re-use a name that is still in use)/,
+    "The cluster already has cert-manager, or the CRDs of an earlier installation. If `kubectl get deployments -A -l app.kubernetes.io/name=cert-manager` " +
+      "lists one, set certificates.certManager=present. Otherwise docs/security/certificates.md, “Installing cert-manager”, shows how to adopt the CRDs.",
+  ],
+  [
     /additionalOutputFormats/,
     "cert-manager is older than 1.15, the first that makes what brokers read: upgrade it, or set certificates.certManager=install.",
   ],

@@ -10,7 +10,7 @@ import type { ProviderConfig } from "../state/engineCalls.ts";
 import { findVolumesInCluster, type VolumeLookup } from "../state/existingVolumes.ts";
 import { findOwnersInCluster, type OwnerLookup } from "../state/foreignObjects.ts";
 import { type LiveObjectLookup, listLiveObjectsInCluster } from "../state/manualChanges.ts";
-import { findGatewayResourcesInCluster, type GatewayResourceLookup } from "../state/rules/gatewayApi.ts";
+import { findServedKindsInCluster, type ServedKindsLookup } from "../state/rules/customResources.ts";
 import { findBrokersInCluster, type RunningBrokersLookup } from "../state/runningPlatform.ts";
 
 /** The queries that the checks send to the cluster. */
@@ -20,7 +20,7 @@ export interface KubernetesClusterLookups {
   /** Finds the owners of objects that already exist. */
   readonly findOwners: OwnerLookup;
   readonly findBrokers: RunningBrokersLookup;
-  readonly findResources: GatewayResourceLookup;
+  readonly findServedKinds: ServedKindsLookup;
   readonly listLiveObjects: LiveObjectLookup;
 }
 export type LookupOverrides = {
@@ -45,8 +45,9 @@ export function createClusterLookups(
       overrides.findOwners ??
       (async (settings, objects) => findOwnersInCluster(withProviderCluster(settings), objects)),
     findBrokers: overrides.findBrokers ?? (async (settings) => findBrokersInCluster(withProviderCluster(settings))),
-    findResources:
-      overrides.findResources ?? (async (settings) => findGatewayResourcesInCluster(withProviderCluster(settings))),
+    findServedKinds:
+      overrides.findServedKinds ??
+      (async (settings, apiVersion) => findServedKindsInCluster(withProviderCluster(settings), apiVersion)),
     listLiveObjects:
       overrides.listLiveObjects ??
       (async (settings) =>

@@ -95,7 +95,8 @@ const hasSameValues = ({ applied = {} }: PreviousUpdate, next: Settings): boolea
   return paths.length === Object.keys(applied).length && paths.every((path) => values[path] === applied[path]);
 };
 
-function previousSettings({ applied }: PreviousUpdate, next: Settings): Settings | undefined {
+/** Returns the settings of the last finished deployment, or undefined if there is none or they are unreadable. */
+export function previousSettings({ applied }: PreviousUpdate, next: Settings): Settings | undefined {
   const before = applied && restoreAppliedSettings(applied, next);
   return before === undefined || before instanceof Error ? undefined : { ...before, kubernetes: next.kubernetes };
 }

@@ -17,6 +17,7 @@
 
 import * as pulumi from "@pulumi/pulumi";
 import { CLUSTER_ID_COMPONENT, clusterIdResourceName } from "../../components/brokers/clusterIdObjects.ts";
+import type { CertManagerRelease } from "../../components/certificates/release.ts";
 import type { RolloutState } from "../../components/context.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
@@ -152,11 +153,13 @@ export interface StackState {
  * outputs is new
  */
 export async function readStackState(returnsOutputs: boolean): Promise<StackState> {
-  const name = `${pulumi.getOrganization()}/${pulumi.getProject()}/${pulumi.getStack()}`;
+  const name = qualifiedStackName();
   const outputs = await fetchStackOutputs(name);
   const isNew = returnsOutputs && Object.keys(outputs).length === 0;
   return { outputs, resources: isNew ? {} : await fetchStateResources(name) };
 }
+
+const qualifiedStackName = (): string => `${pulumi.getOrganization()}/${pulumi.getProject()}/${pulumi.getStack()}`;
 
 /** The location of a platform's resources in the state. */
 export interface PlatformLocation {
@@ -231,6 +234,23 @@ function readStoredOutputs({ outputs, resources }: StackState, { name, urnStart 
   return appliedShape === undefined || belongsToNamedPlatform ? {} : outputs;
 }
 
+/**
+ * Returns the release of cert-manager that the platform has installed, if there is one. The Kubernetes provider stores
+ * the name and the chart version that Helm reported, even if the program specified neither.
+ */
+export async function readCertManagerRelease(
+  state: StackState,
+  location: PlatformLocation,
+): Promise<CertManagerRelease | undefined> {
+  // `readStackState` skips the resources of a stack without outputs, but an unfinished first deployment may have
+  // installed the release already.
+  const resources =
+    Object.keys(state.resources).length > 0 ? state.resources : await fetchStateResources(qualifiedStackName());
+  const outputs = resources[resourceUrn(location, CERT_MANAGER_RELEASE_TYPE, "cert-manager-release-helm")]?.outputs;
+  const [name, version] = ["name", "version"].map((key): unknown => pulumi.runtime.unwrapRpcSecret(outputs?.[key]));
+  return typeof name === "string" && typeof version === "string" ? { name, version } : undefined;
+}
+
 export interface StoredPlatform extends PlatformLocation {
   /** The platform's namespace, as each of its objects records it. */
   readonly namespaces: readonly unknown[];
@@ -301,6 +321,8 @@ function resolveProgress(
 
 const STASH_TYPE = "pulumi:index:Stash";
 const SECRET_PATCH_TYPE = "kubernetes:core/v1:SecretPatch";
+const CERT_MANAGER_RELEASE_TYPE =
+  "kafka:index:KafkaCertManager$kubernetes-cert-manager:index:CertManager$kubernetes:helm.sh/v3:Release";
 const RANDOM_ID_TYPE = "kafka:index:KafkaClusterId$random:index/randomId:RandomId";
 
 const resourceUrn = ({ name, urnStart }: PlatformLocation, type: string, id: string): string =>

@@ -1,6 +1,6 @@
 /** Renders docs/rules.md, which lists every rule with its severity in both profiles. */
 
-import { IN_CLUSTER_RULES } from "../../stacks/settings/rules/inCluster.ts";
+import { CUSTOM_RESOURCE_RULES, IN_CLUSTER_RULES } from "../../stacks/settings/rules/inCluster.ts";
 import { PARSE_PROBLEM_SUMMARIES, RULES_BY_SUBJECT, type SettingsRule } from "../../stacks/settings/rules/index.ts";
 import { CHANGE_RULES } from "../../stacks/state/rules/table.ts";
 import { GENERATED_PAGE_NOTICE, renderMarkdownTable } from "./table.ts";
@@ -24,6 +24,10 @@ export function renderRulesPage(): string {
   const others = [
     ...Object.entries(PARSE_PROBLEM_SUMMARIES).map(([id, summary]) => [`\`${id}\``, summary]),
     ...IN_CLUSTER_RULES.map(({ id, summary }) => [`\`${id}\``, `${summary} A Job checks this; it can be overridden.`]),
+    ...Object.values(CUSTOM_RESOURCE_RULES).map(({ id, summary }) => [
+      `\`${id}\``,
+      `${summary} The preview checks this; it can be overridden.`,
+    ]),
   ];
   return `# Rules\n\n${GENERATED_PAGE_NOTICE}\n
 You needn't read this list: \`npm run config -- check <stack>\` and the preview explain each rule that a stack breaks, with a remedy, before

@@ -156,7 +156,7 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
           path,
           found: `${formatNewAndAppliedValue(certManager, "install")}${usesTls(next) ? "" : `, with security.mode ${next.security.mode}`}`,
           expected:
-            "install: the release would go, and with its definitions every Certificate and Issuer of the cluster",
+            "install: the release would be uninstalled, so the cluster's Certificates would stay but never be renewed",
           remedy: `${CERT_MANAGER_REMEDY}; then allow this rule for a day`,
         },
       ];

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import { parse } from "yaml";
+import { DEFAULT_CERT_MANAGER_VERSION } from "../../../components/certificates/release.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
 import { readPulumiConfig } from "../../../stacks/settings/files/source.ts";
@@ -52,6 +53,38 @@ const runProgram = async (
 describe("the program", function () {
   // The first run bundles the agent.
   this.timeout(240_000);
+
+  describe("with certManager: install", () => {
+    const urn =
+      "urn:pulumi:dev::kafka-platform::kafka:index:KafkaCertManager$kubernetes-cert-manager:index:CertManager$kubernetes:helm.sh/v3:Release::cert-manager-release-helm";
+    const installed = { name: "cert-manager-release-helm-0a1b2c3d", version: "v1.21.1" };
+    const deploy = async (state: StateResources, certificates = {}, lastOutputs = {}) => {
+      const config = {
+        "kafka-platform:security": JSON.stringify({ mode: "scram-tls" }),
+        "kafka-platform:certificates": JSON.stringify({ certManager: "install", ...certificates }),
+      };
+      const { one, outputs } = await runProgram(config, [], lastOutputs, false, undefined, state);
+      return { inputs: one("CertManager").inputs, outputs };
+    };
+    const inputsFor = (release: object) => ({
+      installCRDs: true,
+      helmOptions: { namespace: "cert-manager", createNamespace: true, ...release },
+    });
+
+    it("gives a new release a fixed name and version, and keeps those of an installed release", async () => {
+      const first = await deploy({});
+      assert.deepEqual(first.inputs, inputsFor({ name: "cert-manager", version: `v${DEFAULT_CERT_MANAGER_VERSION}` }));
+      assert.deepEqual(
+        (await deploy({ [urn]: { outputs: installed } }, {}, first.outputs)).inputs,
+        inputsFor(installed),
+      );
+    });
+
+    it("keeps the name from an unfinished first deployment, and upgrades if the stack specifies a version", async () => {
+      const { inputs } = await deploy({ [urn]: { outputs: installed } }, { certManagerVersion: "1.22.0" });
+      assert.deepEqual(inputs, inputsFor({ ...installed, version: "v1.22.0" }));
+    });
+  });
 
   it("registers what its stack file says", async () => {
     const [dev] = GOLDEN_STACKS;

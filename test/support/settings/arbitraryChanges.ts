@@ -69,6 +69,7 @@ const VALUES: Readonly<Record<string, readonly unknown[]>> = {
   ],
   "certificates.jks": [true, false],
   "certificates.certManager": ["present", "install"],
+  "certificates.certManagerVersion": [null, "1.20.0"],
   "certificates.duration": ["90d", "60d"],
   "users.items.app": [
     reads,

@@ -1,9 +1,5 @@
 import assert from "node:assert/strict";
-import type { SettingsInput } from "../../../../components/schema.ts";
 import { describeRouteRejection, type TlsRoute } from "../../../../deploy/cluster/rejectedRoutes.ts";
-import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
-import { assertGatewayApiInstalled } from "../../../../stacks/state/rules/gatewayApi.ts";
-import { loadTestSettings } from "../../../support/settings/load.ts";
 
 describe("why a route is refused", () => {
   const edge = { name: "edge", namespace: "gateways" };
@@ -46,35 +42,5 @@ describe("why a route is refused", () => {
     const { metadata, spec } = route({});
     for (const one of [{ metadata, spec }, route({ Accepted: "Accepted" }, { ...edge, name: "former" })])
       assert.match(describeRouteRejection(one).join(), /^No controller has answered .* Gateway gateways\/edge exists/);
-  });
-});
-
-describe("a cluster without TLSRoute v1", () => {
-  const settings = (gateway: NonNullable<SettingsInput["externalAccess"]>["gateway"] = { name: "edge" }) =>
-    loadTestSettings({
-      security: { mode: "scram-tls" },
-      externalAccess: { enabled: true, gateway, hostTemplate: "b{id}.corp.test", bootstrapHost: "kafka.corp.test" },
-    }).settings;
-  const serves =
-    (...resources: string[]) =>
-    () =>
-      Promise.resolve(resources);
-
-  it("refuses the first routes of a stack, new or running", async () => {
-    await assert.rejects(
-      assertGatewayApiInstalled({}, settings(), serves()),
-      /\[gateway-api-missing\].*no Gateway API.*1\.5 or later/,
-    );
-    const running = { applied: flattenAppliedSettings(settings(null)) };
-    await assert.rejects(
-      assertGatewayApiInstalled(running, settings(), serves("gateways", "httproutes")),
-      /has no TLSRoute v1/,
-    );
-    await assertGatewayApiInstalled(running, settings(), serves("gateways", "tlsroutes"));
-  });
-
-  it("is of no concern to a stack without routes, or with the same as before", async () => {
-    await assertGatewayApiInstalled({}, settings(null), serves());
-    await assertGatewayApiInstalled({ applied: flattenAppliedSettings(settings()) }, settings(), serves());
   });
 });

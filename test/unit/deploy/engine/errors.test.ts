@@ -123,6 +123,11 @@ describe("deploy: from a failure to a typed error", () => {
       findRemediesForError('no matches for kind "Certificate" in version "cert-manager.io/v1"').join(),
       /^cert-manager is not installed: .*certificates\.certManager=install\.$/,
     );
+    for (const helmError of [
+      'CustomResourceDefinition "challenges.acme.cert-manager.io" in namespace "" exists and cannot be imported into the current release: invalid ownership metadata',
+      "kubernetes:helm.sh/v3:Release (cert-manager-release-helm):\n  error: cannot re-use a name that is still in use",
+    ])
+      assert.match(findRemediesForError(helmError).join(), /^The cluster already has .*certManager=present/);
     assert.match(
       findRemediesForError("cannot be deleted\nbecause it is protected. To unprotect").join(),
       /uninstall\.md/,

@@ -162,7 +162,7 @@ export const SECURITY: ChangeCases = {
       bad: issuing("present"),
       good: issuing("install"),
       at: "certificates.certManager",
-      says: "every Certificate and Issuer of the cluster",
+      says: "Certificates would stay but never be renewed",
     },
     {
       what: "a stack that has no more use for it itself",
