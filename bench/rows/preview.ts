@@ -10,6 +10,7 @@ import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts"
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
+import { installOperatorCrds, PROMETHEUS_OPERATOR_KINDS } from "../../test/support/monitoring/operatorCrds.ts";
 import { writeBaselineProgram } from "../handWritten.ts";
 import { FULL_PRODUCTION_SETTINGS } from "../production.ts";
 import {
@@ -27,11 +28,15 @@ const STACK = "prod";
 
 export const previewBenchmark: BenchScenario = {
   name: "preview",
-  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
+  run: async (log) => {
+    const { kubeconfig } = await ensureEmbeddedCluster({ progress: log });
+    // The production stacks have PodMonitors, so their previews are refused on a cluster without these CRDs.
+    const removeCrds = installOperatorCrds(PROMETHEUS_OPERATOR_KINDS);
+    return withTemporaryFolder((folder) => measure(folder, kubeconfig, log)).finally(removeCrds);
+  },
 };
 
-async function measure(folder: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
-  const { kubeconfig } = await ensureEmbeddedCluster({ progress: log });
+async function measure(folder: string, kubeconfig: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
   const engine = await ensurePulumiEngine({ progress: log });
   const options = prepareEngineOptions(STACK, engine, { kubeconfig }, folder);
   const env = { ...process.env, PULUMI_SKIP_UPDATE_CHECK: "true", ...options.env };
