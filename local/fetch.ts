@@ -23,6 +23,14 @@ const DOWNLOAD_TIMEOUT_MS = 300_000;
 /** Returns whether downloads are allowed. `KAFKA_PLATFORM_FETCH=false` disables them. */
 export const isDownloadAllowed = (env: NodeJS.ProcessEnv): boolean => env["KAFKA_PLATFORM_FETCH"] !== "false";
 
+/** Returns the command line that runs npx. On Windows npx is a batch file, which only the command interpreter can start. */
+const npxCommand = (
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+  platform: NodeJS.Platform,
+): [command: string, args: readonly string[]] =>
+  platform === "win32" ? [env["ComSpec"] ?? "cmd.exe", ["/d", "/c", "npx", ...args]] : ["npx", args];
+
 /**
  * Downloads the missing binaries into `$PULUMI_HOME`, where other projects can use them too. If that fails, it reports
  * the reason.
@@ -32,30 +40,36 @@ export async function downloadPulumiEngine(
   env: NodeJS.ProcessEnv,
   find: () => InstalledEngine,
   progress: ProgressCallback,
+  platform: NodeJS.Platform = process.platform,
 ): Promise<void> {
   try {
     if (find().pulumi === undefined) {
       progress(
-        `fetching pulumi ${EMBEDDED_VERSIONS.pulumi}, by the npm package pulumi ${EMBEDDED_VERSIONS.pulumiPackage}`,
+        `downloading Pulumi ${EMBEDDED_VERSIONS.pulumi} with the npm package pulumi ${EMBEDDED_VERSIONS.pulumiPackage}`,
       );
       // The npm package downloads the requested release when it runs. It is not a dependency, because it would then be
       // on PATH and look like the user's CLI.
-      await runHostCommand("npx", ["--yes", `pulumi@${EMBEDDED_VERSIONS.pulumiPackage}`, "version"], {
-        env: { ...env, PULUMI_VERSION: EMBEDDED_VERSIONS.pulumi },
-        timeoutMs: DOWNLOAD_TIMEOUT_MS,
-      });
+      await runHostCommand(
+        ...npxCommand(["--yes", `pulumi@${EMBEDDED_VERSIONS.pulumiPackage}`, "version"], env, platform),
+        {
+          env: { ...env, PULUMI_VERSION: EMBEDDED_VERSIONS.pulumi },
+          timeoutMs: DOWNLOAD_TIMEOUT_MS,
+        },
+      );
     }
     const { pulumi, providers } = find();
     if (pulumi === undefined) return;
     for (const [name, path] of Object.entries(providers)) {
       if (path !== undefined) continue;
-      progress(`fetching the provider ${name} ${pulumiSdkVersion(name)}`);
+      progress(`downloading the provider ${name} ${pulumiSdkVersion(name)}`);
       await runHostCommand(pulumi, ["plugin", "install", "resource", name, pulumiSdkVersion(name)], {
         env,
         timeoutMs: DOWNLOAD_TIMEOUT_MS,
       });
     }
   } catch (error) {
-    progress(`not fetched, so it is built: ${messageFromThrownValue(error).split("\n")[0] ?? ""}`);
+    progress(
+      `the download failed, so the engine is built from source: ${messageFromThrownValue(error).split("\n")[0] ?? ""}`,
+    );
   }
 }

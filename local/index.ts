@@ -6,19 +6,28 @@ import { existsSync, readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { cacheFolder, type ProgressCallback, withCacheLock } from "./cache.ts";
 import type { ClusterRequirements, ClusterStartupStep } from "./cluster/up.ts";
+import { DEFAULT_WAIT_LIMITS, type WaitLimits } from "./containerApi.ts";
+import { CERT_MANAGER_RELEASE, type CertManagerRelease, ensureCertManager } from "./containerCertManager.ts";
+import type { EngineMachine } from "./containerEngine.ts";
+import { MachineTooSmallError } from "./containerSizing.ts";
 import {
+  type ContainerCluster,
+  type ContainerStartOptions,
   type ContainerTool,
+  createContainerCluster,
   findContainerCluster,
-  findUsableContainerTools,
-  startContainerCluster,
+  resumeContainerCluster,
+  surveyContainerTools,
 } from "./containers.ts";
 import { loadEmbeddedModule } from "./embeddedPackage.ts";
-import { messageFromThrownValue } from "./errors.ts";
+import { LocalSetupError, messageFromThrownValue } from "./errors.ts";
+import { readHostFacts, unsupportedHostMessage } from "./host.ts";
 import { EMBEDDED_NODE_NAME, embeddedClusterPaths } from "./layout.ts";
 
 export { type ProgressCallback } from "./cache.ts";
 export type { EmbeddedClusterStatus } from "./cluster/status.ts";
 export type { ClusterRequirements } from "./cluster/up.ts";
+export type { EngineMachine } from "./containerEngine.ts";
 export { type EnsureEngineOptions, ensurePulumiEngine, type PulumiEngine } from "./engine.ts";
 export { LocalSetupError } from "./errors.ts";
 export type { PulumiProviderName } from "./fetch.ts";
@@ -60,9 +69,19 @@ export interface StartingEmbeddedCluster extends EmbeddedCluster {
  * (with its log)
  */
 export async function ensureEmbeddedCluster(options: EmbeddedClusterOptions = {}): Promise<EmbeddedCluster> {
+  await assertHostSupportsEmbeddedCluster();
   const { ready, ...cluster } = await startEmbeddedCluster(options);
   await ready;
   return cluster;
+}
+
+/**
+ * Runs before the cache is locked, because an unsupported machine may also lack `flock`.
+ * @param containerProblems why kind, k3d and minikube cannot be used. They come first, because they are easier to fix.
+ */
+async function assertHostSupportsEmbeddedCluster(containerProblems: readonly string[] = []): Promise<void> {
+  const problem = unsupportedHostMessage(await readHostFacts());
+  if (problem !== undefined) throw new LocalSetupError([...containerProblems, problem].join("\n\n"));
 }
 
 /**
@@ -96,12 +115,32 @@ async function startEmbeddedCluster(options: EmbeddedClusterOptions): Promise<St
 export interface LocalCluster {
   readonly kubeconfig: string;
   readonly origin: "embedded" | ContainerTool;
+  /** The container engine's machine when the cluster was created, if that is known. */
+  readonly machine?: EngineMachine;
 }
+
+/** What a stack needs from the local cluster. */
+export interface LocalClusterRequirements extends ClusterRequirements, Pick<ContainerStartOptions, "requestsOn"> {
+  /** Whether the stack installs cert-manager itself, in which case Helm would reject a copy that it does not own. */
+  readonly installsCertManager?: boolean;
+}
+
+/** Replaces the defaults for a kind, k3d or minikube cluster. */
+export interface ContainerClusterOverrides {
+  readonly certManager?: CertManagerRelease;
+  readonly limits?: WaitLimits;
+}
+
+const toLocalCluster = ({ kubeconfig, tool, machine }: ContainerCluster): LocalCluster => ({
+  kubeconfig,
+  origin: tool,
+  ...(machine && { machine }),
+});
 
 /** Returns the existing local cluster, or undefined if none has been started yet. */
 export function findLocalCluster(): LocalCluster | undefined {
   const containerCluster = findContainerCluster();
-  if (containerCluster) return { kubeconfig: containerCluster.kubeconfig, origin: containerCluster.tool };
+  if (containerCluster) return toLocalCluster(containerCluster);
   const { kubeconfig } = embeddedClusterPaths(cacheFolder());
   return existsSync(kubeconfig) ? { kubeconfig, origin: "embedded" } : undefined;
 }
@@ -133,41 +172,64 @@ export interface StartingLocalCluster extends LocalCluster {
 /**
  * Starts the existing local cluster, or creates one with the fastest method that this machine supports. It reports
  * which method it uses, and why any earlier method failed.
- * @param needs the images and add-ons that a stack needs from the embedded cluster; defaults to all of them
+ * @param needs what a stack needs. Without it, the embedded cluster provides all images and add-ons, and the other
+ * clusters provide none.
  * @throws LocalSetupError if no method works
  */
 export async function ensureLocalCluster(
   progress: ProgressCallback,
-  needs?: ClusterRequirements,
+  needs?: LocalClusterRequirements,
+  overrides: ContainerClusterOverrides = {},
 ): Promise<LocalCluster> {
-  const { ready, ...cluster } = await startLocalCluster(progress, needs);
+  const { ready, ...cluster } = await startLocalCluster(progress, needs, overrides);
   await ready;
   return cluster;
 }
 
-/** Starts the local cluster like {@link ensureLocalCluster}, but does not wait for its Kubernetes node. */
-export async function startLocalCluster(
-  progress: ProgressCallback,
-  needs?: ClusterRequirements,
-): Promise<StartingLocalCluster> {
-  const containerCluster = findContainerCluster();
-  if (containerCluster) {
-    if (!(await isApiServerListening(containerCluster.kubeconfig)))
-      progress(`starting the cluster of ${containerCluster.tool}`);
-    return {
-      kubeconfig: await startContainerCluster(containerCluster.tool, containerCluster.engine),
-      origin: containerCluster.tool,
-      ready: Promise.resolve(),
-    };
-  }
-  for (const [tool, engine] of findLocalCluster() ? [] : await findUsableContainerTools()) {
-    progress(`by ${tool} on ${engine}: some three minutes`);
+/**
+ * Resumes the kind, k3d or minikube cluster, or creates one with the first tool that succeeds.
+ * @returns the cluster, or the reasons why there is none
+ */
+async function startContainerCluster(
+  options: ContainerStartOptions,
+): Promise<ContainerCluster | { readonly problems: readonly string[] }> {
+  const existing = findContainerCluster();
+  if (existing) return await resumeContainerCluster(existing, options);
+  // An existing embedded cluster stays in use, because it has the user's data.
+  if (findLocalCluster()) return { problems: [] };
+  const { usable, problems } = await surveyContainerTools();
+  const failures: string[] = [];
+  for (const [index, candidate] of usable.entries()) {
     try {
-      return { kubeconfig: await startContainerCluster(tool, engine), origin: tool, ready: Promise.resolve() };
+      return await createContainerCluster(candidate, options);
     } catch (error) {
-      progress(`${tool} did not bring up a cluster: ${messageFromThrownValue(error).replaceAll("\n", " ")}`);
+      // Another tool may need less, but a long build of the embedded cluster is no remedy for a small machine.
+      const isLast = index === usable.length - 1;
+      if (isLast && error instanceof MachineTooSmallError) throw error;
+      const failure = `${candidate.tool} could not create a cluster: ${messageFromThrownValue(error)}`;
+      failures.push(failure);
+      if (!isLast) options.progress(failure.replaceAll("\n", " "));
     }
   }
+  return { problems: [...problems, ...failures] };
+}
+
+/** Starts the local cluster like {@link ensureLocalCluster}, but does not wait for the embedded cluster's node. */
+export async function startLocalCluster(
+  progress: ProgressCallback,
+  needs?: LocalClusterRequirements,
+  { certManager = CERT_MANAGER_RELEASE, limits = DEFAULT_WAIT_LIMITS }: ContainerClusterOverrides = {},
+): Promise<StartingLocalCluster> {
+  const container = await startContainerCluster({ progress, limits, requestsOn: needs?.requestsOn });
+  if ("tool" in container) {
+    // This is not left to `ready`, because the deployment does not wait for that before it creates Certificates.
+    if (needs?.certManager && !needs.installsCertManager) {
+      await ensureCertManager(container.kubeconfig, certManager, limits, progress);
+    }
+    return { ...toLocalCluster(container), ready: Promise.resolve() };
+  }
+  await assertHostSupportsEmbeddedCluster(container.problems);
+  for (const problem of container.problems) progress(problem.replaceAll("\n", " "));
   const { goBinariesFolder } = await loadEmbeddedModule();
   const built = existsSync(goBinariesFolder(cacheFolder(), "kubernetes"));
   const expectedDuration = built

@@ -57,7 +57,6 @@ const STARTER_LINES = [
   // Stacks with custom names get their own namespace, because they often share a cluster, such as the local cluster.
   ...(stack === environment ? [] : [`kafka-platform:namespace: { name: kafka-${label} }`]),
   ...(ENVIRONMENT_LINES[environment] ?? []),
-  "# TLS needs cert-manager. On a cluster without it, add: kafka-platform:certificates: { certManager: install }",
   "kafka-platform:security: { mode: scram-tls }",
   "kafka-platform:topics:",
   "  items:",

@@ -106,7 +106,7 @@ const kubernetesStep: StartStep = {
     // The deployment starts while the Kubernetes node is still waiting for its images.
     const { ready, ...cluster } = await startLocalCluster(
       taskOutputWriter(task),
-      localClusterRequirements(initialSettings),
+      localClusterRequirements(initialSettings, flags.stack),
     );
     context.ready = ready;
     context.cluster = cluster;
@@ -193,10 +193,17 @@ const deployStep: StartStep = {
   title: `pulumi up of stack ${flags.stack}`,
   task: createDeployTask(deferredComponents),
 };
+/** Returns the deferred components that the cluster does not omit, which is known only after the cluster has started. */
+function remainingComponents({ cluster }: StartContext): string[] {
+  const omitted = cluster ? componentsOmittedLocally(flags.stack, cluster) : deferredComponents;
+  return deferredComponents.filter((component) => !omitted.includes(component));
+}
+
 const deferredDeployStep: StartStep = {
-  title: `pulumi up with ${deferredComponents.join(" and ")}`,
-  enabled: deferredComponents.length > 0,
+  title: "pulumi up with the remaining components",
+  enabled: (context) => remainingComponents(context).length > 0,
   task: async (context, task) => {
+    task.title = `pulumi up with ${remainingComponents(context).join(", ")}`;
     await ensureLocalCluster(taskOutputWriter(task), localClusterRequirements(tryLoadLocalSettings(flags.stack)));
     // No data-loss check is needed, because this run created the stack and only adds to it.
     await createDeployTask([], "allow")(context, task);

@@ -68,6 +68,11 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
       "kafka.resources, come into force only after the stack's first Jobs, which need room too.",
   ],
   [
+    /node\.kubernetes\.io\/disk-pressure|\[DiskPressure\]|node was low on resource: ephemeral-storage/,
+    "The Kubernetes node is low on disk space, so it evicts pods and accepts no new ones. Free some space on its disk. For a local " +
+      "cluster, `docker system df` shows what Docker uses. The node accepts pods again about five minutes later.",
+  ],
+  [
     /didn't (?:match pod|satisfy existing pods) anti-affinity/,
     "There are fewer nodes than brokers: add nodes, or set scheduling.antiAffinity=preferred. Pods that are there keep the former rule, and keep " +
       "others off their node, until they restart: in a first `up` delete them while it waits.",

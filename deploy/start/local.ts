@@ -9,15 +9,16 @@ import { listContainerImages } from "../../components/shared/objects.ts";
 import { usesTls } from "../../kafka/security/modes.ts";
 import { cacheFolder, localStateFolder } from "../../local/cache.ts";
 import {
-  type ClusterRequirements,
   ensureLocalCluster,
   ensurePulumiEngine,
   findLocalCluster,
   type LocalCluster,
+  type LocalClusterRequirements,
   type PulumiEngine,
 } from "../../local/index.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { componentSpecsForSettings } from "../../stacks/contents.ts";
+import { stackResourceDemand } from "../../stacks/resourceDemand.ts";
 import { decodeYamlBytes, parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { SettingsError } from "../../stacks/settings/load.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
@@ -25,8 +26,9 @@ import { loadStackSettings } from "../stackSettings.ts";
 import {
   describeOmittedComponents,
   disableComponentsInYaml,
-  enabledLargeComponents,
+  enabledSlowComponents,
   selectOmittedComponents,
+  selectOmittedComponentsForEngine,
 } from "./omittedComponents.ts";
 import {
   addLocalhostAccess,
@@ -118,21 +120,25 @@ export function ensureEngineForStack(
 }
 
 /** Returns the stack's components that the local cluster omits. */
-export const componentsOmittedLocally = (stack: string, { origin }: Pick<LocalCluster, "origin">): string[] =>
-  selectFromStackFile(stack, (stackFile) => selectOmittedComponents(stackFile, origin === "embedded"));
+export const componentsOmittedLocally = (
+  stack: string,
+  { origin, machine }: Pick<LocalCluster, "origin" | "machine">,
+): string[] =>
+  selectFromStackFile(stack, (stackFile) =>
+    machine
+      ? selectOmittedComponentsForEngine(stackFile, machine)
+      : selectOmittedComponents(stackFile, origin === "embedded"),
+  );
 
 /**
  * Returns the slow-starting components to deploy after the first records are written. This applies only if the local
- * cluster does not have the stack yet.
+ * cluster does not have the stack yet. The list can include components that the cluster turns out to omit.
  */
 export function componentsToDeployLater(stack: string): string[] {
   const { kubeconfig } = findLocalCluster() ?? {};
   const hasStarted =
     kubeconfig !== undefined && existsSync(join(resolveStateFolder({ kubeconfig }, true), workingCopyName(stack)));
-  const missing = componentsOmittedLocally(stack, { origin: "embedded" });
-  return hasStarted
-    ? []
-    : selectFromStackFile(stack, enabledLargeComponents).filter((component) => !missing.includes(component));
+  return hasStarted ? [] : selectFromStackFile(stack, enabledSlowComponents);
 }
 
 /**
@@ -140,8 +146,11 @@ export function componentsToDeployLater(stack: string): string[] {
  * the program reports later.
  */
 export function tryLoadLocalSettings(stack: string, later: readonly string[] = []): Settings | undefined {
+  return tryLoadSettingsWithout(stack, [...later, ...componentsOmittedLocally(stack, { origin: "embedded" })]);
+}
+
+function tryLoadSettingsWithout(stack: string, without: readonly string[]): Settings | undefined {
   try {
-    const without = [...later, ...componentsOmittedLocally(stack, { origin: "embedded" })];
     const set = without.map((component) => [`${component}.enabled`, false] as const);
     return loadStackSettings(stack, { file: requireStackFile(stack), set }).settings;
   } catch (error) {
@@ -151,18 +160,28 @@ export function tryLoadLocalSettings(stack: string, later: readonly string[] = [
 }
 
 /**
- * Returns what a stack needs from the embedded cluster. Returns undefined, which means everything, if the settings are
- * unknown.
+ * Returns what a stack needs from the local cluster, or undefined if the settings are unknown.
+ * @param stack the stack whose requests a new kind, k3d or minikube cluster must have room for
  */
-export const localClusterRequirements = (settings: Settings | undefined): ClusterRequirements | undefined =>
+export const localClusterRequirements = (
+  settings: Settings | undefined,
+  stack?: string,
+): LocalClusterRequirements | undefined =>
   settings && {
     images: listContainerImages(componentSpecsForSettings(settings)),
     certManager: usesTls(settings),
+    installsCertManager: settings.certificates.certManager === "install",
+    requestsOn: (machine) => {
+      if (stack === undefined) return undefined;
+      const omitted = selectFromStackFile(stack, (stackFile) => selectOmittedComponentsForEngine(stackFile, machine));
+      const deployed = tryLoadSettingsWithout(stack, omitted);
+      return deployed && stackResourceDemand(deployed).total;
+    },
   };
 
 /** Returns the engine options for `npm run deploy -- … --local`, and starts the local cluster if it is not running. */
 export async function prepareLocalTarget(stack: string, say: (line: string) => void): Promise<EngineOptions> {
-  const cluster = await ensureLocalCluster(say, localClusterRequirements(tryLoadLocalSettings(stack)));
+  const cluster = await ensureLocalCluster(say, localClusterRequirements(tryLoadLocalSettings(stack), stack));
   const engine = await ensureEngineForStack(stack, true, say);
   const missing = componentsOmittedLocally(stack, cluster);
   const text = describeOmittedComponents(stack, missing);

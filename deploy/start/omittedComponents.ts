@@ -1,16 +1,23 @@
 /**
  * Decides which components the local cluster omits from a stack. It omits components whose images the embedded cluster
- * cannot build, and on a small machine also components that need gigabytes of memory. A component that the stack file
- * enables explicitly is always kept.
+ * cannot build or the processor cannot run, and on a small machine also components that need gigabytes of memory. A
+ * component that the stack file enables explicitly is always kept.
  */
 import { totalmem } from "node:os";
 import { getAtPath, type JsonObject } from "../../components/shared/settings/path.ts";
+import type { EngineMachine } from "../../local/index.ts";
 import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { buildSettingsLayers } from "../../stacks/settings/layers.ts";
 import { mergeSettingsLayers } from "../../stacks/settings/merge.ts";
 
 const COMPONENTS_WITHOUT_IMAGE = ["ksqldb", "ui"];
 const LARGE_COMPONENTS = ["schemaRegistry", "connect"];
+/** The default image of ksqlDB is published only for amd64. */
+const AMD64_ONLY_COMPONENTS = ["ksqldb"];
+/** The first records do not need these components, which have large images and start slowly. */
+const SLOW_COMPONENTS = [...LARGE_COMPONENTS, "ksqldb", "ui"];
+/** With fewer CPUs, the requests of Kubernetes and of a preset's components exceed the machine. */
+const MIN_CPUS = 3;
 /**
  * This leaves 8 GiB in addition to Kubernetes and the brokers. It is compared with total memory, because free memory
  * depends on what is running.
@@ -27,9 +34,22 @@ export function selectOmittedComponents(stackFile: JsonObject, embedded: boolean
   );
 }
 
-/** Returns the memory-intensive components that a stack enables. */
-export const enabledLargeComponents = (stackFile: JsonObject): string[] =>
-  LARGE_COMPONENTS.filter(
+/** Returns the components to omit from a kind, k3d or minikube cluster whose containers run on this machine. */
+export function selectOmittedComponentsForEngine(
+  stackFile: JsonObject,
+  { cpus, memory, arch }: EngineMachine,
+): string[] {
+  const isSmall = memory < MIN_MEMORY_BYTES || cpus < MIN_CPUS;
+  const omitted = new Set([
+    ...(arch === "amd64" ? [] : AMD64_ONLY_COMPONENTS),
+    ...(isSmall ? ["ksqldb", ...LARGE_COMPONENTS] : []),
+  ]);
+  return [...omitted].filter((component) => isEnabledOnlyByPreset(stackFile, component));
+}
+
+/** Returns the slow-starting components that a stack enables. */
+export const enabledSlowComponents = (stackFile: JsonObject): string[] =>
+  SLOW_COMPONENTS.filter(
     (component) => getAtPath(mergeSettingsLayers(buildSettingsLayers(stackFile)), [component, "enabled"]) === true,
   );
 
@@ -56,4 +76,4 @@ export function disableComponentsInYaml(text: string, components: readonly strin
 export const describeOmittedComponents = (stack: string, components: readonly string[]): string | undefined =>
   components.length === 0
     ? undefined
-    : `Left out on this machine: ${components.join(", ")}. \`kafka-platform:${components[0]}: { enabled: true }\` in Pulumi.${stack}.yaml brings it.`;
+    : `Left out on this machine: ${components.join(", ")}. To deploy a component anyway, add a line such as \`kafka-platform:${components[0]}: { enabled: true }\` to Pulumi.${stack}.yaml.`;

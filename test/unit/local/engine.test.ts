@@ -147,7 +147,7 @@ describe("local engine: the user's own comes first", () => {
     const start = () =>
       ensurePulumiEngine({ env, standIns: standIns(), fetch: true, progress: (line) => void said.push(line) });
     assert.equal((await start()).pulumiOrigin, "built");
-    assert.match(said.splice(0).join("\n"), /^fetching pulumi [^]*^not fetched, so it is built/m);
+    assert.match(said.splice(0).join("\n"), /^downloading Pulumi [^]*^the download failed, so the engine is built/m);
     assert.equal((await start()).pulumiOrigin, "built");
     assert.deepEqual(said, []);
     assert.equal(readFileSync(join(root, "called"), "utf8").trim().split("\n").length, 1);

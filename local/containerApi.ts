@@ -1,0 +1,105 @@
+/**
+ * A small client for the API server of a kind, k3d or minikube cluster. All three tools embed their certificates in the
+ * kubeconfig, so neither kubectl nor the Kubernetes client library, which is slow to load, is needed.
+ */
+import { readFileSync } from "node:fs";
+import type { IncomingMessage } from "node:http";
+import { request } from "node:https";
+import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+import { parse } from "yaml";
+import { LocalSetupError, messageFromThrownValue } from "./errors.ts";
+
+/** The kubeconfig belongs to the local cluster alone, so each list has one entry. */
+interface Kubeconfig {
+  readonly clusters: readonly [{ readonly cluster: { server: string; "certificate-authority-data": string } }];
+  readonly users: readonly [{ readonly user: { "client-certificate-data": string; "client-key-data": string } }];
+}
+
+export interface ApiRequest {
+  readonly method?: "GET" | "POST" | "PATCH";
+  /** A PATCH sends the body as a server-side apply. */
+  readonly body?: object;
+  readonly timeoutMs?: number;
+}
+
+/**
+ * Sends a request as the cluster's administrator, and returns the response body.
+ * @throws Error if there is no response, or if its status is not 2xx
+ */
+export async function callClusterApi(
+  kubeconfig: string,
+  path: string,
+  { method = "GET", body, timeoutMs = 30_000 }: ApiRequest = {},
+): Promise<string> {
+  const { clusters, users } = parse(readFileSync(kubeconfig, "utf8"), { prettyErrors: false }) as Kubeconfig;
+  const [{ cluster }, { user }] = [clusters[0], users[0]];
+  const options = {
+    method,
+    ca: Buffer.from(cluster["certificate-authority-data"], "base64"),
+    cert: Buffer.from(user["client-certificate-data"], "base64"),
+    key: Buffer.from(user["client-key-data"], "base64"),
+    headers: { "content-type": method === "PATCH" ? "application/apply-patch+yaml" : "application/json" },
+    signal: AbortSignal.timeout(timeoutMs),
+    agent: false,
+  };
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(new URL(path, cluster.server), options, resolve)
+      .on("error", reject)
+      .end(body && JSON.stringify(body));
+  });
+  const responseBody = await text(response);
+  const status = response.statusCode ?? 0;
+  if (status >= 200 && status < 300) return responseBody;
+  throw new LocalSetupError(`${method} ${path} returned ${status}: ${responseBody.slice(0, 500)}`);
+}
+
+export async function listClusterItems<T>(kubeconfig: string, path: string): Promise<readonly T[]> {
+  return (JSON.parse(await callClusterApi(kubeconfig, path)) as { readonly items: readonly T[] }).items;
+}
+
+/** How long to wait for the cluster, and how often to check. */
+export interface WaitLimits {
+  readonly timeoutMs: number;
+  readonly intervalMs: number;
+}
+
+export const DEFAULT_WAIT_LIMITS: WaitLimits = { timeoutMs: 300_000, intervalMs: 1000 };
+
+/**
+ * Repeats `attempt` until it succeeds.
+ * @param describeFailure builds the error message from the last attempt's message
+ */
+export async function retryUntilDeadline(
+  attempt: () => Promise<unknown>,
+  { timeoutMs, intervalMs }: WaitLimits,
+  describeFailure: (lastError: string) => string,
+): Promise<void> {
+  const deadline = Date.now() + timeoutMs;
+  for (;;) {
+    try {
+      await attempt();
+      return;
+    } catch (error) {
+      if (Date.now() >= deadline) throw new LocalSetupError(describeFailure(messageFromThrownValue(error)));
+    }
+    await sleep(intervalMs);
+  }
+}
+
+interface KubernetesNode {
+  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
+}
+
+/**
+ * Checks that the API server and a Kubernetes node are ready. An open port proves nothing, because Docker's port proxy
+ * accepts connections before the API server has started.
+ */
+export async function assertClusterReady(kubeconfig: string): Promise<void> {
+  await callClusterApi(kubeconfig, "/readyz", { timeoutMs: 5000 });
+  const nodes = await listClusterItems<KubernetesNode>(kubeconfig, "/api/v1/nodes");
+  const conditions = nodes.flatMap((node) => node.status?.conditions ?? []);
+  if (!conditions.some(({ type, status }) => type === "Ready" && status === "True")) {
+    throw new LocalSetupError("no Kubernetes node is Ready");
+  }
+}
