@@ -18,6 +18,7 @@ import { stringify } from "yaml";
 import type { CertManagerRelease } from "../../../local/containerCertManager.ts";
 import { findExecutable } from "../../../local/host.ts";
 import { ensureLocalCluster, type LocalCluster, type LocalClusterRequirements } from "../../../local/index.ts";
+import { NEW_KEY_OPTIONS } from "../security/certificates.ts";
 
 export const GIB = 2 ** 30;
 
@@ -46,8 +47,10 @@ let keyPair: { readonly key: string; readonly cert: string } | undefined;
 function loopbackKeyPair(folder: string): NonNullable<typeof keyPair> {
   if (keyPair) return keyPair;
   const [key, cert] = [join(folder, "key"), join(folder, "cert")];
-  const options = "req -x509 -nodes -days 2 -newkey rsa:2048 -subj /CN=api -addext subjectAltName=IP:127.0.0.1";
-  execFileSync("openssl", [...options.split(" "), "-keyout", key, "-out", cert], { stdio: "ignore" });
+  const options = "req -x509 -days 2 -subj /CN=api -addext subjectAltName=IP:127.0.0.1";
+  execFileSync("openssl", [...options.split(" "), ...NEW_KEY_OPTIONS, "-keyout", key, "-out", cert], {
+    stdio: "ignore",
+  });
   keyPair = { key: readFileSync(key, "utf8"), cert: readFileSync(cert, "utf8") };
   return keyPair;
 }
