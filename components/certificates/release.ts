@@ -1,6 +1,6 @@
 /** Chooses the name and the chart version of the Helm release that `certificates.certManager: install` creates. */
 
-/** The cert-manager version that new installations get. The local cluster runs the same version. */
+/** The cert-manager version that new installations get. The embedded cluster runs the same version. */
 export const DEFAULT_CERT_MANAGER_VERSION = "1.19.4";
 
 /**
