@@ -112,7 +112,12 @@ export const CLUSTER_DEBIAN_PACKAGES: DebianPackages = {
 };
 
 /** The packages that are only needed to build images. */
-export const IMAGE_BUILD_PACKAGES: DebianPackages = { mmdebstrap: "/usr/bin/mmdebstrap", maven: "/usr/bin/mvn" };
+export const IMAGE_BUILD_PACKAGES: DebianPackages = {
+  mmdebstrap: "/usr/bin/mmdebstrap",
+  maven: "/usr/bin/mvn",
+  // The images get a copy of this trust store. Maven does not bring it along if Java comes from another vendor.
+  "ca-certificates-java": "/etc/ssl/certs/java/cacerts",
+};
 
 /** Installs the missing Debian packages after one `apt-get update`, and reports their names. */
 export async function installDebianPackages(

@@ -2,7 +2,7 @@
  * The root file systems of the images. Each root has the tools of the official image and no others, so that a script
  * that works on the local cluster also works on a real one.
  *
- * Debian's packages are only unpacked, because installing them takes four times the CPU time. A short script replaces
+ * Debian's packages are only unpacked, because installing them takes several times the CPU time. A short script replaces
  * the few effects of their maintainer scripts that matter here.
  */
 import { runHostCommand } from "../../run.ts";
@@ -70,8 +70,8 @@ export const JAVA_HOME = "/opt/java/openjdk";
 export const JAVA_IMAGE_ENV = [`JAVA_HOME=${JAVA_HOME}`, "LANG=en_US.UTF-8", "LANGUAGE=en_US:en", "LC_ALL=en_US.UTF-8"];
 
 /**
- * Generating the trust stores takes several seconds, so they are copied from this machine, which has them because it
- * has Maven. The locale is an alias of C.UTF-8, like every locale in Alpine.
+ * The trust stores are copied from this machine, because generating them takes several seconds. The locale is an alias
+ * of C.UTF-8, like every locale in Alpine.
  */
 const javaSetup = (version: number): string => `
 mkdir -p opt/java etc/ssl/certs/java
