@@ -6,6 +6,9 @@
 /** The disk guard stops throttling when this many times its threshold is free again. */
 export const DISK_GUARD_RELEASE_FACTOR = 1.5;
 
+/** The lowest threshold of the disk guard in bytes, for a file system of `total` bytes. */
+export const minDiskGuardThreshold = (total: number): number => Math.min(128 * 2 ** 20, total / 4);
+
 /**
  * The percentage of a volume that a reassignment or a replacement must leave free.
  * @param guardFree `diskGuard.free` in percent, or null if the guard throttles nobody

@@ -1,6 +1,10 @@
 /** Pure functions that decide when the disk guard throttles producers and when it expands a volume. */
 
-import { DISK_GUARD_RELEASE_FACTOR, expandBelowFreePercent } from "../../../../kafka/diskHeadroom.ts";
+import {
+  DISK_GUARD_RELEASE_FACTOR,
+  expandBelowFreePercent,
+  minDiskGuardThreshold,
+} from "../../../../kafka/diskHeadroom.ts";
 import type { BrokerVolume } from "../../../rollout/job/reassign/volumes.ts";
 import type { VolumeClaim } from "../../../rollout/job/volumes/claims.ts";
 import { parseClaimBytes } from "../../../rollout/job/volumes/claims.ts";
@@ -24,15 +28,13 @@ const HALVINGS = 10;
 /** The fastest rate at which producers are assumed to fill a volume. It determines the interval between checks. */
 const MAX_FILL_BYTES_PER_SEC = 250 * MIB;
 
-const minThreshold = (total: number): number => Math.min(128 * MIB, total / 4);
-
 /**
  * Returns the bytes that must stay free. The percentage applies to the space that Kafka uses or could use, so a large
  * disk that other data has filled does not cause throttling. There is a minimum, because on a small volume the
  * percentage would be less than producers write between two checks.
  */
 export const freeSpaceThreshold = (volume: VolumeUsage, percent: number): number =>
-  Math.max((percent / 100) * (volume.replicas + volume.free), minThreshold(volume.total));
+  Math.max((percent / 100) * (volume.replicas + volume.free), minDiskGuardThreshold(volume.total));
 
 /** Returns whether the decision depends on the replica sizes, which require a large response. */
 export const needsReplicaSizes = ({ total, free }: BrokerVolume, percent: number): boolean =>
@@ -83,7 +85,8 @@ export function nextDiskCheckDelayMs(volumes: readonly VolumeUsage[], percent: n
  * @param percent `diskGuard.free`, or null if the guard throttles nobody
  */
 export const needsVolumeExpansion = ({ total, free }: VolumeUsage, percent: number | null = null): boolean =>
-  free < Math.max((expandBelowFreePercent(percent) / 100) * total, DISK_GUARD_RELEASE_FACTOR * minThreshold(total));
+  free <
+  Math.max((expandBelowFreePercent(percent) / 100) * total, DISK_GUARD_RELEASE_FACTOR * minDiskGuardThreshold(total));
 
 /**
  * Returns the bytes to request for a claim whose volume is filling up. The claim grows by 50 %, because cloud providers

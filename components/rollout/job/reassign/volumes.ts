@@ -1,7 +1,11 @@
 /** Reads the size and usage of the brokers' data volumes from the brokers themselves (KIP-827). */
 
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
-import { reservedDiskPercent } from "../../../../kafka/diskHeadroom.ts";
+import {
+  DISK_GUARD_RELEASE_FACTOR,
+  minDiskGuardThreshold,
+  reservedDiskPercent,
+} from "../../../../kafka/diskHeadroom.ts";
 import { sum } from "../../../../kafka/values/lists.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
 import {
@@ -81,8 +85,18 @@ export function computeBrokerCapacities(
 }
 
 /**
- * Checks that the volumes have room for the moves. On a disk that also holds other data, the copies only have to fit into
- * the free space, because a share of the whole disk says nothing about what Kafka needs.
+ * Returns the bytes that must stay free for a broker whose disk also holds other data. Like the disk guard's threshold,
+ * the fraction applies only to the space that the broker uses or could use. The result never exceeds the reserve of a
+ * dedicated volume of the same size.
+ */
+function sharedDiskReserve(volume: BrokerVolume, keepFree: number): number {
+  const share = keepFree * (totalReplicaBytes(volume) + volume.free);
+  const minimum = DISK_GUARD_RELEASE_FACTOR * minDiskGuardThreshold(volume.total);
+  return Math.min(keepFree * volume.total, Math.max(share, minimum));
+}
+
+/**
+ * Checks that the volumes have room for the moves. Brokers that share a disk are checked together.
  * @param keepFree the fraction of a volume that must stay free for new records, and to keep the disk guard from
  * throttling producers
  * @returns a message for each broker that would be too full if all moves started at once
@@ -95,18 +109,18 @@ export function findDiskSpaceShortages(
   const incomingBytes = incomingBytesByBroker(moves);
   const reason = keepFree > reservedDiskPercent(null) / 100 ? " because of kafka.diskGuard.free" : "";
   const reserve = `${Number((100 * keepFree).toFixed(1))} % must stay free${reason}`;
-  const shared = volumes.filter(holdsOtherData);
   return volumes.flatMap((volume) => {
     const { id, total, free } = volume;
     const addedBytes = incomingBytes.get(id) ?? 0;
     if (addedBytes === 0) return [];
-    if (shared.includes(volume)) {
-      const onSameDisk = shared.filter((other) => isSameDisk(volume, other));
+    if (holdsOtherData(volume)) {
+      const onSameDisk = volumes.filter((other) => isSameDisk(volume, other));
       const copiedBytes = sum(onSameDisk.map((other) => incomingBytes.get(other.id) ?? 0));
-      return copiedBytes > free
-        ? [
-            `the shared disk of broker ${id} would receive ${formatBytes(copiedBytes)}, but has ${formatBytes(free)} free`,
-          ]
+      // The guard throttles all producers if any broker is short of space, even one that receives no copies.
+      const reservedBytes = Math.max(...onSameDisk.map((other) => sharedDiskReserve(other, keepFree)));
+      const found = `the shared disk of broker ${id} would receive ${formatBytes(copiedBytes)}, but has ${formatBytes(free)} free`;
+      return copiedBytes > free - reservedBytes
+        ? [`${found} (${formatBytes(reservedBytes)} must stay free${reason})`]
         : [];
     }
     const usedBytes = total - free + addedBytes;

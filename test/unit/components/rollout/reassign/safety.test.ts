@@ -6,7 +6,7 @@ import {
   applyReplicationFactors,
   findReplicationFactorBlocker,
 } from "../../../../../components/rollout/job/reassign/replicationFactor.ts";
-import { findDiskSpaceShortages } from "../../../../../components/rollout/job/reassign/volumes.ts";
+import { type BrokerVolume, findDiskSpaceShortages } from "../../../../../components/rollout/job/reassign/volumes.ts";
 import { reconcileCommand } from "../../../../../components/topics/job/index.ts";
 import type { KafkaClusterClient } from "../../../../../kafka/client/connection.ts";
 import { agentArgv } from "../../../../support/agent/commandInputs.ts";
@@ -143,14 +143,23 @@ describe("a nearly full disk that brokers share with the host", () => {
   const copy = (bytes: number) => [{ topic: "t", partition: 0, from: [0], replicas: [0, 1, 2], bytes: 2 * bytes }];
 
   it("takes a copy that fits into the free space, unlike a volume that Kafka has filled", () => {
-    assert.deepEqual(findDiskSpaceShortages([volume(1, 20)], copy(19 * GIB)), []);
+    assert.deepEqual(findDiskSpaceShortages([volume(1, 20)], copy(17 * GIB)), []);
     assert.match(findDiskSpaceShortages([volume(1, 20, 470)], copy(2048)).join(), /would hold 480 GiB of 500 GiB/);
   });
 
   it("refuses a copy that does not fit", () => {
     assert.deepEqual(findDiskSpaceShortages([volume(0, 20), volume(1, 20)], copy(21 * GIB)), [
-      "the shared disk of broker 1 would receive 21 GiB, but has 20 GiB free",
+      "the shared disk of broker 1 would receive 21 GiB, but has 20 GiB free (2 GiB must stay free)",
     ]);
+  });
+
+  it("keeps the space free that the disk guard needs for every broker on the disk", () => {
+    const refusal = (volumes: BrokerVolume[], bytes: number, keepFree?: number) =>
+      findDiskSpaceShortages(volumes, copy(bytes), keepFree).join();
+    assert.match(refusal([volume(1, 100, 300)], 90 * GIB), /\(40 GiB must stay free\)/);
+    assert.match(refusal([volume(0, 20, 130), volume(1, 20)], 14 * GIB), /\(15 GiB must stay free\)/);
+    assert.match(refusal([volume(1, 20)], 15 * GIB, 0.3), /\(6 GiB must stay free because of kafka\.diskGuard\.free\)/);
+    assert.match(refusal([volume(1, 0.5)], 0.4 * GIB), /\(192 MiB must stay free\)/);
   });
 
   it("adds up the copies of the brokers on one disk, but not those on different disks", () => {
