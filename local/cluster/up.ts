@@ -60,7 +60,6 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
     }
   };
   const startCertManager = async (progress: ProgressCallback): Promise<void> => {
-    await applyCertManagerCrds(cache, paths);
     if (runsWebhook(paths, needs)) await registerCertManagerWebhook(paths);
     await startAndWait(["cert-manager"], progress);
   };
@@ -117,6 +116,8 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
           // After a restart the webhook is still registered, so it must answer before the first object is created.
           runsWebhook(paths, needs) ? startAndWait(["cert-manager-webhook"], progress) : undefined,
         ]);
+        // A deployment may begin as soon as this step ends, and it refuses a TLS stack if these kinds are not served.
+        if (runsCertManager(paths, needs)) await applyCertManagerCrds(cache, paths);
       },
     },
     {
