@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { DEFAULT_CERT_MANAGER_VERSION } from "../components/certificates/release.ts";
 import { defaultKafkaVersion } from "../kafka/versions.ts";
 
 /** The versions of everything in the embedded cluster and engine. Changing a version rebuilds only that component. */
@@ -9,7 +8,7 @@ export const EMBEDDED_VERSIONS = {
   coredns: "1.12.4",
   localPathProvisioner: "0.0.30",
   /** The newest release that is built with the libraries of this Kubernetes version. */
-  certManager: DEFAULT_CERT_MANAGER_VERSION,
+  certManager: "1.19.4",
   /** Only the tests use this. */
   cyclonus: "0.5.6",
   versitygw: "1.8.0",

@@ -1,7 +1,10 @@
 /** Chooses the name and the chart version of the Helm release that `certificates.certManager: install` creates. */
 
-/** The cert-manager version that new installations get. The embedded cluster runs the same version. */
-export const DEFAULT_CERT_MANAGER_VERSION = "1.19.4";
+/**
+ * The cert-manager version that new installations get. cert-manager supports only its two newest minor releases. When
+ * you change this, update the Kubernetes releases in docs/security/certificates.md.
+ */
+export const DEFAULT_CERT_MANAGER_VERSION = "1.21.1";
 
 /**
  * The name of a new release. Helm keeps the CRDs when it uninstalls cert-manager, and only a release with the same name
@@ -11,7 +14,7 @@ const RELEASE_NAME = "cert-manager";
 
 export interface CertManagerRelease {
   readonly name: string;
-  /** The version of the chart, such as `v1.19.4`. */
+  /** The version of the chart, such as `v1.21.1`. */
   readonly version: string;
 }
 
