@@ -17,7 +17,13 @@ export interface EngineMachine {
 }
 
 /** Either the machine of a running engine, or a sentence that explains why the engine is unusable and what to do. */
-export type EngineStatus = { readonly machine: EngineMachine } | { readonly problem: string };
+export type EngineStatus = RunningEngine | { readonly problem: string };
+
+interface RunningEngine {
+  readonly machine: EngineMachine;
+  /** Whether the command `docker` runs Podman. */
+  readonly isAlias: boolean;
+}
 
 /** Docker's fields are capitalized. Podman's are under `host`, also when Podman is installed under the name `docker`. */
 interface EngineInfo {
@@ -45,7 +51,7 @@ export async function readEngineStatus(engine: ContainerEngine): Promise<EngineS
   }
   try {
     const info = await runHostCommand(engine, ["info", "--format", "{{json .}}"], { timeoutMs: INFO_TIMEOUT_MS });
-    return { machine: parseEngineInfo(info) };
+    return parseEngineInfo(engine, info);
   } catch (error) {
     const message = messageFromThrownValue(error);
     const cause = message.endsWith("(SIGTERM).")
@@ -56,11 +62,14 @@ export async function readEngineStatus(engine: ContainerEngine): Promise<EngineS
   }
 }
 
-function parseEngineInfo(text: string): EngineMachine {
+function parseEngineInfo(engine: ContainerEngine, text: string): RunningEngine {
   const { NCPU, MemTotal, Architecture, ServerErrors = [], host } = JSON.parse(text) as EngineInfo;
   // With `--format`, Docker exits with 0 after some errors and lists them in the output.
   if (ServerErrors.length > 0) throw new Error(ServerErrors.join(" "));
   const [cpus, memory, arch = ""] = [host?.cpus ?? NCPU, host?.memTotal ?? MemTotal, host?.arch ?? Architecture];
   if (!cpus || !memory) throw new Error("its output contains no CPU count or memory size");
-  return { cpus, memory, arch: KERNEL_ARCHITECTURES[arch] ?? arch };
+  return {
+    machine: { cpus, memory, arch: KERNEL_ARCHITECTURES[arch] ?? arch },
+    isAlias: engine === "docker" && host !== undefined,
+  };
 }

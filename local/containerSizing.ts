@@ -15,12 +15,15 @@ const GIB = 2 ** 30;
 /** The API server and cert-manager request no memory, so they need some in addition to all requests. */
 const HEADROOM_BYTES = GIB;
 
-const RESIZE_REMEDIES: Readonly<Record<ContainerEngine, (cpus: number, gibibytes: number) => string>> = {
-  docker: (cpus, gibibytes) =>
-    `Give Docker at least ${cpus} CPUs and ${gibibytes} GiB (in Docker Desktop, under Settings > Resources)`,
-  podman: (cpus, gibibytes) =>
-    `Run \`podman machine stop && podman machine set --cpus ${cpus} --memory ${gibibytes * 1024} && podman machine start\``,
-};
+function resizeRemedy(engine: ContainerEngine, platform: NodeJS.Platform, cpus: number, gibibytes: number): string {
+  const size = `at least ${cpus} CPUs and ${gibibytes} GiB`;
+  // Both engines run in WSL by default, whose size neither of them can change.
+  if (platform === "win32") return `Give WSL ${size} (in %USERPROFILE%\\.wslconfig, then run \`wsl --shutdown\`)`;
+  if (engine === "docker") return `Give Docker ${size} (in Docker Desktop, under Settings > Resources)`;
+  // On Linux, Podman runs containers without a virtual machine.
+  if (platform === "linux") return `Use a machine with ${size}`;
+  return `Run \`podman machine stop && podman machine set --cpus ${cpus} --memory ${gibibytes * 1024} && podman machine start\``;
+}
 
 /** The stack's pods could never be scheduled on the container engine's machine. */
 export class MachineTooSmallError extends LocalSetupError {}
@@ -38,10 +41,13 @@ export function assertStackFits(
   system: ResourceRequests,
   { engine, machine }: { readonly engine: ContainerEngine; readonly machine: EngineMachine },
   progress: ProgressCallback,
+  platform: NodeJS.Platform = process.platform,
 ): void {
   const [cpu, memory] = [stack.cpu + system.cpu, stack.memory + system.memory];
   if (cpu <= machine.cpus && memory + HEADROOM_BYTES <= machine.memory) return;
-  const resize = RESIZE_REMEDIES[engine](
+  const resize = resizeRemedy(
+    engine,
+    platform,
     Math.max(machine.cpus, Math.ceil(cpu)),
     Math.ceil(Math.max(machine.memory, memory + HEADROOM_BYTES) / GIB),
   );

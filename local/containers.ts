@@ -2,7 +2,7 @@
  * Runs Kubernetes in containers with kind, k3d or minikube. Many machines have one of these tools, and they start a
  * cluster within minutes, without root, on any operating system.
  */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { totalmem } from "node:os";
 import { join } from "node:path";
 import { localStateFolder, type ProgressCallback } from "./cache.ts";
@@ -45,11 +45,10 @@ interface ToolCommands {
 const listsOurCluster = (listed: string): boolean =>
   listed.split("\n").some((line) => line.split(/\s/)[0] === CLUSTER_NAME);
 
-const kindOptions = (engine: ContainerEngine): { env: NodeJS.ProcessEnv } => ({
-  env: { ...process.env, KIND_EXPERIMENTAL_PROVIDER: engine },
-});
 const kind = (engine: ContainerEngine, ...args: readonly string[]): Promise<string> =>
-  runHostCommand("kind", [...args, "--name", CLUSTER_NAME], kindOptions(engine));
+  runHostCommand("kind", [...args, "--name", CLUSTER_NAME], {
+    env: { ...process.env, KIND_EXPERIMENTAL_PROVIDER: engine },
+  });
 
 /**
  * By default k3s evicts pods when less than 5% of the disk is free, and then reclaims another 10%. On a laptop's disk
@@ -83,7 +82,8 @@ const TOOL_COMMANDS: Record<ContainerTool, ToolCommands> = {
     engines: ["docker", "podman"],
     systemRequests: { cpu: 0.95, memory: 290 * MIB },
     deleteCommand: `kind delete cluster --name ${CLUSTER_NAME}`,
-    exists: async (engine) => listsOurCluster(await runHostCommand("kind", ["get", "clusters"], kindOptions(engine))),
+    // `kind get clusters` fails with kind 0.32 and Podman 6.
+    exists: async (engine) => (await kind(engine, "get", "nodes")).includes(`${CLUSTER_NAME}-`),
     create: (kubeconfig, engine) => kind(engine, "create", "cluster", "--kubeconfig", kubeconfig, "--wait", "5m"),
     resume: async (kubeconfig, engine) => {
       await runHostCommand(engine, ["start", `${CLUSTER_NAME}-control-plane`]);
@@ -189,8 +189,10 @@ export async function surveyContainerTools(): Promise<ContainerToolSurvey> {
     TOOL_COMMANDS[tool].engines
       .flatMap((engine) => {
         const status = statuses.get(engine);
-        return status && "machine" in status ? [{ tool, engine, machine: status.machine }] : [];
+        return status && "machine" in status ? [{ tool, engine, ...status }] : [];
       })
+      // The tools drive Podman differently from Docker, so Podman under the name `docker` is the last choice.
+      .toSorted((a, b) => Number(a.isAlias) - Number(b.isAlias))
       .slice(0, 1),
   );
   return { usable, problems: usable.length > 0 ? [] : explainUnusableTools(tools, statuses) };
@@ -247,7 +249,13 @@ export async function createContainerCluster(
   }
   progress(`creating a cluster with ${tool} on ${ENGINE_TITLES[engine]}, which takes a few minutes`);
   const kubeconfig = kubeconfigPath(tool);
-  // Remove any state that is left from a cluster that someone deleted directly with the tool.
+  if (existsSync(engineFile(tool))) {
+    // The old cluster may still exist under another Docker context, and its passwords are only in this state.
+    const backup = `${stateFolder(tool)}.${Date.now()}`;
+    renameSync(stateFolder(tool), backup);
+    progress(`${tool} no longer lists the previous cluster, so its state is now in ${backup}`);
+  }
+  // Remove what an interrupted creation left behind.
   rmSync(stateFolder(tool), { recursive: true, force: true });
   mkdirSync(stateFolder(tool), { recursive: true, mode: 0o700 });
   try {

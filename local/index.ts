@@ -9,6 +9,7 @@ import type { ClusterRequirements, ClusterStartupStep } from "./cluster/up.ts";
 import { DEFAULT_WAIT_LIMITS, type WaitLimits } from "./containerApi.ts";
 import { CERT_MANAGER_RELEASE, type CertManagerRelease, ensureCertManager } from "./containerCertManager.ts";
 import type { EngineMachine } from "./containerEngine.ts";
+import { withContainerClusterLock } from "./containerLock.ts";
 import { MachineTooSmallError } from "./containerSizing.ts";
 import {
   type ContainerCluster,
@@ -193,10 +194,17 @@ export async function ensureLocalCluster(
 async function startContainerCluster(
   options: ContainerStartOptions,
 ): Promise<ContainerCluster | { readonly problems: readonly string[] }> {
-  const existing = findContainerCluster();
-  if (existing) return await resumeContainerCluster(existing, options);
   // An existing embedded cluster stays in use, because it has the user's data.
-  if (findLocalCluster()) return { problems: [] };
+  if (findLocalCluster()?.origin === "embedded") return { problems: [] };
+  return await withContainerClusterLock(options.progress, () => {
+    const existing = findContainerCluster();
+    return existing ? resumeContainerCluster(existing, options) : createWithFirstWorkingTool(options);
+  });
+}
+
+async function createWithFirstWorkingTool(
+  options: ContainerStartOptions,
+): Promise<ContainerCluster | { readonly problems: readonly string[] }> {
   const { usable, problems } = await surveyContainerTools();
   const failures: string[] = [];
   for (const [index, candidate] of usable.entries()) {

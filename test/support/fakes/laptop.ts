@@ -139,13 +139,17 @@ export class FakeLaptop {
     this.install("docker", `echo '${JSON.stringify(info)}'`);
   }
 
-  /** Installs a cluster tool that remembers its cluster in the file `<tool>-cluster`. */
+  /**
+   * Installs a cluster tool that remembers its cluster in the file `<tool>-cluster`. `kind get clusters` fails on Podman,
+   * as it does with kind 0.32 and Podman 6.
+   */
   installClusterTool(tool: "kind" | "k3d" | "minikube"): void {
     const [marker, kubeconfig] = [`"${this.root}/${tool}-cluster"`, `"${this.root}/kubeconfig"`];
     const cases = {
       kind: `"create cluster" | "export kubeconfig") : > ${marker}; cp ${kubeconfig} "$4" ;;
         "delete cluster") rm -f ${marker} ;;
-        "get clusters") if [ -e ${marker} ] && command -v "$KIND_EXPERIMENTAL_PROVIDER" >&2; then echo kafka-platform; fi ;;`,
+        "get clusters") if [ "$KIND_EXPERIMENTAL_PROVIDER" = podman ]; then exit 1; fi; if [ -e ${marker} ]; then echo kafka-platform; fi ;;
+        "get nodes") if [ -e ${marker} ] && command -v "$KIND_EXPERIMENTAL_PROVIDER" >&2; then echo "$4-control-plane"; fi ;;`,
       k3d: `"cluster create") : > ${marker} ;;
         "kubeconfig get") cat ${kubeconfig} ;;
         "cluster list") if [ -e ${marker} ]; then echo "kafka-platform   1/1   0/0   true"; fi ;;`,

@@ -1,6 +1,7 @@
 /** Tests the local cluster on kind, k3d and minikube against stand-ins that record how they are called. */
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { findRemediesForError } from "../../../deploy/engine/remedies.ts";
 import {
@@ -9,6 +10,7 @@ import {
   localClusterRequirements,
   tryLoadLocalSettings,
 } from "../../../deploy/start/local.ts";
+import { assertStackFits } from "../../../local/containerSizing.ts";
 import { deleteContainerCluster, findContainerCluster } from "../../../local/containers.ts";
 import { ensurePulumiEngine } from "../../../local/engine.ts";
 import { downloadPulumiEngine } from "../../../local/fetch.ts";
@@ -78,6 +80,39 @@ describe("the local cluster on a laptop", () => {
       assert.ok(existsSync(join(laptop.root, "kind-cluster")));
     });
 
+    it("is created once by two commands that start at the same time", async () => {
+      laptop.installClusterTool("kind");
+      const [first, second] = await Promise.all([laptop.start(), laptop.start()]);
+      assert.deepEqual(second, first);
+      assert.equal(laptop.takeCalls().filter((call) => /^kind (create|delete)/.test(call)).length, 1);
+      assert.match(progress(), /waiting for another command/);
+    });
+
+    it("ignores a lock that an interrupted command or a reboot left behind", async () => {
+      laptop.installClusterTool("kind");
+      const lock = join(laptop.root, "state/kafka-platform/cluster.lock");
+      mkdirSync(dirname(lock), { recursive: true });
+      writeFileSync(lock, String(spawnSync("cat").pid));
+      await laptop.start();
+      assert.equal(existsSync(lock), false);
+      rmSync(join(dirname(lock), "kind"), { recursive: true });
+      rmSync(join(laptop.root, "kind-cluster"));
+      writeFileSync(lock, String(process.pid));
+      utimesSync(lock, 0, 0);
+      await laptop.start();
+      assert.equal(existsSync(lock), false);
+      assert.doesNotMatch(progress(), /waiting/);
+    });
+
+    it("is created and resumed on Podman, also if Podman is installed as `docker`", async () => {
+      for (const name of ["docker", "podman"]) laptop.install(name, PODMAN_INFO);
+      laptop.installClusterTool("kind");
+      await laptop.start();
+      laptop.failures.readyz = 1;
+      await laptop.start();
+      assertCalled(/^podman start kafka-platform-control-plane/m);
+    });
+
     it("makes k3d evict pods only below 1 GiB of free disk space", async () => {
       laptop.installClusterTool("k3d");
       await laptop.start();
@@ -142,10 +177,34 @@ describe("the local cluster on a laptop", () => {
       laptop.install("podman", PODMAN_INFO);
       laptop.installClusterTool("kind");
       await assert.rejects(laptop.start(requesting(1, 3.4)), {
-        message:
-          /^The stack does not fit. Podman has 5 CPUs and 2.0 GiB.* 1.95 CPUs and 3.7 GiB.*set --cpus 5 --memory 5120 /,
+        message: /^The stack does not fit. Podman has 5 CPUs and 2.0 GiB.* 1.95 CPUs and 3.7 GiB/,
       });
       assert.doesNotMatch(laptop.takeCalls().join("\n"), /kind create/);
+    });
+
+    it("can be changed with `podman machine` only where Podman has such a machine", () => {
+      const [requests, machine] = [
+        { cpu: 1, memory: 2 * GIB },
+        { cpus: 5, memory: 2 * GIB, arch: "arm64" },
+      ];
+      for (const [platform, remedy] of [
+        ["darwin", /podman machine set --cpus 5 --memory 5120 /],
+        ["win32", /5 CPUs and 5 GiB .*\.wslconfig/],
+        ["linux", /Use a machine with at least 5 CPUs and 5 GiB/],
+      ] as const) {
+        assert.throws(() => {
+          assertStackFits(requests, requests, { engine: "podman", machine }, () => undefined, platform);
+        }, remedy);
+      }
+    });
+
+    it("keeps the components of a cluster that has no record of it, and refuses nothing", async () => {
+      laptop.installDocker();
+      laptop.installClusterTool("kind");
+      rmSync(join(dirname((await laptop.start()).kubeconfig), "machine.json"));
+      laptop.installDocker(1, 1, "aarch64");
+      laptop.failures.readyz = 1;
+      assert.ok(!componentsOmittedLocally("dev", await laptop.start(devStack())).includes("ksqldb"));
     });
 
     it("rejects a stack that requests too much CPU, unless another tool needs less for itself", async () => {
@@ -248,7 +307,18 @@ describe("the local cluster on a laptop", () => {
         rmSync(join(laptop.root, `${tool}-cluster`));
         laptop.failures.readyz = 1;
         await laptop.start();
-        assert.match(progress(), /^creating a cluster/);
+        assert.match(progress(), /^creating a cluster/m);
+      });
+
+      it("keeps a copy of its state if the tool does not list it, as under another Docker context", async () => {
+        const folder = dirname(findLocalCluster()?.kubeconfig ?? assert.fail());
+        writeFileSync(join(folder, "stacks"), "passwords");
+        rmSync(join(laptop.root, `${tool}-cluster`));
+        laptop.failures.readyz = 1;
+        await laptop.start();
+        const [, copy = assert.fail(progress())] = /its state is now in (.*)/.exec(progress()) ?? [];
+        assert.equal(readFileSync(join(copy, "stacks"), "utf8"), "passwords");
+        assert.equal(existsSync(join(folder, "stacks")), false);
       });
     });
   }
