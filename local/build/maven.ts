@@ -46,7 +46,7 @@ export async function downloadMavenJars(
 
 /**
  * Downloads a single file without its dependencies.
- * @param kind the file's type and classifier, such as `tar.gz:all`
+ * @param kind the file's type and optional classifier, such as `tar.gz:all`
  * @returns the path of the downloaded file
  */
 export async function downloadMavenArchive(
@@ -59,5 +59,6 @@ export async function downloadMavenArchive(
   const [type = "", classifier = ""] = kind.split(":");
   const artifactFlag = `-Dartifact=${artifact}:${version}:${kind}`;
   await runMaven(["dependency:copy", artifactFlag, `-DoutputDirectory=${folder}`], log);
-  return join(folder, `${artifact.split(":")[1] ?? ""}-${version}-${classifier}.${type}`);
+  const suffix = classifier === "" ? "" : `-${classifier}`;
+  return join(folder, `${artifact.split(":")[1] ?? ""}-${version}${suffix}.${type}`);
 }

@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { isIP } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -79,7 +80,8 @@ export const serverCertificate = (
   names: readonly string[],
   days: readonly [from: number, to: number] = [-1, 1],
 ): SignedCertificate => {
-  const also = `extendedKeyUsage = serverAuth,clientAuth\nsubjectAltName = ${names.map((name) => `DNS:${name}`).join(",")}`;
+  const alternatives = names.map((name) => `${isIP(name) === 0 ? "DNS" : "IP"}:${name}`);
+  const also = `extendedKeyUsage = serverAuth,clientAuth\nsubjectAltName = ${alternatives.join(",")}`;
   return issue(signer, commonName, days, CONFIG.replace("extendedKeyUsage = clientAuth", also));
 };
 
