@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { buildGoBinaries, goBinariesFolder } from "./build/go.ts";
+import { ensureKubernetes, findCondaTool, kubernetesFolder } from "./build/kubernetes.ts";
 import { type ProgressCallback, withCacheLock } from "./cache.ts";
 import { findExecutable } from "./host.ts";
 
@@ -18,13 +18,21 @@ export { clusterStartupSteps } from "./cluster/up.ts";
 /** The folder with replacements for the providers that have no Go module. */
 export const STAND_IN_PROVIDERS_FOLDER = join(import.meta.dirname, "providers/bin");
 
-/** Returns the path of the user's `kubectl` or, if there is none, of the `kubectl` that is built with the cluster. */
+/** Returns the path of the user's `kubectl` or, if there is none, of the `kubectl` that comes with the cluster. */
 export const findKubectl = (cache: string): string =>
-  findExecutable("kubectl") ?? join(goBinariesFolder(cache, "kubectl"), "kubectl");
+  findExecutable("kubectl") ?? join(kubernetesFolder(cache, "kubectl"), "kubectl");
 
-/** Returns the path of `kubectl`, and builds it first if it does not exist. */
+/** Returns the path of `kubectl`, and downloads or builds it first if it does not exist. */
 export async function ensureKubectl(cache: string, progress: ProgressCallback): Promise<string> {
-  const path = findKubectl(cache);
-  if (!existsSync(path)) await withCacheLock(cache, progress, () => buildGoBinaries(cache, "kubectl", progress));
-  return path;
+  if (!existsSync(findKubectl(cache)))
+    await withCacheLock(cache, progress, () => ensureKubernetes(cache, "kubectl", progress));
+  return findKubectl(cache);
+}
+
+/** Describes how long the start of the cluster and the engine will take. docs/performance.md has the measurements. */
+export function describeStartDuration(cache: string): string {
+  if (existsSync(kubernetesFolder(cache, "kubernetes"))) return "about a minute";
+  return findCondaTool() === undefined
+    ? "the first start compiles Kubernetes and takes about 13 minutes on two cores; with micromamba installed, about 8"
+    : "the first start takes about 8 minutes on two cores";
 }

@@ -3,7 +3,8 @@ import { existsSync, readdirSync, realpathSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, join, sep } from "node:path";
 import type { GoBuildName } from "./build/go.ts";
-import { buildFolderOnce, cacheFolder, type ProgressCallback, withCacheLock } from "./cache.ts";
+import { buildFolderOnce, cacheFolder, type ProgressCallback } from "./cache.ts";
+import { finishAll } from "./concurrency.ts";
 import { loadEmbeddedModule } from "./embeddedPackage.ts";
 import { downloadPulumiEngine, type InstalledEngine, isDownloadAllowed, type PulumiProviderName } from "./fetch.ts";
 import { EXECUTABLE_SUFFIX, findExecutable, isExecutable } from "./host.ts";
@@ -49,6 +50,8 @@ export interface EnsureEngineOptions {
   clouds?: boolean;
   /** The folder of the stand-in provider. Defaults to the folder in this project. */
   standIns?: string;
+  /** A signal that stops the builds. */
+  signal?: AbortSignal | undefined;
 }
 
 /** Returns `$PULUMI_HOME`, or `~/.pulumi` if that is not set. */
@@ -116,9 +119,11 @@ export async function ensurePulumiEngine(options: EnsureEngineOptions = {}): Pro
     await downloadPulumiEngine(env, () => findInstalledEngine(env), progress);
   const found = findInstalledEngine(env);
   const recipe = options.clouds === true ? "pulumi-with-clouds" : "pulumi";
-  const pulumi = found.pulumi ?? (await ensureBuilt(cache, recipe, progress, "pulumi"));
-  const languageHost = found.languageHost ?? (await ensureBuilt(cache, "pulumi-language-nodejs", progress));
-  const kubernetes = found.providers.kubernetes ?? (await ensureBuilt(cache, "pulumi-resource-kubernetes", progress));
+  const [pulumi, languageHost, kubernetes] = await finishAll([
+    found.pulumi ?? ensureBuilt(cache, recipe, options, "pulumi"),
+    found.languageHost ?? ensureBuilt(cache, "pulumi-language-nodejs", options),
+    found.providers.kubernetes ?? ensureBuilt(cache, "pulumi-resource-kubernetes", options),
+  ]);
   const { random } = found.providers;
   const randomProvider =
     random ?? join(options.standIns ?? (await loadEmbeddedModule()).STAND_IN_PROVIDERS_FOLDER, RANDOM_PLUGIN);
@@ -140,13 +145,11 @@ export async function ensurePulumiEngine(options: EnsureEngineOptions = {}): Pro
 async function ensureBuilt(
   cache: string,
   name: GoBuildName & `pulumi${string}`,
-  progress: ProgressCallback,
+  { progress = () => undefined, signal }: EnsureEngineOptions,
   program: string = name,
 ): Promise<string> {
-  const { buildGoBinaries, goBinariesFolder } = await loadEmbeddedModule();
-  const path = join(goBinariesFolder(cache, name), program);
-  if (!existsSync(path)) await withCacheLock(cache, progress, () => buildGoBinaries(cache, name, progress));
-  return path;
+  const { buildGoBinaries } = await loadEmbeddedModule();
+  return join(await buildGoBinaries(cache, name, progress, signal), program);
 }
 
 const RANDOM_PLUGIN = "pulumi-resource-random";

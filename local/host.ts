@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, readFileSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { parseEnv } from "node:util";
-import type { ProgressCallback } from "./cache.ts";
+import type { DebianPackages } from "./debianPackages.ts";
 import { runHostCommand } from "./run.ts";
 import { MIN_GO_VERSION } from "./versions.ts";
 
@@ -96,15 +96,10 @@ export function isExecutable(file: string): boolean {
   }
 }
 
-/** Maps the name of each Debian package to a file whose presence shows that the package is installed. */
-export type DebianPackages = Readonly<Record<string, string>>;
-
-/** The packages that the running cluster needs. */
+/** The packages that the running cluster needs, in addition to those in cluster/daemons.ts. */
 export const CLUSTER_DEBIAN_PACKAGES: DebianPackages = {
-  containerd: "/usr/bin/containerd",
   // Docker's package installs runc in /usr/bin instead of /usr/sbin.
   runc: findExecutable("runc", "/usr/sbin:/usr/bin") ?? "/usr/sbin/runc",
-  "etcd-server": "/usr/bin/etcd",
   "containernetworking-plugins": "/usr/lib/cni/ptp",
   nftables: "/usr/sbin/nft",
   iproute2: "/usr/sbin/ip",
@@ -118,21 +113,3 @@ export const IMAGE_BUILD_PACKAGES: DebianPackages = {
   // The images get a copy of this trust store. Maven does not bring it along if Java comes from another vendor.
   "ca-certificates-java": "/etc/ssl/certs/java/cacerts",
 };
-
-/** Installs the missing Debian packages after one `apt-get update`, and reports their names. */
-export async function installDebianPackages(
-  wanted: DebianPackages,
-  log: string,
-  progress: ProgressCallback,
-): Promise<void> {
-  const missing = Object.keys(wanted).filter((name) => !existsSync(wanted[name] ?? ""));
-  if (missing.length === 0) return;
-  progress(`installing Debian packages: ${missing.join(" ")}`);
-  const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };
-  await runHostCommand("apt-get", ["update", "-q"], { env, log });
-  // Debian's runc and containerd conflict with Docker's packages, so without `--no-remove` apt would uninstall Docker.
-  await runHostCommand("apt-get", ["install", "-q", "-y", "--no-remove", "--no-install-recommends", ...missing], {
-    env,
-    log,
-  });
-}

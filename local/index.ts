@@ -238,11 +238,7 @@ export async function startLocalCluster(
   }
   await assertHostSupportsEmbeddedCluster(container.problems);
   for (const problem of container.problems) progress(problem.replaceAll("\n", " "));
-  const { goBinariesFolder } = await loadEmbeddedModule();
-  const built = existsSync(goBinariesFolder(cacheFolder(), "kubernetes"));
-  const expectedDuration = built
-    ? "about a minute"
-    : "built from source first, with the engine some 15 minutes on two idle cores";
+  const expectedDuration = (await loadEmbeddedModule()).describeStartDuration(cacheFolder());
   if (!(await isApiServerListening(embeddedClusterPaths(cacheFolder()).kubeconfig)))
     progress(`embedded: ${expectedDuration}`);
   const { kubeconfig, ready } = await startEmbeddedCluster({ progress, needs });

@@ -17,6 +17,8 @@ export interface HostCommandOptions {
   input?: ChildProcess;
   /** The number of milliseconds after which the command is killed. */
   timeoutMs?: number;
+  /** A signal that kills the command. */
+  signal?: AbortSignal | undefined;
   /** A callback for each line on standard error. It cannot be combined with `log`. */
   onLine?: (line: string) => void;
 }
@@ -36,6 +38,7 @@ export async function runHostCommand(
     const child = spawn(command, args, {
       cwd: options.cwd,
       env: options.env ?? process.env,
+      signal: options.signal,
       ...(options.timeoutMs === undefined ? {} : { timeout: options.timeoutMs }),
       stdio: [options.input?.stdout ?? "ignore", log ?? "pipe", log ?? "pipe"],
     });

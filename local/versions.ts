@@ -4,7 +4,10 @@ import { defaultKafkaVersion } from "../kafka/versions.ts";
 
 /** The versions of everything in the embedded cluster and engine. Changing a version rebuilds only that component. */
 export const EMBEDDED_VERSIONS = {
+  /** The release that is built from source, and whose libraries the add-ons use. */
   kubernetes: "1.34.2",
+  /** The release that is downloaded from conda-forge. Its digests are in build/kubernetes.ts. */
+  prebuiltKubernetes: "1.34.3",
   coredns: "1.12.4",
   localPathProvisioner: "0.0.30",
   /** The newest release that is built with the libraries of this Kubernetes version. */

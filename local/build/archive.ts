@@ -84,7 +84,8 @@ function imageConfig(image: ContainerImage): string {
 
 const readLayerDigest = (layer: ImageLayerFolder): string => readFileSync(join(layer, "digest"), "utf8");
 
-async function sha256(file: string): Promise<string> {
+/** Returns the SHA-256 of a file in hexadecimal. */
+export async function sha256(file: string): Promise<string> {
   const hash = createHash("sha256");
   for await (const chunk of createReadStream(file, { highWaterMark: 1 << 20 })) hash.update(chunk as Buffer);
   return hash.digest("hex");

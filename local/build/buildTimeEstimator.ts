@@ -1,43 +1,44 @@
-/**
- * Estimates the remaining build time from the number of packages that Go has compiled so far and the time that took.
- */
-
-/**
- * The number of packages that each build compiles, if the cache is empty and the builds run in this order. Later builds
- * reuse the packages of earlier builds. The numbers come from `go list -deps`, so a machine that has already compiled
- * some packages finishes sooner than estimated.
- */
-const STAGES: readonly Readonly<Record<string, number>>[] = [
-  { kubernetes: 2474, coredns: 77, "local-path-provisioner": 6 },
-  { "cert-manager": 116 },
-  { pulumi: 636, "pulumi-language-nodejs": 13, "pulumi-resource-kubernetes": 256 },
-];
-
 /** With fewer compiled packages than this, the estimate would fluctuate too much. */
 const MIN_PACKAGES_FOR_ESTIMATE = 100;
 
+/**
+ * Estimates the remaining time of all queued Go builds from the rate at which packages have been compiled so far. Go
+ * does not report the packages that it finds in its cache, so a machine that has some of them finishes sooner than
+ * estimated.
+ */
 export class BuildTimeEstimator {
-  #packages = 0;
-  #milliseconds = 0;
+  readonly #expected = new Set<string>();
+  readonly #done = new Set<string>();
+  #compiled = 0;
+  #finishedBuildsMs = 0;
 
-  /** Records a finished build. */
-  recordBuild(packages: number, milliseconds: number): void {
-    this.#packages += packages;
-    this.#milliseconds += milliseconds;
+  /** Adds the packages of a queued build. A package that several builds share is compiled only once. */
+  expect(packages: readonly string[]): void {
+    for (const name of packages) this.#expected.add(name);
+  }
+
+  /** Records a line of `go build -v`. Lines that are not the name of an expected package are ignored. */
+  recordCompiled(line: string): void {
+    if (!this.#expected.has(line)) return;
+    this.#done.add(line);
+    this.#compiled += 1;
+  }
+
+  /** Records a finished build, including the packages that it took from Go's cache. */
+  recordBuild(packages: readonly string[], milliseconds: number): void {
+    for (const name of packages) this.#done.add(name);
+    this.#finishedBuildsMs += milliseconds;
   }
 
   /**
-   * Returns the suffix for a progress line, such as `, some 9 min left`, or an empty string if there is no estimate
-   * yet.
-   * @param name the running build, whose package count and elapsed time are the other arguments
+   * Returns a text such as `754 of 2100 Go packages, about 4 min left`.
+   * @param runningMs the time that the running build has taken so far
    */
-  formatTimeLeft(name: string, packages: number, milliseconds: number): string {
-    const stage = STAGES.find((candidate) => name in candidate);
-    const [totalPackages, totalMs] = [this.#packages + packages, this.#milliseconds + milliseconds];
-    if (stage === undefined || totalPackages < MIN_PACKAGES_FOR_ESTIMATE) return "";
-    const names = Object.keys(stage);
-    const later = names.slice(names.indexOf(name) + 1).reduce((sum, laterName) => sum + (stage[laterName] ?? 0), 0);
-    const missing = Math.max(0, (stage[name] ?? 0) - packages) + later;
-    return `, some ${Math.max(1, Math.round((missing * totalMs) / totalPackages / 60_000))} min left`;
+  describe(runningMs: number): string {
+    const count = `${this.#done.size} of ${this.#expected.size} Go packages`;
+    if (this.#compiled < MIN_PACKAGES_FOR_ESTIMATE) return count;
+    const msPerPackage = (this.#finishedBuildsMs + runningMs) / this.#compiled;
+    const minutes = Math.round(((this.#expected.size - this.#done.size) * msPerPackage) / 60_000);
+    return `${count}, about ${Math.max(1, minutes)} min left`;
   }
 }

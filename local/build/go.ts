@@ -1,11 +1,11 @@
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import { buildFolderOnce, cacheKey, type ProgressCallback } from "../cache.ts";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { buildFolderOnce, cacheKey, type ProgressCallback, withCacheLock } from "../cache.ts";
 import { LocalSetupError } from "../errors.ts";
 import { goVersionProblem, readGoVersion } from "../host.ts";
 import { runHostCommand } from "../run.ts";
 import { EMBEDDED_VERSIONS, pluginInstallCommand, pulumiSdkVersion } from "../versions.ts";
-import { BuildTimeEstimator } from "./buildTimeEstimator.ts";
+import { compileGoPackages } from "./goCompiler.ts";
 import { CERT_MANAGER_PATCHES, KUBERNETES_PROVIDER_PATCHES, PULUMI_CLI_PATCHES, type SourcePatch } from "./patches.ts";
 
 /** Describes how to build a set of binaries from one Go module. */
@@ -33,6 +33,8 @@ export interface GoBuildRecipe {
    * compiles each dependency only once.
    */
   shares?: true;
+  /** Whether the module is older than the version that the other shared builds require, and must replace it. */
+  isOlder?: true;
 }
 
 const kubernetesVersion = EMBEDDED_VERSIONS.kubernetes;
@@ -120,6 +122,8 @@ export const GO_BUILD_RECIPES = {
     module: "github.com/pulumi/pulumi/sdk/v3",
     version: EMBEDDED_VERSIONS.pulumiLanguageHost,
     packages: ["github.com/pulumi/pulumi/sdk/v3/nodejs/cmd/pulumi-language-nodejs"],
+    shares: true,
+    isOlder: true,
   },
   /**
    * Generates SDKs for Python and Go, and only the tests use it. The language host for YAML is built with it because
@@ -164,72 +168,51 @@ export function goBinariesFolder(cache: string, name: GoBuildName): string {
 }
 
 /**
- * Builds a recipe's binaries unless they are already cached.
+ * Builds a recipe's binaries unless they are already cached. Concurrent calls download their modules at the same time
+ * and compile one after the other.
  * @returns the folder that contains the binaries
  * @throws LocalSetupError if no suitable Go is installed, or if the build fails
  */
-export async function buildGoBinaries(cache: string, name: GoBuildName, progress: ProgressCallback): Promise<string> {
+export async function buildGoBinaries(
+  cache: string,
+  name: GoBuildName,
+  progress: ProgressCallback,
+  signal?: AbortSignal,
+): Promise<string> {
   const bin = goBinariesFolder(cache, name);
+  if (existsSync(bin)) return bin;
   const recipe: GoBuildRecipe = GO_BUILD_RECIPES[name];
-  await buildFolderOnce(join(bin, ".."), async (folder) => {
-    const problem = goVersionProblem(await readGoVersion());
-    if (problem !== undefined) {
-      const alternative = recipe.instead === undefined ? "" : ` Or run \`${recipe.instead}\`.`;
-      throw new LocalSetupError(`${name} ${recipe.version} is built from source. ${problem}${alternative}`);
-    }
-    progress(`building ${name} ${recipe.version}`);
+  const label = `${name} ${recipe.version}`;
+  const problem = goVersionProblem(await readGoVersion());
+  if (problem !== undefined) {
+    const alternative = recipe.instead === undefined ? "" : ` Or run \`${recipe.instead}\`.`;
+    throw new LocalSetupError(`${label} is built from source. ${problem}${alternative}`);
+  }
+  const build = async (folder: string): Promise<void> => {
+    progress(`downloading the source of ${label}`);
     const source = join(folder, "source");
-    mkdirSync(source);
-    writeFileSync(join(source, "go.mod"), await renderGoMod(name, recipe));
-    if (recipe.corrections)
-      await copyAndPatch((await downloadModule(recipe)).Dir, join(source, PATCHED_FOLDER), recipe.corrections);
-    if (recipe.packages[0] === ".") cpSync(mainFile(name), join(source, "main.go"));
-    for (const file of recipe.embeds ?? [])
-      cpSync(join((await downloadModule(recipe)).Dir, file), join(source, basename(file)));
-    const flags = ["-s", "-w", ...(recipe.variables ?? []).map((variable) => `-X ${variable}`)].join(" ");
-    const output = join(folder, "bin");
-    mkdirSync(output);
-    let count = 0;
-    const begin = Date.now();
-    let lastReportTime = begin;
-    await runHostCommand(
-      "nice",
-      [
-        "go",
-        "build",
-        "-v",
-        "-mod=mod",
-        "-trimpath",
-        "-tags",
-        recipe.tags ?? "",
-        "-ldflags",
-        flags,
-        "-o",
-        `${output}/`,
-        ...recipe.packages,
-      ],
-      {
-        cwd: source,
-        // GOGC makes the compiler collect garbage less often, which saves a tenth of its time.
-        env: { ...process.env, CGO_ENABLED: "0", GOGC: "400" },
-        onLine: (line) => {
-          if (!line.startsWith("go: ")) count += 1;
-          if (Date.now() - lastReportTime < 5000) return;
-          lastReportTime = Date.now();
-          const timeLeft = estimator.formatTimeLeft(name, count, lastReportTime - begin);
-          progress(`building ${name} ${recipe.version}: ${count} packages${timeLeft}; now ${line}`);
-        },
-      },
-    );
-    estimator.recordBuild(count, Date.now() - begin);
+    await writeSourceFolder(source, name, recipe);
+    await compileGoPackages({ ...recipe, label, source, output: join(folder, "bin") }, progress, signal);
     for (const [from, to] of Object.entries(recipe.copies ?? {})) {
       cpSync(join((await downloadModule(recipe)).Dir, from), join(folder, to), { recursive: true });
     }
-  });
+  };
+  // Each recipe has its own lock, so that the engine can be built while the cluster starts.
+  await withCacheLock(join(cache, "locks", name), progress, () => buildFolderOnce(dirname(bin), build));
   return bin;
 }
 
-const estimator = new BuildTimeEstimator();
+/** Writes the Go module in which a recipe is built. */
+async function writeSourceFolder(source: string, name: string, recipe: GoBuildRecipe): Promise<void> {
+  mkdirSync(source);
+  writeFileSync(join(source, "go.mod"), await renderGoMod(name, recipe));
+  if (recipe.corrections)
+    await copyAndPatch((await downloadModule(recipe)).Dir, join(source, PATCHED_FOLDER), recipe.corrections);
+  if (recipe.packages[0] === ".") cpSync(mainFile(name), join(source, "main.go"));
+  for (const file of recipe.embeds ?? [])
+    cpSync(join((await downloadModule(recipe)).Dir, file), join(source, basename(file)));
+}
+
 const mainFile = (name: string): string => join(import.meta.dirname, name, "main.go");
 
 /**
@@ -238,7 +221,7 @@ const mainFile = (name: string): string => join(import.meta.dirname, name, "main
  */
 function requirements(recipe: GoBuildRecipe): string[] {
   const all: readonly GoBuildRecipe[] = recipe.shares ? Object.values(GO_BUILD_RECIPES) : [recipe];
-  const modules = all.filter(({ shares, module }) => shares === recipe.shares && module !== "");
+  const modules = all.filter(({ shares, module, isOlder }) => shares === recipe.shares && module !== "" && !isOlder);
   return [...new Set(modules.map(({ module, version }) => `require ${module} v${version}`))];
 }
 
@@ -251,6 +234,7 @@ async function renderGoMod(name: string, recipe: GoBuildRecipe): Promise<string>
   const parent = recipe.importsInternal ? recipe.module : "kafka-platform-local";
   const lines = [`module ${parent}/${name}`, "go 1.25.0", ...requirements(recipe)];
   if (recipe.corrections) lines.push(`replace ${recipe.module} => ./${PATCHED_FOLDER}`);
+  if (recipe.isOlder) lines.push(`replace ${recipe.module} => ${recipe.module} v${recipe.version}`);
   if (recipe.shares) {
     const found = await runHostCommand("go", ["list", "-m", "-json", `k8s.io/kubernetes@v${kubernetesVersion}`]);
     const { GoMod } = JSON.parse(found) as { readonly GoMod: string };

@@ -2,7 +2,8 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { ProgressCallback } from "../cache.ts";
-import { IMAGE_BUILD_PACKAGES, installDebianPackages } from "../host.ts";
+import { installDebianPackages } from "../debianPackages.ts";
+import { IMAGE_BUILD_PACKAGES } from "../host.ts";
 import { EMBEDDED_IMAGE_NAMES, EMBEDDED_VERSIONS } from "../versions.ts";
 import type { ContainerImage } from "./archive.ts";
 import { buildApicurioImage } from "./images/apicurio.ts";

@@ -2,6 +2,7 @@ import { get } from "node:https";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { type GoBuildName, goBinariesFolder } from "../build/go.ts";
+import { kubernetesFolder } from "../build/kubernetes.ts";
 import {
   CONTAINERD_SOCKET,
   EMBEDDED_NETWORK,
@@ -11,6 +12,7 @@ import {
 } from "../layout.ts";
 import { EMBEDDED_IMAGE_NAMES } from "../versions.ts";
 import { callEmbeddedApiServer } from "./api.ts";
+import { daemonPath } from "./daemons.ts";
 
 /** A process that is part of the embedded cluster. */
 export interface ControlPlaneProcess {
@@ -29,21 +31,21 @@ export function controlPlaneProcesses(
   paths: EmbeddedClusterPaths,
 ): Record<ClusterProcessName, ControlPlaneProcess> {
   const builtBinary = (set: GoBuildName, name: string): string => join(goBinariesFolder(cache, set), name);
-  const kube = (name: string): string => builtBinary("kubernetes", name);
+  const kube = (name: string): string => join(kubernetesFolder(cache, "kubernetes"), name);
   const pki = (file: string): string => join(paths.pki, file);
   const config = (file: string): string => join(paths.config, file);
   const kubeconfig = `--kubeconfig=${paths.kubeconfig}`;
   return {
     containerd: {
       name: "containerd",
-      command: "/usr/bin/containerd",
+      command: daemonPath(cache, "containerd"),
       args: ["--config", config("containerd.toml")],
       files: [config("containerd.toml"), config("cni/10-pods.conflist")],
       healthy: () => isUnixSocketListening(CONTAINERD_SOCKET),
     },
     etcd: {
       name: "etcd",
-      command: "/usr/bin/etcd",
+      command: daemonPath(cache, "etcd"),
       args: [
         `--data-dir=${paths.etcd}`,
         `--listen-client-urls=${EMBEDDED_NETWORK.etcd}`,

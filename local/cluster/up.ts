@@ -2,22 +2,20 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ContainerImage } from "../build/archive.ts";
-import { buildGoBinaries } from "../build/go.ts";
+import { buildGoBinaries, type GoBuildName } from "../build/go.ts";
 import { buildContainerImages } from "../build/images.ts";
+import { ensureKubernetes } from "../build/kubernetes.ts";
 import type { ProgressCallback } from "../cache.ts";
+import { runUntilFirstFailure } from "../concurrency.ts";
+import { installDebianPackages } from "../debianPackages.ts";
 import { errorWithLogTail, LocalSetupError } from "../errors.ts";
-import {
-  CLUSTER_DEBIAN_PACKAGES,
-  findExecutable,
-  installDebianPackages,
-  readHostFacts,
-  unsupportedHostMessage,
-} from "../host.ts";
+import { CLUSTER_DEBIAN_PACKAGES, findExecutable, readHostFacts, unsupportedHostMessage } from "../host.ts";
 import { EMBEDDED_NODE_NAME, type EmbeddedClusterPaths, embeddedClusterPaths } from "../layout.ts";
 import { isConditionTrue, listClusterObjects } from "./api.ts";
 import { applyCertManagerCrds, registerCertManagerWebhook } from "./certManager.ts";
 import { writeClusterConfigFiles } from "./config.ts";
 import { type ClusterProcessName, controlPlaneProcesses } from "./controlPlane.ts";
+import { daemonPath, ensureDaemons } from "./daemons.ts";
 import { importImagesIntoContainerd } from "./images.ts";
 import { createClusterNetwork } from "./network.ts";
 import { assertNoOtherEmbeddedCluster, claimHostForCluster } from "./owner.ts";
@@ -46,10 +44,11 @@ export interface ClusterRequirements {
  */
 export function clusterStartupSteps(cache: string, needs?: ClusterRequirements): ClusterStartupStep[] {
   const paths = embeddedClusterPaths(cache);
-  const processes = controlPlaneProcesses(cache, paths);
   let images: ContainerImage[] = [];
   let imported: Promise<void> = Promise.resolve();
   const startAndWait = async (names: ClusterProcessName[], progress: ProgressCallback): Promise<void> => {
+    // The paths of the programs are known only after they have been downloaded, unpacked or built.
+    const processes = controlPlaneProcesses(cache, paths);
     for (const name of names) {
       if (await startClusterProcess(paths, processes[name])) progress(`started ${name}`);
     }
@@ -65,8 +64,8 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
   };
   return [
     {
-      title: "Machine and Debian packages",
-      run: async (progress) => {
+      title: "Machine",
+      run: async () => {
         const problem = unsupportedHostMessage(await readHostFacts());
         if (problem !== undefined) throw new LocalSetupError(problem);
         assertNoOtherEmbeddedCluster(paths);
@@ -76,20 +75,21 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
           );
         }
         mkdirSync(cache, { recursive: true });
-        await installDebianPackages(CLUSTER_DEBIAN_PACKAGES, join(cache, "packages.log"), progress);
       },
     },
     {
-      title: "Kubernetes and container images",
+      title: "Programs and container images",
       run: async (progress) => {
-        // Compiling is limited by CPU, and building images by network and disk, so running both in parallel saves time.
-        const [builtImages, tools] = await Promise.allSettled([
+        // Compiling is limited by CPU and the rest mostly by network and disk, so everything runs at the same time.
+        [, images] = await runUntilFirstFailure((signal) => [
+          installDebianPackages(CLUSTER_DEBIAN_PACKAGES, join(cache, "packages.log"), progress),
           buildContainerImages(cache, progress, needs?.images),
-          buildClusterBinaries(cache, progress, needs),
+          ensureDaemons(cache, progress),
+          ensureKubernetes(cache, "kubernetes", progress, { signal }),
+          ...addOnsToBuild(paths, needs).map((name) => buildGoBinaries(cache, name, progress, signal)),
         ]);
-        if (tools.status === "rejected") throw tools.reason;
-        if (builtImages.status === "rejected") throw builtImages.reason;
-        images = builtImages.value;
+        if (needs === undefined && findExecutable("kubectl") === undefined)
+          await ensureKubernetes(cache, "kubectl", progress);
       },
     },
     {
@@ -109,7 +109,7 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
           startAndWait(["containerd"], progress).then(() => {
             // The import takes longer than starting the control plane, which does not need the images. The "Node" step
             // reports a failed import.
-            imported = importImagesIntoContainerd(paths, images, progress);
+            imported = importImagesIntoContainerd(daemonPath(cache, "ctr"), paths, images, progress);
             imported.catch(() => undefined);
           }),
           startAndWait(["etcd"], progress).then(() => startAndWait(["kube-apiserver"], progress)),
@@ -147,18 +147,11 @@ const runsCertManager = (paths: EmbeddedClusterPaths, needs: ClusterRequirements
 const runsWebhook = (paths: EmbeddedClusterPaths, needs: ClusterRequirements | undefined): boolean =>
   needs === undefined || wasProcessStarted(paths, "cert-manager-webhook");
 
-async function buildClusterBinaries(
-  cache: string,
-  progress: ProgressCallback,
-  needs: ClusterRequirements | undefined,
-): Promise<void> {
-  for (const name of ["kubernetes", "coredns", "local-path-provisioner"] as const) {
-    await buildGoBinaries(cache, name, progress);
-  }
-  const paths = embeddedClusterPaths(cache);
-  if (runsCertManager(paths, needs)) await buildGoBinaries(cache, "cert-manager", progress);
-  if (runsWebhook(paths, needs)) await buildGoBinaries(cache, "cert-manager-webhook", progress);
-  if (needs === undefined && findExecutable("kubectl") === undefined) await buildGoBinaries(cache, "kubectl", progress);
+function addOnsToBuild(paths: EmbeddedClusterPaths, needs: ClusterRequirements | undefined): GoBuildName[] {
+  const addOns: GoBuildName[] = ["coredns", "local-path-provisioner"];
+  if (runsCertManager(paths, needs)) addOns.push("cert-manager");
+  if (runsWebhook(paths, needs)) addOns.push("cert-manager-webhook");
+  return addOns;
 }
 
 async function waitForNodeReady(paths: EmbeddedClusterPaths): Promise<void> {

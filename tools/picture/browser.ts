@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { cacheFolder, type ProgressCallback } from "../../local/cache.ts";
-import { installDebianPackages } from "../../local/host.ts";
+import { installDebianPackages } from "../../local/debianPackages.ts";
 import { runHostCommand } from "../../local/run.ts";
 import { bundleDashboardPage } from "./bundle.ts";
 import type { DashboardWithData } from "./dashboardData.ts";

@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { cacheFolder } from "../../../local/cache.ts";
-import { installDebianPackages } from "../../../local/host.ts";
+import { installDebianPackages } from "../../../local/debianPackages.ts";
 import { pollUntil } from "../cluster/kube.ts";
 
 const PROGRAM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";

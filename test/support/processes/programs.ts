@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { cacheFolder } from "../../../local/cache.ts";
-import { type DebianPackages, installDebianPackages } from "../../../local/host.ts";
+import { type DebianPackages, installDebianPackages } from "../../../local/debianPackages.ts";
 import { EMBEDDED_NETWORK } from "../../../local/layout.ts";
 
 const run = promisify(execFile);

@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { renderZooKeeperJavaEnv } from "../../../components/zookeeper/zookeeper.ts";
@@ -77,18 +77,12 @@ describeOnLinux("local images: docker-archives", () => {
     const base = await layer("base", { "etc/large": "x".repeat(10 ** 6) });
     const ctr = join(root, "ctr");
     writeFileSync(ctr, '#!/bin/sh\ncase "$*" in *import*) echo "no space left" >&2; exit 1 ;; esac\n', { mode: 0o755 });
-    const path = process.env["PATH"] ?? "";
-    process.env["PATH"] = [root, path].join(delimiter);
-    try {
-      const at = { root, imported: join(root, "imported") } as EmbeddedClusterPaths;
-      const images: ContainerImage[] = [{ name: "docker.io/example/one:1", layers: [base], config: {} }];
-      await assert.rejects(
-        importImagesIntoContainerd(at, images, () => undefined),
-        /no space left/,
-      );
-    } finally {
-      process.env["PATH"] = path;
-    }
+    const at = { root, imported: join(root, "imported") } as EmbeddedClusterPaths;
+    const images: ContainerImage[] = [{ name: "docker.io/example/one:1", layers: [base], config: {} }];
+    await assert.rejects(
+      importImagesIntoContainerd(ctr, at, images, () => undefined),
+      /no space left/,
+    );
     const running = () => process.getActiveResourcesInfo().filter((name) => name === "ProcessWrap");
     for (let waited = 0; waited < 40 && running().length > 0; waited += 1) await sleep(50);
     assert.deepEqual(running(), []);

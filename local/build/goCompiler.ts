@@ -1,0 +1,61 @@
+/** Runs Go's compiler, one build at a time, and reports the progress of all queued builds. */
+import { mkdirSync } from "node:fs";
+import type { ProgressCallback } from "../cache.ts";
+import { createTaskQueue } from "../concurrency.ts";
+import { runHostCommand } from "../run.ts";
+import { BuildTimeEstimator } from "./buildTimeEstimator.ts";
+
+export interface GoCompilation {
+  /** The name and version to show in progress lines. */
+  readonly label: string;
+  /** The folder that contains the go.mod. */
+  readonly source: string;
+  /** The folder to create for the binaries. */
+  readonly output: string;
+  readonly packages: readonly string[];
+  readonly variables?: readonly string[];
+  readonly tags?: string;
+}
+
+/**
+ * These flags save a third of the compile time. They omit debug information, which the linker would discard anyway, and
+ * inline functions only in Go's standard library.
+ */
+const FAST_COMPILE_FLAGS = ["-gcflags=all=-dwarf=false -l", "-gcflags=std=-dwarf=false"];
+
+const PROGRESS_INTERVAL_MS = 5000;
+
+/** Builds share most of their packages, and concurrent builds would each compile them. */
+const enqueue = createTaskQueue();
+const estimator = new BuildTimeEstimator();
+
+/** Downloads the dependencies at once, and compiles the packages when the earlier builds have finished. */
+export async function compileGoPackages(
+  { label, source, output, packages, variables = [], tags = "" }: GoCompilation,
+  progress: ProgressCallback,
+  signal?: AbortSignal,
+): Promise<void> {
+  // GOGC makes the compiler collect garbage less often, which saves a tenth of its time.
+  const options = { cwd: source, env: { ...process.env, CGO_ENABLED: "0", GOGC: "400" }, signal };
+  const flags = ["-mod=mod", "-trimpath", `-tags=${tags}`];
+  const dependencies = (await runHostCommand("go", ["list", "-deps", ...flags, ...packages], options))
+    .trim()
+    .split("\n");
+  estimator.expect(dependencies);
+  await enqueue(async () => {
+    progress(`building ${label}`);
+    mkdirSync(output);
+    const begin = Date.now();
+    let lastReportTime = begin;
+    const onLine = (line: string): void => {
+      estimator.recordCompiled(line);
+      if (Date.now() - lastReportTime < PROGRESS_INTERVAL_MS) return;
+      lastReportTime = Date.now();
+      progress(`building ${label}: ${estimator.describe(lastReportTime - begin)}`);
+    };
+    const linkerFlags = ["-s", "-w", ...variables.map((variable) => `-X ${variable}`)].join(" ");
+    const build = ["build", "-v", ...flags, ...FAST_COMPILE_FLAGS, `-ldflags=${linkerFlags}`, "-o", `${output}/`];
+    await runHostCommand("nice", ["go", ...build, ...packages], { ...options, onLine });
+    estimator.recordBuild(dependencies, Date.now() - begin);
+  });
+}
