@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, realpathSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, join, sep } from "node:path";
-import type { GoBuildName } from "./build/go.ts";
+import type { GoBuildName } from "./build/goRecipes.ts";
 import { buildFolderOnce, cacheFolder, type ProgressCallback } from "./cache.ts";
 import { finishAll } from "./concurrency.ts";
 import { loadEmbeddedModule } from "./embeddedPackage.ts";

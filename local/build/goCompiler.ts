@@ -1,5 +1,6 @@
 /** Runs Go's compiler, one build at a time, and reports the progress of all queued builds. */
 import { mkdirSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import type { ProgressCallback } from "../cache.ts";
 import { createTaskQueue } from "../concurrency.ts";
 import { runHostCommand } from "../run.ts";
@@ -23,6 +24,12 @@ export interface GoCompilation {
  */
 const FAST_COMPILE_FLAGS = ["-gcflags=all=-dwarf=false -l", "-gcflags=std=-dwarf=false"];
 
+/**
+ * One single-threaded compiler for each core needs a quarter less CPU time than compilers with several threads, and
+ * collecting garbage less often saves another tenth.
+ */
+const FAST_COMPILE_ENV = { GOMAXPROCS: "1", GOGC: "400" };
+
 const PROGRESS_INTERVAL_MS = 5000;
 
 /** Builds share most of their packages, and concurrent builds would each compile them. */
@@ -35,8 +42,7 @@ export async function compileGoPackages(
   progress: ProgressCallback,
   signal?: AbortSignal,
 ): Promise<void> {
-  // GOGC makes the compiler collect garbage less often, which saves a tenth of its time.
-  const options = { cwd: source, env: { ...process.env, CGO_ENABLED: "0", GOGC: "400" }, signal };
+  const options = { cwd: source, env: { ...process.env, CGO_ENABLED: "0" }, signal };
   const flags = ["-mod=mod", "-trimpath", `-tags=${tags}`];
   const dependencies = (await runHostCommand("go", ["list", "-deps", ...flags, ...packages], options))
     .trim()
@@ -54,8 +60,12 @@ export async function compileGoPackages(
       progress(`building ${label}: ${estimator.describe(lastReportTime - begin)}`);
     };
     const linkerFlags = ["-s", "-w", ...variables.map((variable) => `-X ${variable}`)].join(" ");
-    const build = ["build", "-v", ...flags, ...FAST_COMPILE_FLAGS, `-ldflags=${linkerFlags}`, "-o", `${output}/`];
-    await runHostCommand("nice", ["go", ...build, ...packages], { ...options, onLine });
+    const build = ["build", "-v", `-p=${availableParallelism()}`, ...flags, ...FAST_COMPILE_FLAGS];
+    await runHostCommand("nice", ["go", ...build, `-ldflags=${linkerFlags}`, "-o", `${output}/`, ...packages], {
+      ...options,
+      env: { ...options.env, ...FAST_COMPILE_ENV },
+      onLine,
+    });
     estimator.recordBuild(dependencies, Date.now() - begin);
   });
 }

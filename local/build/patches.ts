@@ -13,19 +13,25 @@ export interface SourcePatch {
 const removeTexts = (file: string, ...texts: readonly string[]): SourcePatch[] =>
   texts.map((text) => ({ file, text, instead: "" }));
 
-/**
- * By default cert-manager retries a failed certificate request after an hour, which is too long for a cluster that has
- * just started.
- */
+const replaceTexts = (file: string, ...pairs: readonly (readonly [string, string])[]): SourcePatch[] =>
+  pairs.map(([text, instead]) => ({ file, text, instead }));
+
 export const CERT_MANAGER_PATCHES: readonly SourcePatch[] = [
-  ["maxDelay = 32 * time.Hour", "maxDelay = time.Minute"],
-  ["initialDelay := time.Hour", "initialDelay := 5 * time.Second"],
-  ["delay = time.Hour * time.Duration(", "delay = initialDelay * time.Duration("],
-].map(([text = "", instead = ""]) => ({
-  file: "pkg/controller/certificates/trigger/trigger_controller.go",
-  text,
-  instead,
-}));
+  // By default cert-manager retries a failed certificate request after an hour, which is too long for a cluster that
+  // has just started.
+  ...replaceTexts(
+    "pkg/controller/certificates/trigger/trigger_controller.go",
+    ["maxDelay = 32 * time.Hour", "maxDelay = time.Minute"],
+    ["initialDelay := time.Hour", "initialDelay := 5 * time.Second"],
+    ["delay = time.Hour * time.Duration(", "delay = initialDelay * time.Duration("],
+  ),
+  // Importing this one message would require compiling the API server's storage layer and etcd's client.
+  ...replaceTexts(
+    "pkg/controller/controller.go",
+    ['\tgenericregistry "k8s.io/apiserver/pkg/registry/generic/registry"\n', ""],
+    ["genericregistry.OptimisticLockErrorMsg", '"the object has been modified"'],
+  ),
+];
 
 /**
  * Removes the cloud clients, which make up more than a third of the code to compile. They provide cloud state backends,
@@ -99,7 +105,8 @@ const BACKPORTED_PROVIDER_OPTIONS: readonly SourcePatch[] = [
 	await.EnablePatchForce = isEnabled("enablePatchForce", "PULUMI_K8S_ENABLE_PATCH_FORCE")
 	enableSecretMutable := func() bool {`,
   },
-  ...[
+  ...replaceTexts(
+    "pkg/await/await.go",
     // Each provider resource has its own process, so package variables are enough.
     [
       "type ProviderConfig struct {",
@@ -118,7 +125,7 @@ const BACKPORTED_PROVIDER_OPTIONS: readonly SourcePatch[] = [
       "\tif EnablePatchForce {\n\t\treturn true",
     ],
     ['\t"os"\n', ""],
-  ].map(([text = "", instead = ""]) => ({ file: "pkg/await/await.go", text, instead })),
+  ),
 ];
 
 export const KUBERNETES_PROVIDER_PATCHES: readonly SourcePatch[] = [
@@ -131,6 +138,14 @@ export const KUBERNETES_PROVIDER_PATCHES: readonly SourcePatch[] = [
     instead: `\tobserved, _, _ := unstructured.NestedInt64(statefulset.Object, "status", "observedGeneration")
 \tif sia.currentGeneration == 0 || observed < sia.currentGeneration {`,
   },
+  // Remove the generator of SDKs for custom resources. The program does not use it, and it would require compiling
+  // most of an API server.
+  { file: "pkg/provider/provider_parameterize.go" },
+  ...replaceTexts(
+    "pkg/provider/provider.go",
+    ["crdSchemas parameterizedPackageMap", ""],
+    ["k.crdSchemas.get(req.SubpackageName, req.SubpackageVersion)", "(*pulumischema.PackageSpec)(nil)"],
+  ),
   // Remove support for Helm charts and YAML folders. The program uses neither, and they would require compiling the
   // whole Go SDK for Kubernetes.
   ...removeTexts(

@@ -1,7 +1,8 @@
 import { get } from "node:https";
 import { connect } from "node:net";
 import { join } from "node:path";
-import { type GoBuildName, goBinariesFolder } from "../build/go.ts";
+import { goBinariesFolder } from "../build/go.ts";
+import type { GoBuildName } from "../build/goRecipes.ts";
 import { kubernetesFolder } from "../build/kubernetes.ts";
 import {
   CONTAINERD_SOCKET,
