@@ -50,7 +50,7 @@ export interface EnsureEngineOptions {
   clouds?: boolean;
   /** The folder of the stand-in provider. Defaults to the folder in this project. */
   standIns?: string;
-  /** A signal that stops the builds. */
+  /** A signal that stops the downloads and builds. */
   signal?: AbortSignal | undefined;
 }
 
@@ -116,7 +116,8 @@ export async function ensurePulumiEngine(options: EnsureEngineOptions = {}): Pro
   // later commands do not retry the download.
   const hasStandIns = existsSync(join(cache, STAND_INS_CACHE_FOLDER));
   if (options.fetch === true && isDownloadAllowed(env) && !hasStandIns)
-    await downloadPulumiEngine(env, () => findInstalledEngine(env), progress);
+    await downloadPulumiEngine(env, () => findInstalledEngine(env), progress, { signal: options.signal });
+  options.signal?.throwIfAborted();
   const found = findInstalledEngine(env);
   const recipe = options.clouds === true ? "pulumi-with-clouds" : "pulumi";
   const [pulumi, languageHost, kubernetes] = await finishAll([

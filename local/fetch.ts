@@ -40,7 +40,7 @@ export async function downloadPulumiEngine(
   env: NodeJS.ProcessEnv,
   find: () => InstalledEngine,
   progress: ProgressCallback,
-  platform: NodeJS.Platform = process.platform,
+  { platform = process.platform, signal }: { platform?: NodeJS.Platform; signal?: AbortSignal | undefined } = {},
 ): Promise<void> {
   try {
     if (find().pulumi === undefined) {
@@ -54,6 +54,7 @@ export async function downloadPulumiEngine(
         {
           env: { ...env, PULUMI_VERSION: EMBEDDED_VERSIONS.pulumi },
           timeoutMs: DOWNLOAD_TIMEOUT_MS,
+          signal,
         },
       );
     }
@@ -65,6 +66,7 @@ export async function downloadPulumiEngine(
       await runHostCommand(pulumi, ["plugin", "install", "resource", name, pulumiSdkVersion(name)], {
         env,
         timeoutMs: DOWNLOAD_TIMEOUT_MS,
+        signal,
       });
     }
   } catch (error) {

@@ -56,6 +56,8 @@ interface StartContext {
   cluster: LocalCluster | undefined;
   /** Resolves when the cluster can run pods. */
   ready: Promise<void>;
+  /** The engine is downloaded or built while the cluster starts. */
+  pendingEngine: Promise<PulumiEngine>;
   engine: PulumiEngine;
   platform: DeployedPlatform;
   /** The log of the pod that wrote and read back the records. It resolves to undefined if that check failed. */
@@ -93,11 +95,23 @@ const deferredComponents = isLocal ? componentsToDeployLater(flags.stack) : [];
 /** The stack's settings without the deferred components. */
 const initialSettings = isLocal ? tryLoadLocalSettings(flags.stack, deferredComponents) : undefined;
 
+/** Shows the engine's progress below whichever step is running. */
+let showEngineProgress: (text: string) => void;
+/** Stops the preparation of the engine, which would otherwise keep the process alive after the cluster has failed. */
+const engineAbort = new AbortController();
+
 const kubernetesStep: StartStep = {
   title: isLocal ? "Kubernetes on this machine" : "Kubernetes of your kubeconfig",
   // Keeps the output visible, because it lists each way of starting a cluster that was tried and why it failed.
   rendererOptions: { persistentOutput: true, outputBar: 5 },
   task: async (context, task) => {
+    showEngineProgress = taskOutputWriter(task);
+    const progress = (text: string): void => {
+      showEngineProgress(text);
+    };
+    context.pendingEngine = ensureEngineForStack(flags.stack, isLocal, progress, engineAbort.signal);
+    // The engine's step reports a failure.
+    context.pendingEngine.catch(() => undefined);
     if (flags.kubeconfig !== undefined) {
       context.ready = Promise.resolve();
       context.access = { kubeconfig: resolve(flags.kubeconfig), ...(flags.context ? { context: flags.context } : {}) };
@@ -119,7 +133,8 @@ const engineStep: StartStep = {
   title: "Pulumi engine",
   rendererOptions: { persistentOutput: true },
   task: async (context, task) => {
-    context.engine = await ensureEngineForStack(flags.stack, isLocal, taskOutputWriter(task));
+    showEngineProgress = taskOutputWriter(task);
+    context.engine = await context.pendingEngine;
     task.output = context.engine.describe().join("\n");
   },
 };
@@ -229,8 +244,9 @@ try {
   console.log([formatConnectionGuide(platform, access, flags, isLocal), ...(missing ? ["", missing] : [])].join("\n"));
   console.log(`\n${firstRecordsSeconds} s to the first records, ${elapsedSeconds()} s in all.`);
 } catch (error) {
+  engineAbort.abort();
   const failed = steps.tasks.find((task) => task.hasFailed());
-  console.error(`\nThis part failed: ${failed?.title ?? "start"}\n${getErrorMessage(error)}`);
+  console.error(`\nThis step failed: ${failed?.title ?? "start"}\n${getErrorMessage(error)}`);
   const { access } = steps.ctx as Partial<StartContext>;
   if (error instanceof ResourceFailedError && access) {
     const namespaces = new Set(error.resources.map(({ namespace }) => namespace).filter((name) => name !== undefined));
@@ -239,6 +255,6 @@ try {
       console.error([unreadyPods, ...findRemediesForError(unreadyPods)].join("\n"));
     }
   }
-  console.error("\nMend the cause and run `npm start` again: it goes on where it stopped.");
+  console.error("\nFix the cause and run the same command again. It continues where it stopped.");
   process.exitCode = 1;
 }

@@ -114,9 +114,10 @@ export function ensureEngineForStack(
   stack: string,
   isLocal: boolean,
   progress: (line: string) => void,
+  signal?: AbortSignal,
 ): Promise<PulumiEngine> {
   const clouds = needsCloudAccess(decodeYamlBytes(readFileSync(requireStackFile(stack))).text, isLocal);
-  return ensurePulumiEngine({ progress, fetch: true, clouds });
+  return ensurePulumiEngine({ progress, fetch: true, clouds, signal });
 }
 
 /** Returns the stack's components that the local cluster omits. */

@@ -94,7 +94,12 @@ async function renderGoMod(name: string, recipe: GoBuildRecipe): Promise<string>
   if (recipe.corrections) lines.push(`replace ${recipe.module} => ./${PATCHED_FOLDER}`);
   if (recipe.isOlder) lines.push(`replace ${recipe.module} => ${recipe.module} v${recipe.version}`);
   if (recipe.shares) {
-    const found = await runHostCommand("go", ["list", "-m", "-json", `k8s.io/kubernetes@v${EMBEDDED_VERSIONS.kubernetes}`]);
+    const found = await runHostCommand("go", [
+      "list",
+      "-m",
+      "-json",
+      `k8s.io/kubernetes@v${EMBEDDED_VERSIONS.kubernetes}`,
+    ]);
     const { GoMod } = JSON.parse(found) as { readonly GoMod: string };
     lines.push(...stagingModuleDirectives(readFileSync(GoMod, "utf8"), EMBEDDED_VERSIONS.kubernetes));
   }

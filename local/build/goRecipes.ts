@@ -145,4 +145,3 @@ export const GO_BUILD_RECIPES = {
 
 /** The name of a build recipe. */
 export type GoBuildName = keyof typeof GO_BUILD_RECIPES;
-

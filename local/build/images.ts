@@ -2,13 +2,14 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { ProgressCallback } from "../cache.ts";
+import { finishAll } from "../concurrency.ts";
 import { installDebianPackages } from "../debianPackages.ts";
 import { IMAGE_BUILD_PACKAGES } from "../host.ts";
 import { EMBEDDED_IMAGE_NAMES, EMBEDDED_VERSIONS } from "../versions.ts";
 import type { ContainerImage } from "./archive.ts";
 import { buildApicurioImage } from "./images/apicurio.ts";
 import { buildKafkaImage } from "./images/kafka.ts";
-import { awaitAllBuilds, type ImageBuildContext } from "./images/layers.ts";
+import { type ImageBuildContext } from "./images/layers.ts";
 import { buildNodeImage } from "./images/node.ts";
 import { buildPauseImage } from "./images/pause.ts";
 import { buildZooKeeperImage } from "./images/zookeeper.ts";
@@ -38,7 +39,7 @@ export async function buildContainerImages(
       (installed ??= installDebianPackages(IMAGE_BUILD_PACKAGES, join(cache, "images.log"), progress)),
     roots: new Map(),
   };
-  return await awaitAllBuilds([
+  return await finishAll([
     buildPauseImage(context),
     ...[...new Set(kafkaVersionsInImages(wanted))].map((version) => buildKafkaImage(context, version)),
     ...EMBEDDED_VERSIONS.zookeeper

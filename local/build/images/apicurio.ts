@@ -1,10 +1,11 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { finishAll } from "../../concurrency.ts";
 import { runHostCommand } from "../../run.ts";
 import { EMBEDDED_IMAGE_NAMES, EMBEDDED_VERSIONS } from "../../versions.ts";
 import { buildImageLayer, type ContainerImage } from "../archive.ts";
 import { downloadMavenArchive } from "../maven.ts";
-import { awaitAllBuilds, type ImageBuildContext, layerFolder, layerLogFile, SYSTEM_PATH } from "./layers.ts";
+import { type ImageBuildContext, layerFolder, layerLogFile, SYSTEM_PATH } from "./layers.ts";
 import { APICURIO_ROOT, buildRootLayer } from "./roots.ts";
 
 /** Builds an image with the unmodified Apicurio distribution at the same path as in its official image. */
@@ -24,7 +25,7 @@ export async function buildApicurioImage(context: ImageBuildContext): Promise<Co
   });
   return {
     name: EMBEDDED_IMAGE_NAMES.apicurio,
-    layers: await awaitAllBuilds([base, registry]),
+    layers: await finishAll([base, registry]),
     config: {
       Env: [`PATH=${SYSTEM_PATH}`],
       User: "1001",

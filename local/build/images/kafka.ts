@@ -1,4 +1,5 @@
 import { basename, join } from "node:path";
+import { finishAll } from "../../concurrency.ts";
 import { LocalSetupError, messageFromThrownValue } from "../../errors.ts";
 import { EMBEDDED_IMAGE_NAMES, EMBEDDED_VERSIONS } from "../../versions.ts";
 import { buildImageLayer, type ContainerImage } from "../archive.ts";
@@ -7,7 +8,6 @@ import { kafkaInstallationFiles } from "../launchers.ts";
 import { downloadMavenJars, type MavenArtifact } from "../maven.ts";
 import {
   addImageUser,
-  awaitAllBuilds,
   giveFoldersToImageUser,
   type ImageBuildContext,
   layerFolder,
@@ -68,7 +68,7 @@ export async function buildKafkaImage(context: ImageBuildContext, version: strin
   });
   return {
     name: EMBEDDED_IMAGE_NAMES.kafka(version),
-    layers: await awaitAllBuilds([base, kafka]),
+    layers: await finishAll([base, kafka]),
     config: { Env: ENV, User: "appuser", WorkingDir: "/", Cmd: ["/opt/kafka/bin/kafka-server-start.sh"] },
   };
 }

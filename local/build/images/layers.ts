@@ -24,12 +24,6 @@ export const layerFolder = (cache: string, name: string, version: string, recipe
 /** Returns a layer's own log file. In a shared file, the end of the log could belong to another build. */
 export const layerLogFile = (layer: ImageLayerFolder): string => `${layer}.log`;
 
-/** Like `Promise.all`, but waits for all builds before it throws, so that none continues after the cache is unlocked. */
-export async function awaitAllBuilds<T>(builds: readonly Promise<T>[]): Promise<T[]> {
-  await Promise.allSettled(builds);
-  return await Promise.all(builds);
-}
-
 /** Adds a user and a group with id 1000, as in the official images. */
 export function addImageUser(root: string, name: string): void {
   mkdirSync(join(root, "etc"));

@@ -1,9 +1,10 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { finishAll } from "../../concurrency.ts";
 import { runHostCommand } from "../../run.ts";
 import { EMBEDDED_IMAGE_NAMES, EMBEDDED_VERSIONS } from "../../versions.ts";
 import { buildImageLayer, type ContainerImage } from "../archive.ts";
-import { addImageUser, awaitAllBuilds, type ImageBuildContext, layerFolder, SYSTEM_PATH } from "./layers.ts";
+import { addImageUser, type ImageBuildContext, layerFolder, SYSTEM_PATH } from "./layers.ts";
 import { buildRootLayer, NODE_ROOT } from "./roots.ts";
 
 /** Builds the counterpart of `node:<version>-bookworm-slim`, without npm. */
@@ -23,7 +24,7 @@ export async function buildNodeImage(context: ImageBuildContext): Promise<Contai
   });
   return {
     name: EMBEDDED_IMAGE_NAMES.node,
-    layers: await awaitAllBuilds([base, node]),
+    layers: await finishAll([base, node]),
     config: { Env: [`PATH=${SYSTEM_PATH}`, `NODE_VERSION=${version}`], WorkingDir: "/", Cmd: ["node"] },
   };
 }

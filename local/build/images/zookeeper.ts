@@ -1,11 +1,11 @@
 import { join } from "node:path";
+import { finishAll } from "../../concurrency.ts";
 import { EMBEDDED_IMAGE_NAMES } from "../../versions.ts";
 import { buildImageLayer, type ContainerImage } from "../archive.ts";
 import { downloadMavenJars } from "../maven.ts";
 import { ZOOKEEPER_LAUNCH_SCRIPTS, zookeeperInstallPath, zookeeperMavenArtifacts } from "../zookeeper.ts";
 import {
   addImageUser,
-  awaitAllBuilds,
   giveFoldersToImageUser,
   type ImageBuildContext,
   layerFolder,
@@ -33,7 +33,7 @@ export async function buildZooKeeperImage(context: ImageBuildContext, version: s
   });
   return {
     name: EMBEDDED_IMAGE_NAMES.zookeeper(version),
-    layers: await awaitAllBuilds([base, zookeeper]),
+    layers: await finishAll([base, zookeeper]),
     config: {
       Env: [`PATH=${JAVA_HOME}/bin:${SYSTEM_PATH}:${home}/bin`, ...JAVA_IMAGE_ENV, "ZOOCFGDIR=/conf"],
       WorkingDir: home,

@@ -454,7 +454,7 @@ chmod +x ${to}/pulumi && cp ${to}/pulumi ${to}/pulumi-language-nodejs`,
         { PATH: process.env["PATH"] },
         () => nothing,
         () => undefined,
-        "win32",
+        { platform: "win32" },
       );
       assert.deepEqual(laptop.takeCalls(), [`cmd.exe /d /c npx ${NPX_ARGUMENTS}`]);
     });
