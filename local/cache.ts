@@ -61,11 +61,20 @@ export async function buildFolderOnce(folder: string, build: (temporary: string)
 /**
  * Runs `work` while this process holds an exclusive lock on the cache. The lock is a kernel lock (flock), so it is
  * released even if this process crashes.
+ * @param signal ends the wait for the lock
  */
-export async function withCacheLock<T>(folder: string, progress: ProgressCallback, work: () => Promise<T>): Promise<T> {
+export async function withCacheLock<T>(
+  folder: string,
+  progress: ProgressCallback,
+  work: () => Promise<T>,
+  signal?: AbortSignal,
+): Promise<T> {
+  signal?.throwIfAborted();
   mkdirSync(folder, { recursive: true });
   const file = join(folder, "lock");
   const holder = spawn("flock", [file, "sh", "-c", "echo held; exec cat"], { stdio: ["pipe", "pipe", "inherit"] });
+  const stopWaiting = (): void => void holder.kill();
+  signal?.addEventListener("abort", stopWaiting);
   try {
     const waitNoticeTimer = setTimeout(() => {
       progress(`waiting for another run that holds ${file}`);
@@ -82,6 +91,7 @@ export async function withCacheLock<T>(folder: string, progress: ProgressCallbac
       });
     }).finally(() => {
       clearTimeout(waitNoticeTimer);
+      signal?.removeEventListener("abort", stopWaiting);
     });
     return await work();
   } finally {

@@ -117,7 +117,6 @@ export async function ensurePulumiEngine(options: EnsureEngineOptions = {}): Pro
   const hasStandIns = existsSync(join(cache, STAND_INS_CACHE_FOLDER));
   if (options.fetch === true && isDownloadAllowed(env) && !hasStandIns)
     await downloadPulumiEngine(env, () => findInstalledEngine(env), progress, { signal: options.signal });
-  options.signal?.throwIfAborted();
   const found = findInstalledEngine(env);
   const recipe = options.clouds === true ? "pulumi-with-clouds" : "pulumi";
   const [pulumi, languageHost, kubernetes] = await finishAll([

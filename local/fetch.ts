@@ -70,6 +70,7 @@ export async function downloadPulumiEngine(
       });
     }
   } catch (error) {
+    signal?.throwIfAborted();
     progress(
       `the download failed, so the engine is built from source: ${messageFromThrownValue(error).split("\n")[0] ?? ""}`,
     );

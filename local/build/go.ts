@@ -1,5 +1,6 @@
 /** Builds the recipes of ./goRecipes.ts into the cache. */
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { buildFolderOnce, cacheKey, type ProgressCallback, withCacheLock } from "../cache.ts";
 import { LocalSetupError } from "../errors.ts";
@@ -56,7 +57,7 @@ export async function buildGoBinaries(
     }
   };
   // Each recipe has its own lock, so that the engine can be built while the cluster starts.
-  await withCacheLock(join(cache, "locks", name), progress, () => buildFolderOnce(dirname(bin), build));
+  await withCacheLock(join(cache, "locks", name), progress, () => buildFolderOnce(dirname(bin), build), signal);
   return bin;
 }
 
@@ -110,7 +111,7 @@ const PATCHED_FOLDER = "corrected";
 
 /** Copies a module and patches the copy, because Go's module cache is read-only. */
 async function copyAndPatch(module: string, copy: string, corrections: readonly SourcePatch[]): Promise<void> {
-  cpSync(module, copy, { recursive: true });
+  await cp(module, copy, { recursive: true });
   await runHostCommand("chmod", ["-R", "u+w", copy]);
   for (const { file, text, instead = "" } of corrections) {
     const path = join(copy, file);

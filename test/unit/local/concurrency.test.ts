@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { createTaskQueue, finishAll } from "../../../local/concurrency.ts";
+import { createTaskQueue, finishAll, runUntilFirstFailure } from "../../../local/concurrency.ts";
 
 describe("concurrent downloads and builds", () => {
   it("report a failure only after the others have finished", async () => {
@@ -8,6 +8,14 @@ describe("concurrent downloads and builds", () => {
     const slow = sleep(20).then(() => finished.push("slow"));
     await assert.rejects(finishAll([Promise.reject(new Error("broken")), slow]), /broken/);
     assert.deepEqual(finished, ["slow"]);
+  });
+
+  it("stop at the first failure, and report that failure", async () => {
+    const work = runUntilFirstFailure((signal) => [
+      sleep(60_000, undefined, { signal }),
+      Promise.reject(new Error("broken")),
+    ]);
+    await assert.rejects(work, /^Error: broken$/);
   });
 
   it("run one at a time in a queue, which continues after a failure", async () => {

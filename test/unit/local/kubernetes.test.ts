@@ -20,7 +20,7 @@ describe("the programs of Kubernetes", () => {
   let root: string;
   let cache: string;
   let lines: string[];
-  const ensure = () => ensureKubernetes(cache, "kubernetes", (line) => lines.push(line), PREBUILT);
+  const ensure = () => ensureKubernetes(cache, "kubernetes", (line) => lines.push(line), { prebuilt: PREBUILT });
   const installTool = (name: string, script: string) => {
     writeFileSync(join(root, name), `#!/bin/sh\nPATH=/usr/bin:/bin\n${script}\n`, { mode: 0o755 });
   };
