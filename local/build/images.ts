@@ -9,7 +9,7 @@ import { EMBEDDED_IMAGE_NAMES, EMBEDDED_VERSIONS } from "../versions.ts";
 import type { ContainerImage } from "./archive.ts";
 import { buildApicurioImage } from "./images/apicurio.ts";
 import { buildKafkaImage } from "./images/kafka.ts";
-import { type ImageBuildContext } from "./images/layers.ts";
+import type { ImageBuildContext } from "./images/layers.ts";
 import { buildNodeImage } from "./images/node.ts";
 import { buildPauseImage } from "./images/pause.ts";
 import { buildZooKeeperImage } from "./images/zookeeper.ts";

@@ -92,6 +92,15 @@ describe("local cache: built once, never half", () => {
     assert.equal(order.length, 4);
   });
 
+  itOnLinux("stops waiting for the lock when the signal is aborted", async () => {
+    const work = () => Promise.resolve("ran");
+    const waitWhileLocked = () => withCacheLock(root, () => undefined, work, AbortSignal.timeout(50));
+    await assert.rejects(
+      withCacheLock(root, () => undefined, waitWhileLocked),
+      /Cannot lock/,
+    );
+  });
+
   it("asks for Kubernetes' own modules by their published versions", () => {
     const goMod =
       "replace (\n\tk8s.io/api => ./staging/src/k8s.io/api\n\tk8s.io/cri-api => ./staging/src/k8s.io/cri-api\n)\n";

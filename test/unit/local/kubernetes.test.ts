@@ -1,11 +1,15 @@
 /** How the local cluster gets the programs of Kubernetes. Scripts stand in for the conda tools and for Go. */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { mock } from "node:test";
 import { goBinariesFolder } from "../../../local/build/go.ts";
 import { ensureKubernetes, kubernetesFolder } from "../../../local/build/kubernetes.ts";
+import { ensureKubectl } from "../../../local/embedded.ts";
+import { findExecutable } from "../../../local/host.ts";
+import { itOnLinux } from "../../support/linuxOnly.ts";
 
 const PREBUILT = {
   version: "1.2.3",
@@ -32,15 +36,15 @@ describe("the programs of Kubernetes", () => {
     );
   };
 
-  before(function () {
-    if (process.platform !== "linux" || process.arch !== "x64") this.skip();
-  });
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "local-kubernetes-"));
     [cache, lines] = [join(root, "cache"), []];
     process.env["PATH"] = root;
+    mock.property(process, "platform", "linux");
+    mock.property(process, "arch", "x64");
   });
   afterEach(() => {
+    mock.restoreAll();
     process.env["PATH"] = path;
     rmSync(root, { recursive: true });
   });
@@ -63,6 +67,13 @@ describe("the programs of Kubernetes", () => {
     assert.deepEqual(lines, []);
   });
 
+  it("are built from source on a processor that the pinned build does not run on", async () => {
+    installConda("micromamba", "genuine");
+    mock.restoreAll();
+    mock.property(process, "arch", "arm64");
+    await assert.rejects(ensure(), FROM_SOURCE);
+  });
+
   it("are built from source if a downloaded file has another digest, and that file is deleted", async () => {
     installConda("micromamba", "altered");
     await assert.rejects(ensure(), FROM_SOURCE);
@@ -74,6 +85,20 @@ describe("the programs of Kubernetes", () => {
     installTool("conda", "echo 'the channel is unreachable' >&2; exit 1");
     await assert.rejects(ensure(), FROM_SOURCE);
     assert.match(lines.join("\n"), /because the download failed[^]*the channel is unreachable/);
+  });
+
+  itOnLinux("are found where Go has just built them", async () => {
+    for (const name of ["flock", "sh", "cat", "nice"])
+      symlinkSync(findExecutable(name, path) ?? assert.fail(name), join(root, name));
+    installTool(
+      "go",
+      `case "$1 $2" in
+         env*) echo go1.99.0 ;;
+         "list -m") echo '{"GoMod": "/dev/null"}' ;;
+         build*) while [ "$1" != -o ]; do shift; done; echo compiled > "$2/kubectl" ;;
+       esac`,
+    );
+    assert.equal(readFileSync(await ensureKubectl(cache, () => undefined), "utf8"), "compiled\n");
   });
 
   it("are not downloaded if an earlier start compiled them", async () => {
