@@ -95,7 +95,7 @@ jobs:
         env:
           KUBECONFIG: ${{ runner.temp }}/kubeconfig
           PULUMI_CONFIG_PASSPHRASE: only-for-this-run
-      # The runners of a private repository have two cores, which is too few for this stack.
+      # The runners of a private repository have two cores, on which `npm start` would leave these components out.
       - name: Deploy the dev stack with its optional components
         if: ${{ !github.event.repository.private }}
         run: npm start
