@@ -9,9 +9,14 @@ describe("local versions", () => {
     Record<string, string>
   >;
 
-  it("build the CLI of the SDK's version, and the image of the project's Node", () => {
+  it("build the CLI of the SDK's version", () => {
     assert.equal(EMBEDDED_VERSIONS.pulumi, manifest.dependencies["@pulumi/pulumi"]);
-    assert.equal(EMBEDDED_VERSIONS.node, manifest.devDependencies["node"]);
+  });
+
+  // The two may differ within a major release: the npm package must exist for every laptop, whereas a new image restarts
+  // every broker.
+  it("give pods the major release of Node that the tests run on", () => {
+    assert.equal(EMBEDDED_VERSIONS.node.split(".")[0], manifest.devDependencies["node"]?.split(".")[0]);
   });
 
   it("give images their official names", () => {
