@@ -1,5 +1,7 @@
-// cert-manager's controllers for what needs nothing outside the cluster: certificates of a CA in a Secret, or self-signed.
-// Run on the host; its webhook, which only refuses what the controllers could not use, is left out.
+// Runs the cert-manager controllers that need nothing outside the cluster. They issue self-signed certificates, and
+// certificates from a CA in a Secret. This program runs on the host, and so does the admission webhook, which is a
+// separate program in ../cert-manager-webhook.
+//
 // Argument: a kubeconfig.
 package main
 
