@@ -33,6 +33,6 @@ export async function ensureKubectl(cache: string, progress: ProgressCallback): 
 export function describeStartDuration(cache: string): string {
   if (existsSync(kubernetesFolder(cache, "kubernetes"))) return "about a minute";
   return findCondaTool() === undefined
-    ? "the first start compiles Kubernetes and takes about 13 minutes on two cores; with micromamba installed, about 8"
-    : "the first start takes about 8 minutes on two cores";
+    ? "the first start compiles Kubernetes and takes about 9 minutes on two cores; with micromamba installed, about 5"
+    : "the first start takes about 5 minutes on two cores";
 }
