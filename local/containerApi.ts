@@ -2,7 +2,7 @@
  * A small client for the API server of a kind, k3d or minikube cluster. All three tools embed their certificates in the
  * kubeconfig, so neither kubectl nor the Kubernetes client library, which is slow to load, is needed.
  */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
@@ -10,10 +10,36 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parse } from "yaml";
 import { LocalSetupError, messageFromThrownValue } from "./errors.ts";
 
-/** The kubeconfig belongs to the local cluster alone, so each list has one entry. */
 interface Kubeconfig {
-  readonly clusters: readonly [{ readonly cluster: { server: string; "certificate-authority-data": string } }];
-  readonly users: readonly [{ readonly user: { "client-certificate-data": string; "client-key-data": string } }];
+  readonly clusters: readonly [NamedCluster, ...NamedCluster[]];
+  readonly users: readonly [NamedUser, ...NamedUser[]];
+}
+interface NamedCluster {
+  readonly name: string;
+  readonly cluster: { server: string; "certificate-authority-data": string };
+}
+interface NamedUser {
+  readonly name: string;
+  readonly user: { "client-certificate-data": string; "client-key-data": string };
+}
+
+const readKubeconfig = (file: string): Kubeconfig =>
+  parse(readFileSync(file, "utf8"), { prettyErrors: false }) as Kubeconfig;
+
+/**
+ * After `npm run local -- env`, commands such as `aws eks update-kubeconfig` add a cluster to the local kubeconfig and
+ * make it the current one. A command for the local cluster must never deploy there.
+ * @throws LocalSetupError if the kubeconfig contains more than one cluster
+ */
+export function assertOnlyLocalCluster(kubeconfig: string): void {
+  const config = existsSync(kubeconfig) ? (readKubeconfig(kubeconfig) as Partial<Kubeconfig> | null) : null;
+  const names = config?.clusters?.map(({ name }) => name) ?? [];
+  if (names.length <= 1) return;
+  const kubectl = `kubectl --kubeconfig "${kubeconfig}" config`;
+  throw new LocalSetupError(
+    `${kubeconfig} contains the clusters ${names.join(", ")}, expected only the local cluster. Remove the others with ` +
+      `\`${kubectl} delete-cluster <name>\`, and select the local one with \`${kubectl} use-context <name>\`.`,
+  );
 }
 
 export interface ApiRequest {
@@ -32,8 +58,10 @@ export async function callClusterApi(
   path: string,
   { method = "GET", body, timeoutMs = 30_000 }: ApiRequest = {},
 ): Promise<string> {
-  const { clusters, users } = parse(readFileSync(kubeconfig, "utf8"), { prettyErrors: false }) as Kubeconfig;
-  const [{ cluster }, { user }] = [clusters[0], users[0]];
+  const { clusters, users } = readKubeconfig(kubeconfig);
+  const [{ name, cluster }] = clusters;
+  // The user of a removed cluster stays in the file. The tools name their user after the cluster; k3d adds `admin@`.
+  const { user } = users.find((candidate) => [name, `admin@${name}`].includes(candidate.name)) ?? users[0];
   const options = {
     method,
     ca: Buffer.from(cluster["certificate-authority-data"], "base64"),

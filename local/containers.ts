@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { totalmem } from "node:os";
 import { join } from "node:path";
 import { localStateFolder, type ProgressCallback } from "./cache.ts";
-import { assertClusterReady, retryUntilDeadline, type WaitLimits } from "./containerApi.ts";
+import { assertClusterReady, assertOnlyLocalCluster, retryUntilDeadline, type WaitLimits } from "./containerApi.ts";
 import {
   CONTAINER_ENGINES,
   type ContainerEngine,
@@ -280,6 +280,7 @@ export async function resumeContainerCluster(
   options: ContainerStartOptions,
 ): Promise<ContainerCluster> {
   const { tool, engine, kubeconfig } = cluster;
+  assertOnlyLocalCluster(kubeconfig);
   const isReady = await assertClusterReady(kubeconfig).then(
     () => true,
     () => false,

@@ -6,9 +6,9 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import { assertOnlyLocalCluster } from "../../local/containerApi.ts";
 import { findLocalCluster } from "../../local/index.ts";
 import { formatExports, quoteForShell } from "../../local/shellEnvironment.ts";
-import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { decodeYamlBytes, parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { defaultEngineEnvironment, requireStackFile, stackFilePath } from "../engine/engine.ts";
@@ -127,13 +127,7 @@ function assertTargetsLocalCluster(stack: string, project: string, kubeconfig: s
       `Pulumi.${stack}.yaml specifies a cluster in kafka-platform:kubernetes, but KUBECONFIG points to the local cluster. ` +
         `For the file's cluster, run \`unset KUBECONFIG\` first. For the local cluster, use \`npm run deploy -- preview ${stack} --local\`.`,
     );
-  // Commands such as `aws eks update-kubeconfig` add a cluster to the file in $KUBECONFIG and make it the current one.
-  const clusters = loadKubeconfig({ kubeconfig }).clusters.map(({ name }) => name);
-  if (clusters.length > 1)
-    throw new Error(
-      `${kubeconfig} contains the clusters ${clusters.join(", ")}, expected only the local cluster. ` +
-        "Remove the others with `kubectl config delete-cluster <name>`, and select the local one with `kubectl config use-context <name>`.",
-    );
+  assertOnlyLocalCluster(kubeconfig);
 }
 
 /**

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { parse, stringify } from "yaml";
 import { findRemediesForError } from "../../../deploy/engine/remedies.ts";
 import {
   componentsOmittedLocally,
@@ -62,6 +63,24 @@ describe("the local cluster on a laptop", () => {
       assert.deepEqual(laptop.takeCalls(), [`kind delete cluster --kubeconfig ${kubeconfig} --name kafka-platform`]);
       assert.equal(existsSync(kubeconfig), false);
       assert.equal(findLocalCluster(), undefined);
+    });
+
+    it("is not used while its kubeconfig contains another cluster, and works again once that is removed", async () => {
+      laptop.installClusterTool("kind");
+      const { kubeconfig } = await laptop.start();
+      const { clusters, users } = parse(readFileSync(kubeconfig, "utf8")) as Record<"clusters" | "users", [object]>;
+      const local = { ...clusters[0], name: "kind" };
+      const allUsers = [
+        { name: "prod", user: { token: "other" } },
+        { ...users[0], name: "kind" },
+      ];
+      writeFileSync(kubeconfig, stringify({ clusters: [local, { name: "prod", cluster: {} }], users: allUsers }));
+      await assert.rejects(laptop.start(), /contains the clusters kind, prod.*delete-cluster/);
+
+      writeFileSync(kubeconfig, stringify({ clusters: [local], users: allUsers }));
+      laptop.takeCalls();
+      assert.equal((await laptop.start()).origin, "kind");
+      assert.deepEqual(laptop.takeCalls(), []);
     });
 
     it("uses the next tool if one fails, and leaves nothing of the failed one", async () => {
