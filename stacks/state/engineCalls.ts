@@ -28,8 +28,8 @@ import structPb from "google-protobuf/google/protobuf/struct_pb.js";
  * the first release that lets a program check the CLI's version.
  */
 export const MIN_PULUMI_VERSION = "3.217.0";
-/** The newest Pulumi CLI that the engine tests have passed with. CI runs them with the one in `.pulumi.version`. */
-export const TESTED_PULUMI_VERSION = "3.280.0";
+/** The newest Pulumi release that this program was tested with. It matches `.pulumi.version`. */
+export const TESTED_PULUMI_VERSION = "3.230.0";
 
 /** Matches the messages with which the SDK and the engine report an old version. */
 const TOO_OLD = /does not support the `RequirePulumiVersion` RPC|does not satisfy the version range/;
