@@ -72,8 +72,13 @@ const isHeld = (one: RecordedResource): boolean =>
   (["Namespace", "RandomId", "RandomPassword", "CertManager"].includes(resourceKind(one)) ||
     inputAt(one, "spec.isCA") === true);
 /** What it is replaced for. cert-manager issues anew what has another spec. */
-const identity = (one: RecordedResource): unknown =>
-  resourceKind(one) === "Namespace" ? inputAt(one, "metadata.name") : (inputAt(one, "spec") ?? one.inputs);
+function identity(one: RecordedResource): unknown {
+  if (resourceKind(one) === "Namespace") return inputAt(one, "metadata.name");
+  // Helm upgrades a release in place, so its version may change.
+  if (resourceKind(one) === "CertManager")
+    return ["name", "namespace"].map((key) => inputAt(one, `helmOptions.${key}`));
+  return inputAt(one, "spec") ?? one.inputs;
+}
 
 /** Nodes that a phase of the way to KRaft has done with. */
 const expendable = (set: string, { coordination }: Settings): boolean =>
