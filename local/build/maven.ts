@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { createTaskQueue } from "../concurrency.ts";
 import { runHostCommand } from "../run.ts";
 
 export type MavenArtifact = readonly [group: string, name: string, version: string];
@@ -9,14 +10,12 @@ export type MavenArtifact = readonly [group: string, name: string, version: stri
 /** Maven exits before the optimising compiler would pay off. */
 const JVM_FLAGS = "-XX:TieredStopAtLevel=1";
 
-/** The end of the queue of Maven runs. Maven 3.8 does not lock its local repository, so the runs must not overlap. */
-let lastRun: Promise<unknown> = Promise.resolve();
+/** Maven 3.8 does not lock its local repository, so its runs must not overlap. */
+const enqueue = createTaskQueue();
 
 async function runMaven(args: readonly string[], log: string): Promise<void> {
   const env = { ...process.env, MAVEN_OPTS: `${process.env["MAVEN_OPTS"] ?? ""} ${JVM_FLAGS}` };
-  const run = lastRun.then(() => runHostCommand("mvn", ["-q", "-B", ...args], { env, log }));
-  lastRun = run.catch(() => undefined);
-  await run;
+  await enqueue(() => runHostCommand("mvn", ["-q", "-B", ...args], { env, log }));
 }
 
 /** Copies artifacts and their run-time dependencies into a folder. */
