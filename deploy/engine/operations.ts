@@ -9,7 +9,6 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { EngineEvent, OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
 import { CHANGED_SINCE_PREVIEW_RULE_ID, PREVIEW_DIGEST_FILE_ENV } from "../../stacks/state/previewGuard.ts";
-import { type StuckPodWatcher, watchForStuckPods } from "../cluster/podWatch.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import {
   createPlanFingerprint,
@@ -18,8 +17,8 @@ import {
   type PlanRecorder,
   readPackageVersions,
 } from "../plan/fingerprint.ts";
-import { ADMISSION_POLL_MS, type AdmissionWatcher, watchForRefusedPods } from "./admissionWatch.ts";
 import { classifyEngineFailure, type EngineFailureContext } from "./classify.ts";
+import { startAdmissionWatcher, startPodWatcher } from "./clusterWatchers.ts";
 import { createEngineEventCollector, type EngineEventSummary } from "./collect.ts";
 import { type EngineOptions, type OpenedPulumiStack, openPulumiStack, requireStackFile } from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
@@ -130,45 +129,6 @@ interface PreviewCacheEntry {
   readonly outputs: Outputs | undefined;
 }
 const previews = new WeakMap<OperationResult, PreviewCacheEntry>();
-
-/** Reports the pods that a deployment is waiting for, as message events. */
-function startPodWatcher(stack: string, options: DeployOptions, clean: (text: string) => string): StuckPodWatcher {
-  return watchForStuckPods(
-    async (namespaces) => {
-      // These imports are lazy, because the Kubernetes client takes half a second to load and most operations finish
-      // before the first poll.
-      const [{ resolveStackAccess }, { diagnosePods }, { describeRejectedRoutes }, { findRejectedLoadBalancers }] =
-        await Promise.all([
-          import("../cluster/stackAccess.ts"),
-          import("../cluster/podDiagnosis.ts"),
-          import("../cluster/rejectedRoutes.ts"),
-          import("../cluster/network/warnings.ts"),
-        ]);
-      const { access, settings } = resolveStackAccess(stack, options);
-      const [pods, routes, loadBalancers] = await Promise.all([
-        diagnosePods(access, namespaces),
-        describeRejectedRoutes(access, namespaces),
-        findRejectedLoadBalancers(access, settings),
-      ]);
-      return { ...pods, stuck: [...pods.stuck, ...routes, ...loadBalancers] };
-    },
-    (message) => options.onEvent?.({ kind: "message", message: { ...message, text: clean(message.text) } }),
-  );
-}
-
-function startAdmissionWatcher(stack: string, options: DeployOptions): AdmissionWatcher {
-  const graceMs = options.admissionGraceSeconds === undefined ? undefined : options.admissionGraceSeconds * 1000;
-  // Polling more than once a second gains nothing, because events have whole seconds.
-  const period = graceMs !== undefined && graceMs < ADMISSION_POLL_MS ? Math.max(graceMs, 1000) : ADMISSION_POLL_MS;
-  return watchForRefusedPods(async (workload) => {
-    const [{ resolveStackAccess }, { createKubernetesClient }, { readLastingRefusal }] = await Promise.all([
-      import("../cluster/stackAccess.ts"),
-      import("../../stacks/apiServer/client.ts"),
-      import("../cluster/forbiddenPods.ts"),
-    ]);
-    return readLastingRefusal(createKubernetesClient(resolveStackAccess(stack, options).access), workload, graceMs);
-  }, period);
-}
 
 /** Opens the stack, calls the engine once, and converts the outcome to plain data or a typed error. */
 async function runOperation<T>(

@@ -1,0 +1,48 @@
+/** Connects the watchers of a running deployment to the stack's cluster. */
+import { type StuckPodWatcher, watchForStuckPods } from "../cluster/podWatch.ts";
+import { ADMISSION_POLL_MS, type AdmissionWatcher, watchForRefusedPods } from "./admissionWatch.ts";
+import type { DeployOptions } from "./operations.ts";
+
+/** Reports the pods that a deployment is waiting for, as message events. */
+export function startPodWatcher(
+  stack: string,
+  options: DeployOptions,
+  clean: (text: string) => string,
+): StuckPodWatcher {
+  return watchForStuckPods(
+    async (namespaces) => {
+      // These imports are lazy, because the Kubernetes client takes half a second to load and most operations finish
+      // before the first poll.
+      const [{ resolveStackAccess }, { diagnosePods }, { describeRejectedRoutes }, { findRejectedLoadBalancers }] =
+        await Promise.all([
+          import("../cluster/stackAccess.ts"),
+          import("../cluster/podDiagnosis.ts"),
+          import("../cluster/rejectedRoutes.ts"),
+          import("../cluster/network/warnings.ts"),
+        ]);
+      const { access, settings } = resolveStackAccess(stack, options);
+      const [pods, routes, loadBalancers] = await Promise.all([
+        diagnosePods(access, namespaces),
+        describeRejectedRoutes(access, namespaces),
+        findRejectedLoadBalancers(access, settings),
+      ]);
+      return { ...pods, stuck: [...pods.stuck, ...routes, ...loadBalancers] };
+    },
+    (message) => options.onEvent?.({ kind: "message", message: { ...message, text: clean(message.text) } }),
+  );
+}
+
+/** Stops a deployment whose pods admission keeps refusing. */
+export function startAdmissionWatcher(stack: string, options: DeployOptions): AdmissionWatcher {
+  const graceMs = options.admissionGraceSeconds === undefined ? undefined : options.admissionGraceSeconds * 1000;
+  // Polling more than once a second gains nothing, because events have whole seconds.
+  const period = graceMs !== undefined && graceMs < ADMISSION_POLL_MS ? Math.max(graceMs, 1000) : ADMISSION_POLL_MS;
+  return watchForRefusedPods(async (workload) => {
+    const [{ resolveStackAccess }, { createKubernetesClient }, { readLastingRefusal }] = await Promise.all([
+      import("../cluster/stackAccess.ts"),
+      import("../../stacks/apiServer/client.ts"),
+      import("../cluster/forbiddenPods.ts"),
+    ]);
+    return readLastingRefusal(createKubernetesClient(resolveStackAccess(stack, options).access), workload, graceMs);
+  }, period);
+}
