@@ -18,7 +18,12 @@ export type LoadBalancerSettings = Pick<Settings, "externalAccess" | "namespace"
 
 export interface PendingLoadBalancer {
   readonly service: string;
-  readonly createdAtMs: number;
+  /** When the Service was created, or last changed by a deployment. */
+  readonly changedAtMs: number;
+  /** Whether there has been a warning event since that change. An earlier warning may have been fixed by it. */
+  readonly isRejected: boolean;
+  /** Whether an annotation tells cloud-provider-aws to leave the Service to the AWS Load Balancer Controller. */
+  readonly needsAwsController: boolean;
   /** The reason and message of the newest warning event. */
   readonly warning: string | undefined;
   /** The reason and message of the newest event of any type. */
@@ -40,12 +45,19 @@ export interface LoadBalancerStatus {
 const POLL_MS = 2_000;
 /** A controller adds its finalizer or first event within seconds. */
 const CONTROLLER_RESPONSE_MS = 30_000;
+/** These components also record events on Services, even on a cluster that has no controller for load balancers. */
+const UNRELATED_REPORTERS = /^(?:endpoint-slice-controller|(?:ip|port)allocator-repair-controller|kyverno)/;
+const AWS_TYPE_ANNOTATION = "service.beta.kubernetes.io/aws-load-balancer-type";
 
 /** Remedies for the messages of cloud-provider-aws and the AWS Load Balancer Controller, and for exhausted quotas. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
     /LoadBalancerIP cannot be specified/,
     "Remove externalAccess.addresses, and request Elastic IPs in externalAccess.brokerAnnotations.",
+  ],
+  [
+    /EIP allocations can only be set for internet facing/,
+    "Set the annotation service.beta.kubernetes.io/aws-load-balancer-scheme to internet-facing, or remove the Elastic IPs.",
   ],
   [/EIP alloc/i, "List one Elastic IP for each subnet of the load balancer."],
   [
@@ -79,12 +91,17 @@ export async function readLoadBalancerStatus(
   return { namespace, total: services.length, pending, hasController };
 }
 
-/** Returns the events in chronological order, or none if the account may not list them. */
+const eventTimeMs = ({ series, lastTimestamp, eventTime, metadata }: CoreV1Event): number =>
+  new Date(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp ?? 0).getTime();
+
+/** Returns the events that may concern load balancers in chronological order, or none if the account may not list them. */
 async function listServiceEvents(core: ServiceReader, namespace: string): Promise<CoreV1Event[]> {
   const request = core.listNamespacedEvent({ namespace, fieldSelector: "involvedObject.kind=Service" });
-  const timeOf = ({ series, lastTimestamp, eventTime, metadata }: CoreV1Event): number =>
-    new Date(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp ?? 0).getTime();
-  return ((await request.catch(ignoreStatus(403)))?.items ?? []).toSorted((a, b) => timeOf(a) - timeOf(b));
+  return ((await request.catch(ignoreStatus(403)))?.items ?? [])
+    .filter(
+      ({ source, reportingComponent }) => !UNRELATED_REPORTERS.test(source?.component ?? reportingComponent ?? ""),
+    )
+    .toSorted((a, b) => eventTimeMs(a) - eventTimeMs(b));
 }
 
 function toPendingLoadBalancer({ metadata }: V1Service, events: readonly CoreV1Event[]): PendingLoadBalancer {
@@ -92,17 +109,24 @@ function toPendingLoadBalancer({ metadata }: V1Service, events: readonly CoreV1E
   const own = events.filter(({ involvedObject }) => involvedObject.uid === metadata?.uid);
   const describe = (event: CoreV1Event | undefined): string | undefined =>
     event && `${event.reason}: ${(event.message ?? "").replaceAll(/\s+/g, " ").trim().replace(/\.$/, "")}`;
+  // The time of a field manager covers its annotations too. Controllers write only finalizers and the status.
+  const writes = (metadata?.managedFields ?? []).filter(({ fieldsV1 }) => "f:spec" in (fieldsV1 ?? {}));
+  const times = [metadata?.creationTimestamp, ...writes.map(({ time }) => time)];
+  const changedAtMs = Math.max(...times.map((time) => time?.getTime() ?? 0));
+  const warning = own.findLast(({ type }) => type === "Warning");
   return {
     service: metadata?.name ?? "",
-    createdAtMs: metadata?.creationTimestamp?.getTime() ?? 0,
-    warning: describe(own.findLast(({ type }) => type === "Warning")),
+    changedAtMs,
+    isRejected: warning !== undefined && eventTimeMs(warning) >= changedAtMs,
+    needsAwsController: ["external", "nlb-ip"].includes(metadata?.annotations?.[AWS_TYPE_ANNOTATION] ?? ""),
+    warning: describe(warning),
     lastEvent: describe(own.at(-1)),
   };
 }
 
 /** Returns one line with a remedy for each distinct cause. */
 export function describePendingLoadBalancers({ namespace, pending, hasController }: LoadBalancerStatus): string[] {
-  const explain = ({ warning, lastEvent }: PendingLoadBalancer): string => {
+  const explain = ({ warning, lastEvent, needsAwsController }: PendingLoadBalancer): string => {
     if (warning !== undefined)
       return `${warning}. ${REMEDIES.find(([pattern]) => pattern.test(warning))?.[1] ?? DEFAULT_REMEDY}`;
     if (!hasController)
@@ -111,7 +135,11 @@ export function describePendingLoadBalancers({ namespace, pending, hasController
         "If your load balancers work without reporting an address, set externalAccess.addressTimeout=null."
       );
     const events = lastEvent === undefined ? "no event was found" : `the last event is ${lastEvent}`;
-    return `${events}. If this lasts, read the log of the cluster's controller for load balancers.`;
+    // cloud-provider-aws adds its event and its finalizer even to a Service that it then ignores.
+    const remedy = needsAwsController
+      ? "check that the AWS Load Balancer Controller is installed, and read its log"
+      : "read the log of the cluster's controller for load balancers";
+    return `${events}. If this lasts, ${remedy}.`;
   };
   return [...groupBy(pending, explain)].map(([cause, entries]) => {
     const services = entries.map(({ service }) => service).join(", ");
@@ -128,13 +156,13 @@ export async function describeRejectedLoadBalancers(
   if (!status) return [];
   return describePendingLoadBalancers({
     ...status,
-    pending: status.pending.filter(({ warning }) => warning !== undefined),
+    pending: status.pending.filter(({ isRejected }) => isRejected),
   });
 }
 
 /**
- * Waits for the addresses of new load balancers, and describes those that have none. The time counts from the creation
- * of a Service, so a load balancer that never gets an address delays no later deployment.
+ * Waits for the addresses of new load balancers, and describes those that have none. The time counts from the last
+ * change of a Service, so a load balancer that never gets an address delays no deployment that leaves it alone.
  */
 export async function waitForLoadBalancers(
   core: ServiceReader,
@@ -148,9 +176,9 @@ export async function waitForLoadBalancers(
     const status = await readLoadBalancerStatus(core, settings);
     if (!status) return [];
     const limit = status.hasController ? timeout : Math.min(timeout, CONTROLLER_RESPONSE_MS);
-    // A creation time may lie in the future if this machine's clock is behind.
+    // The time of a change may lie in the future if this machine's clock is behind.
     const awaited = status.pending.filter(
-      ({ warning, createdAtMs }) => warning === undefined && Date.now() < Math.min(createdAtMs, start) + limit,
+      ({ isRejected, changedAtMs }) => !isRejected && Date.now() < Math.min(changedAtMs, start) + limit,
     );
     if (awaited.length === 0) return describePendingLoadBalancers(status);
     if (round === 0) say(`Waiting for the load balancers of ${awaited.map(({ service }) => service).join(", ")}.`);

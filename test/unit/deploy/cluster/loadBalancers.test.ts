@@ -1,0 +1,90 @@
+/** Which events of a Service count as the answer of its load balancer's controller, and which remedy they get. */
+import assert from "node:assert/strict";
+import {
+  describeRejectedLoadBalancers,
+  type ServiceReader,
+  waitForLoadBalancers,
+} from "../../../../deploy/cluster/network/loadBalancers.ts";
+import { checkLoadBalancers } from "../../../../deploy/cluster/objectChecks.ts";
+import { loadTestSettings } from "../../../support/settings/load.ts";
+
+const UID = "uid-of-the-service";
+const minutesAgo = (minutes: number): Date => new Date(Date.now() - minutes * 60_000);
+
+const warningEvent = (message: string, more: object = {}): object => ({
+  metadata: {},
+  involvedObject: { uid: UID },
+  type: "Warning",
+  reason: "Failed",
+  message,
+  source: { component: "service-controller" },
+  lastTimestamp: minutesAgo(2),
+  ...more,
+});
+
+/** Returns a client for one Service, which is an hour old and gets its address when it is read for the third time. */
+function clientWith(events: readonly object[], metadata: object = {}): ServiceReader {
+  let reads = 0;
+  const readService = () => {
+    reads += 1;
+    return {
+      metadata: { name: "kafka-0-external", uid: UID, creationTimestamp: minutesAgo(60), ...metadata },
+      spec: { type: "LoadBalancer" },
+      status: { loadBalancer: { ingress: reads < 3 ? [] : [{ ip: "203.0.113.1" }] } },
+    };
+  };
+  return {
+    listNamespacedService: () => Promise.resolve({ items: [readService()] }),
+    listNamespacedEvent: () => Promise.resolve({ items: [...events] }),
+  } as unknown as ServiceReader;
+}
+
+describe("load balancers without an address", () => {
+  const { settings } = loadTestSettings({
+    preset: "none",
+    externalAccess: { enabled: true, hostTemplate: "kafka-{id}.corp.test" },
+  });
+  const up = async (client: ServiceReader): Promise<string> =>
+    (await waitForLoadBalancers(client, settings, () => undefined, 1)).join("\n");
+  const written = (field: string, time: Date): object => ({ fieldsV1: { [field]: {} }, time });
+
+  for (const [name, reporter] of Object.entries({
+    "the EndpointSlice controller": { source: { component: "endpoint-slice-controller" } },
+    "the API server": { source: {}, reportingComponent: "ipallocator-repair-controller" },
+    Kyverno: { source: { component: "kyverno-scan" } },
+  })) {
+    it(`does not fail the verification because of an event from ${name}`, async () => {
+      const { results } = await checkLoadBalancers(clientWith([warningEvent("unrelated", reporter)]), settings);
+      assert.deepEqual([results[0]?.state, results[0]?.detail], ["skip", "no controller has answered"]);
+    });
+  }
+
+  it("waits again after the Service was corrected, and does not repeat the earlier error", async () => {
+    const client = () => clientWith([warningEvent("old")], { managedFields: [written("f:spec", minutesAgo(1))] });
+    assert.deepEqual([await up(client()), await describeRejectedLoadBalancers(client(), settings)], ["", []]);
+  });
+
+  it("does not wait if the controller has rejected the Service since its last change", async () => {
+    const managedFields = [written("f:spec", minutesAgo(3)), written("f:metadata", minutesAgo(1))];
+    const client = () => clientWith([warningEvent("still wrong")], { managedFields });
+    assert.match(await up(client()), /Failed: still wrong/);
+    assert.match((await describeRejectedLoadBalancers(client(), settings)).join(), /Failed: still wrong/);
+  });
+
+  it("tells an internal load balancer with Elastic IPs from a wrong number of them", async () => {
+    const remedyFor = (message: string) => up(clientWith([warningEvent(message)]));
+    assert.match(
+      await remedyFor("EIP allocations can only be set for internet facing load balancers"),
+      /aws-load-balancer-scheme to internet-facing/,
+    );
+    assert.match(await remedyFor("count of EIP allocations (1) and subnets (2) must match"), /for each subnet/);
+  });
+
+  it("asks for the AWS Load Balancer Controller if the Service was left to it and nothing happens", async () => {
+    const events = [warningEvent("Ensuring load balancer", { type: "Normal" })];
+    const withType = (type: string) =>
+      up(clientWith(events, { annotations: { "service.beta.kubernetes.io/aws-load-balancer-type": type } }));
+    assert.match(await withType("external"), /check that the AWS Load Balancer Controller is installed/);
+    assert.doesNotMatch(await withType("nlb"), /AWS Load Balancer Controller/);
+  });
+});
