@@ -14,7 +14,7 @@ export interface MinimalKubeObject {
     unschedulable?: boolean;
     taints?: { key: string }[];
     nodeName?: string;
-    nodeAffinity?: { required?: { nodeSelectorTerms: { matchExpressions?: { values?: string[] }[] }[] } };
+    nodeAffinity?: { required?: { nodeSelectorTerms: { matchExpressions?: { key: string; values?: string[] }[] }[] } };
   };
   status?: { phase?: string; conditions?: { type: string; status: string; lastHeartbeatTime?: string }[] };
 }

@@ -2,8 +2,10 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { connect, type Socket } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { KubeConfig, KubernetesObjectApi } from "@kubernetes/client-node";
 import { cacheFolder } from "../../local/cache.ts";
@@ -202,6 +204,17 @@ describe("the hosts of the local cluster", function () {
     await assert.rejects(runLocal("host kill a2"), /has no host a2, only a, b, c\. Add it with/);
     await runLocal("host start a2");
     assert.match(await hostRow("a2"), /\(zone-a\) +\d+ +running$/);
+  });
+
+  it("cannot be broken through another cache folder", async () => {
+    const cache = mkdtempSync(join(tmpdir(), "other-cache-"));
+    try {
+      mkdirSync(join(embeddedClusterPaths(cache).hosts, "a"), { recursive: true });
+      await assert.rejects(runLocal("host cut a", { KAFKA_PLATFORM_CACHE: cache }), /Another embedded cluster/);
+      assert.match(await hostRow("a"), / running$/);
+    } finally {
+      rmSync(cache, { recursive: true });
+    }
   });
 
   it("leave nothing behind after `up --nodes 1`, even if one has crashed and one is cut off", async () => {

@@ -99,7 +99,8 @@ export async function removeHosts(cache: string, progress: ProgressCallback): Pr
   }
   // A volume that is still bound disappears when its claim is deleted.
   for (const { metadata, spec } of await listClusterObjects(paths, "/api/v1/persistentvolumes")) {
-    const node = spec?.nodeAffinity?.required?.nodeSelectorTerms[0]?.matchExpressions?.[0]?.values?.[0];
+    const requirements = spec?.nodeAffinity?.required?.nodeSelectorTerms[0]?.matchExpressions;
+    const node = requirements?.find(({ key }) => key === "kubernetes.io/hostname")?.values?.[0];
     if (isHost(node)) await deleteClusterObject(paths, `/api/v1/persistentvolumes/${metadata.name}`);
   }
 }

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { LocalSetupError } from "../../errors.ts";
 import { type EmbeddedClusterPaths, HOST_NAMES, type HostName } from "../../layout.ts";
+import { assertNoOtherEmbeddedCluster } from "../owner.ts";
 
 /** The cgroup that contains one cgroup for each host. */
 export const HOSTS_CGROUP_NAME = "kafka-platform-hosts";
@@ -33,6 +34,8 @@ export const hostLogNames = (paths: EmbeddedClusterPaths): string[] =>
 
 /** @throws LocalSetupError if the cluster has no hosts, or if this user may not change them */
 export function assertHostsCanBeChanged(paths: EmbeddedClusterPaths): void {
+  // The hosts of every cache folder have the same network devices and cgroups.
+  assertNoOtherEmbeddedCluster(paths);
   if (listHosts(paths).length === 0) {
     throw new LocalSetupError("The local cluster has no hosts. Add them with `npm run local -- up --nodes 3`.");
   }
