@@ -1,10 +1,16 @@
 /** Breaks the hosts of a stack under load. Each of the three hosts is in its own zone, and has a broker and a controller. */
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { V1Pod } from "@kubernetes/client-node";
+import { extractKafkaFromImage } from "../../bench/tools.ts";
 import type { SettingsInput } from "../../components/schema.ts";
+import { defaultKafkaVersion } from "../../kafka/versions.ts";
 import { STANDARD_HOST_NAMES } from "../../local/layout.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { startJavaProducer } from "../support/clients/javaLoadProducer.ts";
 import { brokerSettings, untilInSync } from "../support/clients/kafkaAdmin.ts";
 import { type LoadReport, type RunningLoad, startLoad } from "../support/clients/load.ts";
 import { ON_HOSTS, runLocal, untilHostNotReady } from "../support/cluster/hosts.ts";
@@ -35,6 +41,8 @@ const LONGEST_PAUSE_MS = 40_000;
 describe("a stack on three hosts in three zones", function () {
   this.timeout(1_200_000);
   let platform: PlatformUnderTest;
+  let folder: string;
+  let libs: string;
   let runningLoad: RunningLoad | undefined;
 
   const kafkaPods = async (): Promise<V1Pod[]> => [
@@ -76,7 +84,8 @@ describe("a stack on three hosts in three zones", function () {
     // Without this, a broker that an earlier test restarted would lead nothing, and its loss would cause no pause.
     await runTool("kafka-leader-election.sh", "--election-type", "preferred", "--all-topic-partitions");
     // The timeout is that of the producer.properties that a stack gives to its clients.
-    const load = await startLoad({ ...platform.client, topic: TOPIC, ratePerSecond: 120, requestTimeout: 10_000 });
+    const options = { ...platform.client, topic: TOPIC, ratePerSecond: 120, requestTimeout: 10_000 };
+    const load = await startLoad(options, (plan) => startJavaProducer(libs, plan));
     runningLoad = load;
     await load.more(600);
     await happen(load);
@@ -114,6 +123,8 @@ describe("a stack on three hosts in three zones", function () {
     // An interrupted run may have left hosts that are broken, or a spare.
     await runLocal("up --nodes 1");
     await runLocal("up --nodes 3");
+    folder = mkdtempSync(join(tmpdir(), "hosts-"));
+    libs = join(await extractKafkaFromImage(folder, defaultKafkaVersion("kraft"), console.log), "libs");
     platform = await PlatformUnderTest.open("hosts", SETTINGS);
     await platform.up();
   });
@@ -130,6 +141,7 @@ describe("a stack on three hosts in three zones", function () {
     // The hosts go first, because a namespace cannot be deleted while it has pods on a dead host.
     await runLocal("up --nodes 1");
     await platform.close();
+    rmSync(folder, { recursive: true });
   });
 
   it("has one broker and one controller on each host, and each broker's rack is its host's zone", async () => {
@@ -165,7 +177,7 @@ describe("a stack on three hosts in three zones", function () {
   });
 
   it("takes a broker out of service that clients can reach but its peers cannot, and loses no write", async () => {
-    // The load's client always asks the first broker for metadata, so it would never learn of new leaders from kafka-0.
+    // The load's consumer always asks the first broker for metadata, so it would never learn of new leaders from kafka-0.
     const host = await hostOf("kafka-1");
     const report = await underLoad("a host is cut off from the other hosts, but not from clients", async () => {
       await runLocal(`host cut ${host} --from peers`);

@@ -43,7 +43,7 @@ export function checkDelivery(acknowledged: readonly SentRecord[], log: readonly
  */
 export function assertIntactDelivery(report: LoadReport, atLeast: number, event?: string): void {
   if (event !== undefined) recordEvent(event, report);
-  const { acknowledged, lost, duplicates, outOfOrder, missed, sendErrors, producerResets } = report;
+  const { acknowledged, lost, duplicates, outOfOrder, missed, sendErrors, producerResets = 0 } = report;
   const few = (names: readonly string[]) => names.slice(0, 5);
   assert.deepEqual(
     {

@@ -1,0 +1,52 @@
+/**
+ * Kafka's Java producer as the producer of a load, on a plaintext listener. Use it where a broker falls silent. The default
+ * producers ask one broker for metadata and believe outdated answers, so their pauses say more about them than about the cluster.
+ */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { projectPath } from "../paths.ts";
+import type { SentRecord } from "./deliveryCheck.ts";
+import type { LoadPlan, LoadProducers } from "./load.ts";
+
+const JVM_FLAGS = ["-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dsun.net.inetaddr.ttl=1"];
+
+/** @param libs the folder of Kafka's jars */
+export function startJavaProducer(libs: string, plan: LoadPlan): LoadProducers {
+  const { client, topic, run, partitions, keys, ratePerSecond, maxRecords, maxSeconds } = plan;
+  const limit = Math.min(maxRecords, maxSeconds * ratePerSecond);
+  const { brokers, requestTimeout = 30_000 } = client;
+  const args = [brokers.join(), requestTimeout, topic, run, partitions, keys, ratePerSecond, limit].map(String);
+  const source = projectPath("test/support/java/LoadProducer.java");
+  const jvm = spawn("java", [...JVM_FLAGS, "-cp", join(libs, "*"), source, ...args], {
+    stdio: ["pipe", "pipe", "ignore"],
+  });
+  const closed = once(jvm, "close");
+  // The JVM may have reached its limit before it is told to stop.
+  jvm.stdin.on("error", () => undefined);
+  const sent: SentRecord[] = [];
+  const sendErrors: string[] = [];
+  const lastWrites = new Map<string, number>();
+  let longestGapMs = 0;
+  let attempted: number | undefined;
+  createInterface({ input: jvm.stdout }).on("line", (line) => {
+    const [kind, number = "", time, key = "", value = ""] = line.split(" ");
+    if (kind === "attempted") attempted = Number(number);
+    if (kind === "failed") sendErrors.push(`${new Date().toISOString()} ${line}`);
+    if (kind !== "written") return;
+    sent.push({ key, value });
+    longestGapMs = Math.max(longestGapMs, Number(time) - (lastWrites.get(number) ?? Number(time)));
+    lastWrites.set(number, Number(time));
+  });
+  return {
+    sent,
+    hasEnded: () => jvm.exitCode !== null,
+    stop: async () => {
+      jvm.stdin.end("stop\n");
+      await closed;
+      if (attempted === undefined) throw new Error(`The Java producer failed with exit code ${jvm.exitCode}.`);
+      return { unacknowledged: attempted - sent.length, longestGapMs, sendErrors };
+    },
+  };
+}
