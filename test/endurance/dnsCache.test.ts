@@ -31,7 +31,8 @@ describe("a rolling restart of three brokers while DNS answers are cached", func
     platform = await PlatformUnderTest.open("dns-cache", {
       ...SELFMONITOR_STAGING,
       controllers: { ...SELFMONITOR_STAGING.controllers, replicas: 1 },
-      kafka: { terminationGrace: "360s" },
+      // Kafka's own election runs every five minutes and ignores DNS, so it would fail whichever test it falls into.
+      kafka: { terminationGrace: "360s", config: { "auto.leader.rebalance.enable": false } },
     });
     await platform.up();
   });
