@@ -4,22 +4,29 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { EMBEDDED_NETWORK } from "../../../local/layout.ts";
 import { projectPath } from "../paths.ts";
 import type { SentRecord } from "./deliveryCheck.ts";
 import type { LoadPlan, LoadProducers } from "./load.ts";
 
 const JVM_FLAGS = ["-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dsun.net.inetaddr.ttl=1"];
 
-/** @param libs the folder of Kafka's jars */
+/** @param libs a temporary folder with Kafka's jars */
 export function startJavaProducer(libs: string, plan: LoadPlan): LoadProducers {
   const { client, topic, run, partitions, keys, ratePerSecond, maxRecords, maxSeconds } = plan;
   const limit = Math.min(maxRecords, maxSeconds * ratePerSecond);
   const { brokers, requestTimeout = 30_000 } = client;
   const args = [brokers.join(), requestTimeout, topic, run, partitions, keys, ratePerSecond, limit].map(String);
   const source = projectPath("test/support/java/LoadProducer.java");
-  const jvm = spawn("java", [...JVM_FLAGS, "-cp", join(libs, "*"), source, ...args], {
+  const java = ["java", ...JVM_FLAGS, "-cp", join(libs, "*"), source, ...args];
+  // The brokers advertise names that only the cluster's DNS server knows, so the JVM gets its own resolv.conf.
+  const resolvConf = join(libs, "resolv.conf");
+  writeFileSync(resolvConf, `nameserver ${EMBEDDED_NETWORK.node}\n`);
+  const mount = ["--mount", "sh", "-c", 'mount --bind "$0" /etc/resolv.conf && exec "$@"', resolvConf];
+  const jvm = spawn("unshare", [...mount, ...java], {
     stdio: ["pipe", "pipe", "ignore"],
   });
   const closed = once(jvm, "close");
