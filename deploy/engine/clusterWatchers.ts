@@ -1,12 +1,23 @@
 /** Connects the watchers of a running deployment to the stack's cluster. */
 import { type StuckPodWatcher, watchForStuckPods } from "../cluster/podWatch.ts";
 import { ADMISSION_POLL_MS, type AdmissionWatcher, watchForRefusedPods } from "./admissionWatch.ts";
-import type { DeployOptions } from "./operations.ts";
+import type { EngineOptions } from "./engine.ts";
+import type { DeployEvent } from "./results.ts";
+
+export interface WatchOptions extends EngineOptions {
+  /** Receives progress events as they happen. */
+  readonly onEvent?: (event: DeployEvent) => void;
+  /**
+   * How long admission may keep refusing a workload's pods before `up` stops. Defaults to 20. With `Infinity`, `up` waits
+   * until the workload's timeout.
+   */
+  readonly admissionGraceSeconds?: number;
+}
 
 /** Reports the pods that a deployment is waiting for, as message events. */
 export function startPodWatcher(
   stack: string,
-  options: DeployOptions,
+  options: WatchOptions,
   clean: (text: string) => string,
 ): StuckPodWatcher {
   return watchForStuckPods(
@@ -33,7 +44,7 @@ export function startPodWatcher(
 }
 
 /** Stops a deployment whose pods admission keeps refusing. */
-export function startAdmissionWatcher(stack: string, options: DeployOptions): AdmissionWatcher {
+export function startAdmissionWatcher(stack: string, options: WatchOptions): AdmissionWatcher {
   const graceMs = options.admissionGraceSeconds === undefined ? undefined : options.admissionGraceSeconds * 1000;
   // Polling more than once a second gains nothing, because events have whole seconds.
   const period = graceMs !== undefined && graceMs < ADMISSION_POLL_MS ? Math.max(graceMs, 1000) : ADMISSION_POLL_MS;

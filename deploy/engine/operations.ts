@@ -18,19 +18,17 @@ import {
   readPackageVersions,
 } from "../plan/fingerprint.ts";
 import { classifyEngineFailure, type EngineFailureContext } from "./classify.ts";
-import { startAdmissionWatcher, startPodWatcher } from "./clusterWatchers.ts";
+import { startAdmissionWatcher, startPodWatcher, type WatchOptions } from "./clusterWatchers.ts";
 import { createEngineEventCollector, type EngineEventSummary } from "./collect.ts";
 import { type EngineOptions, type OpenedPulumiStack, openPulumiStack, requireStackFile } from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
 import { readEscDefinition } from "./esc.ts";
 import { connectStackToProgram, type ProgramProcess, withProgramProcess } from "./programProcess.ts";
 import { redactEngineOutput } from "./redact.ts";
-import type { DeployEvent, Operation, OperationResult, Outputs, UpResult } from "./results.ts";
+import type { Operation, OperationResult, Outputs, UpResult } from "./results.ts";
 import { forwardFirstAbortSignal } from "./stopOnce.ts";
 
-export interface DeployOptions extends EngineOptions {
-  /** Receives progress events as they happen. */
-  readonly onEvent?: (event: DeployEvent) => void;
+export interface DeployOptions extends WatchOptions {
   /**
    * Stops the operation after the running steps finish. If this process received a signal, pass its name, as in
    * `abort("SIGTERM")`, because the engine may have received it too.
@@ -42,11 +40,6 @@ export interface DeployOptions extends EngineOptions {
   readonly expectNoChanges?: boolean;
   /** The number of resources to process in parallel. Defaults to the engine's default. */
   readonly parallel?: number;
-  /**
-   * How long admission may keep refusing a workload's pods before `up` stops. Defaults to 20. With `Infinity`, `up` waits
-   * until the workload's timeout.
-   */
-  readonly admissionGraceSeconds?: number;
   /** The folders of the policy packs to run. */
   readonly policyPacks?: readonly string[];
   /** A program process that several operations on one stack share. By default each operation starts its own process. */
