@@ -67,7 +67,29 @@ export function applyPodAdditions<T extends PlatformObject>(objects: readonly T[
     const { containers, ...podFields } = template.spec;
     return withTemplate(extended, template, [template.metadata, podFields, containers[0].resources]);
   };
-  return objects.map((object) => finish(object, appsWithPolicy(object))) as T[];
+  return objects.map((object) => followRenamedJobs(object, finish(object, appsWithPolicy(object)))) as T[];
+}
+
+/** Updates a component's Roles, because a Job that may patch only itself would lose that right when it is renamed. */
+function followRenamedJobs(original: PlatformObject, finished: PlatformObject): PlatformObject {
+  const jobs = filterByKind([finished], "Job");
+  const newNames = new Map(filterByKind([original], "Job").map(({ name }, index) => [name, jobs[index]?.name]));
+  const renameIn = (rule: RoleRule): RoleRule =>
+    rule.resources?.includes("jobs") && rule.resourceNames
+      ? { ...rule, resourceNames: rule.resourceNames.map((name) => newNames.get(name) ?? name) }
+      : rule;
+  const update = (object: PlatformObject): PlatformObject => {
+    if (object.kind === "Group") return { ...object, objects: object.objects.map(update) };
+    if (object.kind !== "Role") return object;
+    const rules = (getAtPath(object, ["body", "rules"]) as readonly RoleRule[]).map(renameIn);
+    return withValueAtPath(object as unknown as JsonObject, ["body", "rules"], rules) as unknown as PlatformObject;
+  };
+  return update(finished);
+}
+
+interface RoleRule {
+  readonly resources?: readonly string[];
+  readonly resourceNames?: readonly string[];
 }
 
 /** Returns the `app` labels that the NetworkPolicies of one component select. */

@@ -205,3 +205,21 @@ describe("pod defaults", () => {
     assert.equal(templateOf("kafka-ui", {}, set).metadata.labels?.["istio.io/dataplane-mode"], "ambient");
   });
 });
+
+describe("a Job that gets another name with its final pod template", () => {
+  const changes: Readonly<Record<string, SetValues>> = {
+    "pod defaults": NEW,
+    additions: { additions: { "kafka-backup": { labels: { team: "storage" } } } },
+  };
+  for (const [title, set] of Object.entries(changes)) {
+    it(`may still patch itself after ${title}, which it needs to report a failed backup`, () => {
+      const objects = specs(ALL_COMPONENTS_ENABLED, set);
+      const jobs = filterByKind(objects, "Job").map(({ name }) => name);
+      const role = filterByKind(objects, "Role").find(({ name }) => name === "kafka-backup");
+      assert.deepEqual(
+        getAtPath(role?.body, ["rules", 0, "resourceNames"]),
+        jobs.filter((name) => name.startsWith("kafka-backup-")),
+      );
+    });
+  }
+});
