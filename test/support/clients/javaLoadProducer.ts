@@ -1,6 +1,6 @@
 /**
  * Kafka's Java producer as the producer of a load, on a plaintext listener. Use it where a broker falls silent. The default
- * producers ask one broker for metadata and believe outdated answers, so their pauses say more about them than about the cluster.
+ * producers always try the first broker for metadata, which lengthens their pauses while that broker is silent.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

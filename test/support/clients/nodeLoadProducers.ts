@@ -37,7 +37,7 @@ export function startNodeProducers(plan: LoadPlan): LoadProducers {
         last = Date.now();
       } catch (error) {
         const why = reasons(error);
-        // A broker that has just started knows no topic yet. Java's clients ask another time; this one drops the batch, and begins anew.
+        // A broker that has just started knows no topics yet. Java's clients retry, but this client drops the batch and gets a new producer id.
         if (why.some((reason) => reason.startsWith("Unknown topic"))) producerId = undefined;
         else sendErrors.push([`${new Date().toISOString()} partition ${partition}`, ...why].join(": "));
       }
@@ -63,10 +63,10 @@ export function startNodeProducers(plan: LoadPlan): LoadProducers {
   };
 }
 
-/** What an error says, and the errors that it came from. */
+/** Returns the messages of an error and of its causes. */
 function reasons(error: unknown): string[] {
   if (!(error instanceof Error)) return [String(error)];
-  // Of several tries the last one tells why there was no other.
+  // The last attempt shows why the client stopped retrying.
   const last: unknown = error instanceof AggregateError ? error.errors.at(-1) : error.cause;
   return [error.message, ...(last === undefined ? [] : reasons(last))];
 }
@@ -81,9 +81,9 @@ function openProducer({ brokers, ...access }: KafkaTestClient, clientId: string)
     acks: ProduceAcks.ALL,
     serializers: stringSerializers,
     retryDelay: 100,
-    // It keeps the leaders that it knows for so long, whatever they answer; Java's clients ask at the first refusal.
+    // This client keeps its cached leaders until they expire, whereas Java's clients refresh them after the first error.
     metadataMaxAge: 500,
-    // It asks the first address for them even where no pod is; Java's clients ask a broker that they are connected to.
+    // This client asks the first broker for metadata even if its pod is gone, whereas Java's clients ask a connected broker.
     connectTimeout: 2_000,
     ...access,
   });
