@@ -18,7 +18,7 @@ import { StackNotFoundError } from "../engine/errors.ts";
 import { withGracefulStop } from "../engine/gracefulStop.ts";
 import * as operations from "../engine/operations.ts";
 import { openStepDurationCache } from "../engine/stepTimes.ts";
-import { startProgressDisplay } from "../plan/liveProgress.ts";
+import { startProgressDisplay } from "../progress/liveProgress.ts";
 import { disableComponentsInYaml } from "../start/omittedComponents.ts";
 import { runBackupCommandInPod } from "./backupPod.ts";
 import { createBucketSecret, ensureNamespace, findMissingBucketKeys } from "./bucketKeys.ts";

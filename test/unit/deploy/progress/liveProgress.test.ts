@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Step } from "../../../../deploy/engine/results.ts";
 import { openStepDurationCache } from "../../../../deploy/engine/stepTimes.ts";
-import { startProgressDisplay } from "../../../../deploy/plan/liveProgress.ts";
+import { startProgressDisplay } from "../../../../deploy/progress/liveProgress.ts";
 
 const step: Step = {
   op: "update",
