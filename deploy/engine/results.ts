@@ -1,6 +1,7 @@
 /** The result types of stack operations. They are plain, JSON-serialisable data and contain no secrets. */
 import type { OpType } from "@pulumi/pulumi/automation/index.js";
 import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
+import type { Affected } from "../affected/result.ts";
 
 export type Operation = "preview" | "up" | "refresh" | "destroy";
 
@@ -67,6 +68,11 @@ export interface OperationResult {
   readonly settingsPlan?: readonly string[];
   /** The preview's description of what happens to volumes that existed before the stack, one line each. */
   readonly volumePlan: readonly string[];
+  /**
+   * The clients that the plan affects, as found in the running cluster. Only a preview fills this in, and only if the
+   * plan has a change that can affect clients. It is not part of the fingerprint.
+   */
+  readonly affected?: Affected;
   /** Whether a preview, including the preview within a deployment, found no changes to resources or outputs. */
   readonly isUpToDate: boolean;
   /**
