@@ -72,11 +72,13 @@ function toStep(metadata: StepEventMetadata): Step {
   // The engine includes `retainOnDelete` in each state, although its types omit it.
   const state = (metadata.new ?? metadata.old) as ResourceState | undefined;
   const namespace = state?.inputs?.metadata?.[type === NAMESPACE_RESOURCE_TYPE ? "name" : "namespace"];
+  const objectName = state?.inputs?.metadata?.name;
   return {
     op,
     urn,
     type,
     name: resourceName(urn),
+    ...(typeof objectName === "string" ? { objectName } : {}),
     ...(typeof namespace === "string" ? { namespace } : {}),
     ...(state?.retainOnDelete ? { retained: true } : {}),
     diff,
@@ -155,6 +157,7 @@ export function createEngineEventCollector(
         severity,
         text: clean(text).trimEnd(),
         ...(urn ? { urn } : {}),
+        ...(ephemeral ? { transient: true } : {}),
       };
       // Ephemeral messages report a provider's progress while it waits, so they are shown live but not stored.
       if (!ephemeral) messages.set(`${message.severity} ${urn ?? ""} ${message.text}`, message);

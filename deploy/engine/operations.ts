@@ -136,9 +136,11 @@ async function runOperation<T>(
   const pods = operation === "up" ? startPodWatcher(name, options, clean) : undefined;
   const admission = operation === "up" ? startAdmissionWatcher(name, options) : undefined;
   const stopSignal = admission ? AbortSignal.any([admission.signal, options.signal ?? []].flat()) : options.signal;
+  const { signal, onEvent: observeEvent, isEngineStopping } = forwardFirstAbortSignal(stopSignal);
   const events = createEngineEventCollector(clean, (event) => {
     pods?.onEvent(event);
-    options.onEvent?.(event);
+    const isStopped = event.kind === "failed" && (isEngineStopping() || stopSignal?.aborted);
+    options.onEvent?.(isStopped ? { ...event, stopped: true } : event);
   });
   const begin = performance.now();
   let opened = false;
@@ -153,7 +155,6 @@ async function runOperation<T>(
     opened = true;
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
-    const { signal, onEvent: observeEvent } = forwardFirstAbortSignal(stopSignal);
     const isPreview = operation === "preview";
     const planned = createPlanRecorder();
     const target = isPreview
@@ -194,7 +195,7 @@ async function runOperation<T>(
       stack: name,
       collected: opened ? events.collected() : EMPTY_SUMMARY,
       expectNoChanges: options.expectNoChanges ?? false,
-      cancelled: options.signal?.aborted ?? false,
+      cancelled: options.signal?.aborted === true || (isEngineStopping() && !admission?.signal.aborted),
       backend: env["PULUMI_BACKEND_URL"] && clean(env["PULUMI_BACKEND_URL"]),
       target: options.target,
       stuckPods: pods?.stuckPods() ?? [],

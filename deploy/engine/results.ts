@@ -13,6 +13,8 @@ export interface Step {
   readonly type: string;
   /** The resource's logical name: the last part of the URN. */
   readonly name: string;
+  /** The name of the Kubernetes object, as kubectl shows it. It is absent for other resources, such as passwords. */
+  readonly objectName?: string;
   /** The resource's Kubernetes namespace, if known. For a Namespace resource, this is its own name. */
   readonly namespace?: string;
   /** Set if the object stays in the cluster when it is removed from the stack. */
@@ -29,13 +31,28 @@ export interface Message {
   readonly text: string;
   /** The resource that the message refers to. It is absent for messages about the whole program. */
   readonly urn?: string;
+  /** Set if this is a provider's status while it waits for the resource. Such a warning often clears by itself. */
+  readonly transient?: true;
+  /** Set if the message reports how far a Job or a rollout has come. `text` contains the same as one line. */
+  readonly activity?: Activity;
+}
+
+/** What a Job or a workload is doing while its step runs. */
+export interface Activity {
+  /** A stage that describes the work better than the step's name, such as `Restarting kafka-0 (3 of 3)`. */
+  readonly stage?: string;
+  /** For example `33 of 106 partitions`. */
+  readonly detail?: string;
+  /** The error that a Job keeps retrying. Such errors are normal while brokers start. */
+  readonly retrying?: string;
 }
 
 /** A progress event. Events are delivered in the order in which they happen. */
 export type DeployEvent =
   | { readonly kind: "started"; readonly step: Step }
   | { readonly kind: "done"; readonly step: Step; readonly seconds: number }
-  | { readonly kind: "failed"; readonly step: Step; readonly seconds: number }
+  /** `stopped` is set if the step ended only because the operation was stopped, for example with Ctrl-C. */
+  | { readonly kind: "failed"; readonly step: Step; readonly seconds: number; readonly stopped?: true }
   | { readonly kind: "message"; readonly message: Message }
   | { readonly kind: "summary"; readonly changes: OpMap };
 
