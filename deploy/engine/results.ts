@@ -5,6 +5,17 @@ import type { Affected } from "../affected/result.ts";
 
 export type Operation = "preview" | "up" | "refresh" | "destroy";
 
+/** The pods of a Deployment or StatefulSet. They restart if the step's `diff` has a path below `spec.template`. */
+export interface StepPods {
+  /** The number of pods before the step. */
+  readonly before: number;
+  readonly after: number;
+  /** Set if the pods run the agent, and the agent's code changes. */
+  readonly hasNewAgent?: true;
+  /** Set if the pod template contains a value that a preview cannot know. That value may turn out to be unchanged. */
+  readonly hasUnknownValues?: true;
+}
+
 /** A resource that the operation changes or would change. Values are never included, because they may be secret. */
 export interface Step {
   readonly op: OpType;
@@ -19,6 +30,8 @@ export interface Step {
   readonly namespace?: string;
   /** Set if the object stays in the cluster when it is removed from the stack. */
   readonly retained?: true;
+  /** Set for a Deployment or a StatefulSet. */
+  readonly pods?: StepPods;
   /** The property paths that differ. */
   readonly diff: readonly string[];
   /** The changed property paths that force a replacement. */

@@ -1,5 +1,6 @@
 /** Formats an operation's plan and outputs as human-readable text. */
 import { STATE_OUTPUT_NAMES } from "../../stacks/state/read.ts";
+import type { Colors } from "../cli/colors.ts";
 import type { OperationResult, Outputs } from "../engine/results.ts";
 import { formatChangeCounts, formatStepLabel, isComponentStep } from "../progress/eventText.ts";
 import { formatPlanDataLosses, planLinesWithoutLossNotices } from "./notices.ts";
@@ -14,11 +15,17 @@ export {
 
 const SIGNS: Readonly<Record<string, string>> = { create: "+", update: "~", delete: "-", replace: "±", discard: "-" };
 
+export interface PlanFormatOptions {
+  /** Lists every Kubernetes object and setting that changes. */
+  readonly verbose?: boolean | undefined;
+  readonly colors?: Colors | undefined;
+}
+
 /**
  * Formats a plan for the terminal: losses, warnings, one line per changed resource, the effects on topics and pods, and
  * the counts.
  */
-export function formatDeployPlan(result: OperationResult): string {
+export function formatDeployPlan(result: OperationResult, _options: PlanFormatOptions = {}): string {
   const lines = result.steps
     .filter((step) => step.op in SIGNS && !isComponentStep(step))
     .map((step) => {
