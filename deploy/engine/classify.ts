@@ -10,14 +10,16 @@ import {
   EngineMissingError,
   type FailedResource,
   RefusedByRuleError,
-  type RefusedProblem,
   ResourceFailedError,
   StackLockedError,
   StackNotFoundError,
   UnexpectedChangesError,
 } from "./errors.ts";
+import { parseBlockingRuleViolations } from "./parseProblems.ts";
 import { findRemediesForError } from "./remedies.ts";
 import type { Message } from "./results.ts";
+
+export { parseBlockingRuleViolations };
 
 export interface EngineFailureContext {
   readonly stack: string;
@@ -35,9 +37,8 @@ export interface EngineFailureContext {
   readonly clean: (text: string) => string;
 }
 
-const PROBLEM_LINE = /^\s*\[([a-z][a-z0-9.-]*)\] (.+?): found (.*?), expected (.*?) — (.*)$/;
-/** Matches a warning from stacks/state/manualChanges.ts, and captures it without its remedy. */
-const MANUAL_CHANGE = /\[changed-by-hand\] (.*) — /;
+/** Matches a warning from stacks/state/manualChanges.ts, and captures its sentence. */
+const MANUAL_CHANGE = /^(.*)\n *\[changed-by-hand\] /m;
 /** Matches the engine's generic closing messages, which add nothing to the error before them. */
 const CLOSING_REMARK = /^(update|preview|refresh|destroy|operation|resource .*) (failed|has a problem.*|canceled)$/i;
 const MISSING_ENGINE_PATTERNS = [
@@ -50,23 +51,6 @@ const MISSING_ENGINE_PATTERNS = [
 const MISSING_ENGINE_HELP =
   "Install the Pulumi CLI (pulumi.com/docs/install) and the plugins with `pulumi install`, " +
   "or run `npm start`, which finds or builds what it needs. What that has brought up, `--local` reaches.";
-
-/** Extracts the violated rules from the program's output. */
-export function parseBlockingRuleViolations(text: string): RefusedProblem[] {
-  const problems = new Map<string, RefusedProblem>();
-  let inWarnings = false;
-  for (const line of text.split("\n")) {
-    // The program lists warnings after the errors. They are skipped because they do not cause a refusal.
-    if (/\b\d+ problems? (?:in the settings|with the change)$/.test(line)) inWarnings = false;
-    if (line.trim() === "also worth a look") inWarnings = true;
-    if (inWarnings) continue;
-    const [, rule, path, found, expected, remedy] = PROBLEM_LINE.exec(line) ?? [];
-    if (rule !== undefined && path !== undefined && found !== undefined && expected !== undefined) {
-      problems.set(line.trim(), { rule, path, found, expected, remedy: remedy ?? "" });
-    }
-  }
-  return [...problems.values()];
-}
 
 /** Extracts the engine's standard error from the Automation API's report of a failed command. */
 function extractStderr(report: string): string {

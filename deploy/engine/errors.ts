@@ -1,5 +1,6 @@
 /** The errors of stack operations. Each kind of failure has its own class, so that callers can distinguish them. */
 
+import { formatProblems, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { describeFingerprintDiff, type FingerprintPart } from "../plan/fingerprint.ts";
 import { findRemediesForError } from "./remedies.ts";
 import type { OperationResult, Step } from "./results.ts";
@@ -63,25 +64,15 @@ export class SettingsNotFoundError extends DeployError {
   }
 }
 
-/** A violated rule, parsed from the program's output: `[rule] path: found …, expected … — remedy`. */
-export interface RefusedProblem {
-  readonly rule: string;
-  readonly path: string;
-  readonly found: string;
-  readonly expected: string;
-  readonly remedy: string;
-}
+/** A violated rule, parsed from the program's output. */
+export type RefusedProblem = Omit<SettingsProblem, "severity">;
 
 /** One or more rules refused the settings or the change. Nothing was changed. */
 export class RefusedByRuleError extends DeployError {
   readonly problems: readonly RefusedProblem[];
 
   constructor(stackName: string, problems: readonly RefusedProblem[]) {
-    const lines = problems.map(
-      ({ rule, path, found, expected, remedy }) =>
-        `  [${rule}] ${path}: found ${found}, expected ${expected} — ${remedy}`,
-    );
-    super(stackName, `Stack "${stackName}" was refused, nothing was touched:\n${lines.join("\n")}`);
+    super(stackName, `Stack "${stackName}" was refused. Nothing was changed.\n\n${formatProblems(problems)}`);
     this.problems = problems;
   }
 }

@@ -116,13 +116,16 @@ function overwriteWarning(
     hasExtraNodes && path === "spec.replicas"
       ? "this deployment drains the extra nodes and then removes them"
       : `\`up --refresh\`, or any update of this object, overwrites the field${restart}`;
+  const [foundText, wantedText] = [displayValue(path, found) ?? "another value", displayValue(path, wanted)];
+  const difference = wantedText === undefined ? "" : `, but the stack file specifies ${wantedText}`;
   return {
     rule: "changed-by-hand",
     severity: "warning",
+    message: `${manager} set ${path} of ${title} to ${foundText}${difference}.`,
     path: `${title}, ${path}`,
-    found: `${displayValue(path, found) ?? "another value"} (set by ${manager})`,
-    expected: displayValue(path, wanted) ?? "the value from the stack file",
-    remedy: `the stack file wins, so ${effect}. To keep the change, make it in the stack file`,
+    found: `${foundText} (set by ${manager})`,
+    expected: wantedText ?? "the value from the stack file",
+    remedy: `to keep the change, make it in the stack file; otherwise ${effect}`,
   };
 }
 
@@ -139,9 +142,10 @@ function displayValue(path: string, value: unknown): string | undefined {
 const lookupFailedWarning = (reason: string): SettingsProblem => ({
   rule: "manual-changes-not-checked",
   severity: "warning",
+  message: `The running objects could not be listed (${reason}), so changes that were made by hand are not shown.`,
   path: "kubernetes",
   found: `no list of the running objects (${reason})`,
-  expected: "an answer of the API server",
+  expected: "an answer from the API server",
   remedy:
-    "check the kubeconfig and its context. Until then, updating a field that was changed by hand fails with a conflict",
+    "check the kubeconfig and its context; until then, updating a field that was changed by hand fails with a conflict",
 });

@@ -9,6 +9,8 @@ import type { SettingsProblem } from "../../../components/shared/settings/proble
 import type { DeepReadonly } from "../../../components/shared/settings/section.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 
+const DAY_MS = 24 * 60 * 60 * 1000;
+
 type Override = ParsedSettings["allowUnsafe"][number];
 
 /** The fields of a rule that are needed to validate an override. */
@@ -46,6 +48,28 @@ export function applyRuleOverrides(
     const until = override.until === undefined ? "" : ` until ${override.until}`;
     if (problem.severity === "warning") return [];
     return [{ ...problem, severity: "warning", remedy: `allowed${until}: ${override.reason}` }];
+  });
+}
+
+/**
+ * Adds the value of `allowUnsafe` that would override it to each error of an overridable rule.
+ * @param overrides the stack's current entries, which are kept
+ * @param today the date as `YYYY-MM-DD`, from which an expiry date is calculated
+ */
+export function suggestRuleOverrides(
+  problems: readonly SettingsProblem[],
+  overrides: readonly DeepReadonly<Override>[],
+  rules: readonly OverridableRule[],
+  today = new Date().toISOString().slice(0, 10),
+): SettingsProblem[] {
+  // Tomorrow rather than today, because dates are in UTC, where today may be almost over.
+  const tomorrow = new Date(Date.parse(today) + DAY_MS).toISOString().slice(0, 10);
+  return problems.map((problem) => {
+    const rule = rules.find(({ id }) => id === problem.rule);
+    if (problem.severity !== "error" || !rule?.overridable) return problem;
+    const entry = { rule: rule.id, reason: "accepted risk", ...(rule.expires === true ? { until: tomorrow } : {}) };
+    const entries = [...overrides.filter((override) => override.rule !== rule.id), entry];
+    return { ...problem, override: { key: "allowUnsafe", entries } };
   });
 }
 

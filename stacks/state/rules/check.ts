@@ -2,7 +2,7 @@
 
 import type { Settings } from "../../../components/settings.ts";
 import { formatProblem, SettingsError, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
-import { applyRuleOverrides } from "../../settings/rules/allowUnsafe.ts";
+import { applyRuleOverrides, suggestRuleOverrides } from "../../settings/rules/allowUnsafe.ts";
 import { teamProblemRelocator } from "../../settings/teams/problemLocation.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, restoreAppliedSettings } from "../appliedSettings.ts";
 import type { PlatformIdentity } from "../identity.ts";
@@ -33,6 +33,7 @@ export function assertSafeChange(
  * @param previous the last applied values, or undefined for a stack that was never deployed
  * @param next the new settings, whose `allowUnsafe` entries have already been validated
  * @param unfinished the settings of interrupted deployments, which some nodes may already be running with
+ * @param today the date from which the expiry date of a suggested override is calculated
  * @returns the warnings, including errors that an `allowUnsafe` entry turned into warnings
  * @throws SettingsError that lists all problems
  */
@@ -40,6 +41,7 @@ export function enforceChangeRules(
   previous: AppliedSettingsByPath | undefined,
   next: Settings,
   unfinished: readonly AppliedSettingsByPath[] = [],
+  today?: string,
 ): readonly SettingsProblem[] {
   if (previous === undefined) return [];
   const appliedProblems = changeProblems(previous, next);
@@ -47,8 +49,8 @@ export function enforceChangeRules(
     [...appliedProblems, ...problemsFromUnfinished(unfinished, next, appliedProblems)],
     next.allowUnsafe,
   );
-  if (problems.some(({ severity }) => severity === "error")) throw new SettingsError(problems, "with the change");
-  return problems;
+  if (problems.every(({ severity }) => severity === "warning")) return problems;
+  throw new SettingsError(suggestRuleOverrides(problems, next.allowUnsafe, CHANGE_RULES, today), "with the change");
 }
 
 /**
@@ -89,6 +91,8 @@ function changeProblems(values: AppliedSettingsByPath, next: Settings): Settings
   return CHANGE_RULES.flatMap((rule): SettingsProblem[] => {
     const severity = rule.severity[next.profile];
     if (severity === "off") return [];
-    return rule.check(previous, next).map((finding) => ({ rule: rule.id, severity, ...finding }));
+    return rule
+      .check(previous, next)
+      .map((finding) => ({ rule: rule.id, severity, summary: rule.summary, ...finding }));
   }).map(teamProblemRelocator(next));
 }

@@ -237,7 +237,7 @@ describe("volumes of a cluster that nothing is known of", function () {
     await assert.rejects(run({ stack: other, last: up.outputs, state: stateAfter(up) }), (error: Error) => {
       assert.match(
         error.message,
-        /\[cluster-id-changed\] coordination\.clusterId: found dbM[^\n]* leave coordination\.clusterId out/,
+        /\[cluster-id-changed\] coordination\.clusterId.*\n +Found: +dbM[^]* leave coordination\.clusterId out/,
       );
       assert.equal((error as { __pulumiRunError?: boolean }).__pulumiRunError, true, "shown without a stack trace");
       return true;
@@ -321,7 +321,7 @@ describe("a first up where brokers run", function () {
   afterEach(() => Reflect.deleteProperty(process.env, "PULUMI_K8S_UPSERT_EXISTING_OBJECTS"));
 
   it("is refused with the ways on, also where they have another name", async () => {
-    await assert.rejects(beside("kafka"), /\[platform-runs-already\].*StatefulSet kafka runs.*The state is gone/);
+    await assert.rejects(beside("kafka"), /\[platform-runs-already\].*StatefulSet kafka runs.*The state is gone/s);
     await assert.rejects(beside("other", { preview: true }), /StatefulSet other runs.*another namespace\.name$/m);
   });
 

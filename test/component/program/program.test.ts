@@ -153,7 +153,10 @@ describe("a change", function () {
     const { outputs } = await runProgram(engineConfig("dev"));
     const constructed: string[] = [];
     await assert.rejects(runProgram(engineConfig("dev", smaller), constructed, outputs), (error: Error) => {
-      assert.match(error.message, /^1 problem with the change\n\[volume-shrunk\] kafka\.storage\.data: found 1Gi/);
+      assert.match(
+        error.message,
+        /^1 problem with the change\n\nerror: .*\n +\[volume-shrunk\] kafka\.storage\.data.*\n +Found: +1Gi/,
+      );
       assert.equal((error as { __pulumiRunError?: boolean }).__pulumiRunError, true, "shown without a stack trace");
       return true;
     });
@@ -203,7 +206,7 @@ describe("a change", function () {
     const constructed: string[] = [];
     await assert.rejects(
       runProgram(engineConfig("dev", beside(9292)), constructed, outputs, false, record),
-      /\[security-in-one-step\] security\.alongside: [^\n]* by an interrupted up/,
+      /\[security-in-one-step\] security\.alongside.*\n +Found: .* by an interrupted up/,
     );
     assert.deepEqual(constructed, []);
     for (const change of [{}, beside(9192)]) {

@@ -295,7 +295,14 @@ spec:
       };
       // The placeholder is an id for a cluster that has begun under it.
       const id = ["--cluster-id", "REPLACE-WITH-CLUSTER-ID"];
-      await fails(/^1 problem in the settings\n\[[\w-]+\] /m, "--stack", "dev", "--set", "kafka.replicas=0", ...id);
+      await fails(
+        /^1 problem in the settings\n\nerror: .*\n +\[[\w-]+\] /m,
+        "--stack",
+        "dev",
+        "--set",
+        "kafka.replicas=0",
+        ...id,
+      );
       await fails(/name a stack with --stack/);
       assert.throws(() => readdirSync(path), /ENOENT/);
     });

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import zlib from "node:zlib";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { platformPodSelector } from "../../../../components/shared/labels.ts";
+import { formatProblem, SettingsError } from "../../../../components/shared/settings/problem.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import {
   assertNoForeignObjects,
@@ -41,7 +42,7 @@ async function problems(there: Readonly<Record<string, ObjectOwnership>>, next: 
   const last = before ? { applied: flattenAppliedSettings(settings(before)) } : {};
   const text = await assertNoForeignObjects(last, settings(next), find).then(
     () => "",
-    (error: unknown) => String(error),
+    (error: unknown) => (error instanceof SettingsError ? error.problems.map(formatProblem).join("\n") : String(error)),
   );
   return { text, asked };
 }

@@ -308,13 +308,13 @@ describe("stack files", () => {
     });
 
     it("are refused where neither they nor anything else says what is to run, and where there is none", () => {
-      assert.throws(() => run("encryptionsalt: v1:abc=:v1:def\n", {}), /found no settings/);
+      assert.throws(() => run("encryptionsalt: v1:abc=:v1:def\n", {}), /Found: +no settings/);
       assert.throws(() => {
         run(GOOD, { preset: "voicecore", environment: "staging" });
         rmSync(join(dir, `Pulumi.${pulumi.getStack()}.yaml`));
         pulumi.runtime.setAllConfig(config({}));
         readPulumiConfig(true, dir);
-      }, /found no settings/);
+      }, /Found: +no settings/);
       assert.equal(run("", { preset: "voicecore" })["preset"], "voicecore");
     });
 
