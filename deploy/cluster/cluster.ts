@@ -33,6 +33,8 @@ export interface JobWatchOptions {
   readonly job: string;
   /** The pod's deadline. */
   readonly seconds: number;
+  /** The time that the pod may wait for a Kubernetes node, in addition to its deadline. Defaults to one minute. */
+  readonly schedulingSeconds?: number | undefined;
   /** The number of log lines to return. */
   readonly tailLines?: number | undefined;
   /** Receives a message when the API server does not respond during the wait. */
@@ -179,7 +181,7 @@ export async function runOneOffJob(
   access: KubeconfigSource,
   run: Omit<JobWatchOptions, "job"> & { readonly name: string; readonly pod: V1PodSpec; readonly remove?: boolean },
 ): Promise<PodRunResult> {
-  const { namespace, name, pod, seconds, remove = false } = run;
+  const { namespace, name, pod, seconds, schedulingSeconds = SCHEDULING_GRACE_SECONDS, remove = false } = run;
   // The deadline is set on the pod, because such a pod keeps its log. A pod that exceeds its Job's deadline is deleted.
   const spec: object = Object.assign({}, pod, { activeDeadlineSeconds: seconds });
   const { batch } = createKubernetesClient(access);
@@ -190,7 +192,7 @@ export async function runOneOffJob(
     metadata: { name: job, labels: { [RUN_LABEL]: name } },
     spec: {
       backoffLimit: 0,
-      activeDeadlineSeconds: seconds + SCHEDULING_GRACE_SECONDS,
+      activeDeadlineSeconds: seconds + schedulingSeconds,
       ttlSecondsAfterFinished: 3600,
       template: { metadata: { labels, annotations: SERVICE_MESH_OPT_OUT.annotations }, spec },
     },
