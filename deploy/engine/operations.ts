@@ -18,7 +18,7 @@ import {
   readPackageVersions,
 } from "../plan/fingerprint.ts";
 import { classifyEngineFailure, type EngineFailureContext } from "./classify.ts";
-import { startAdmissionWatcher, startPodWatcher, type WatchOptions } from "./clusterWatchers.ts";
+import { startActivityWatcher, startAdmissionWatcher, startPodWatcher, type WatchOptions } from "./clusterWatchers.ts";
 import { createEngineEventCollector, type EngineEventSummary } from "./collect.ts";
 import { type EngineOptions, type OpenedPulumiStack, openPulumiStack, requireStackFile } from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
@@ -134,11 +134,13 @@ async function runOperation<T>(
   const env = { ...process.env, ...options.env };
   const clean = (text: string): string => redactEngineOutput(text, env);
   const pods = operation === "up" ? startPodWatcher(name, options, clean) : undefined;
+  const activity = operation === "up" && options.onEvent ? startActivityWatcher(name, options, clean) : undefined;
   const admission = operation === "up" ? startAdmissionWatcher(name, options) : undefined;
   const stopSignal = admission ? AbortSignal.any([admission.signal, options.signal ?? []].flat()) : options.signal;
   const { signal, onEvent: observeEvent, isEngineStopping } = forwardFirstAbortSignal(stopSignal);
   const events = createEngineEventCollector(clean, (event) => {
     pods?.onEvent(event);
+    activity?.onEvent(event);
     const isStopped = event.kind === "failed" && (isEngineStopping() || stopSignal?.aborted);
     options.onEvent?.(isStopped ? { ...event, stopped: true } : event);
   });
@@ -206,6 +208,7 @@ async function runOperation<T>(
     throw classifyEngineFailure(error, context);
   } finally {
     pods?.stop();
+    activity?.stop();
     admission?.stop();
   }
 }
