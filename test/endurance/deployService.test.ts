@@ -248,7 +248,7 @@ describe("the deploy service, in a browser", function () {
       write(stateFile, approved);
       await browser.submit("Preview again");
       await shows(/^Needs approval/);
-      assert.equal(entry, `refused it, as the plan differs in: ${parts}`);
+      assert.equal(entry, `rejected the update, because the plan differs in: ${parts}`);
       assert.ok(stateAfter === state);
       assert.equal(pod.metadata?.uid, metadata?.uid);
     });
@@ -265,14 +265,14 @@ describe("the deploy service, in a browser", function () {
     await kill();
     await shows(/The service does not answer/, ".offline:not([hidden])");
     await start();
-    await shows(/ended in the middle of this update.*StatefulSet \S+ was under way/s);
+    await shows(/exited during this update.*StatefulSet \S+ was in progress/s);
     await photograph("interrupted");
     await browser.submit("Preview again");
     await shows(/^Needs approval/);
     await browser.submit("Approve");
     await browser.submit("Apply");
     await shows(/Another operation holds the stack's lock.*pid \d+/s);
-    await browser.submit("That process is dead: release its lock");
+    await browser.submit("Release the lock of a dead process");
     await browser.submit("Apply");
     await shows(/^Applied/);
     const [pod] = await platform.pods.untilReady("kafka", 1);
@@ -298,7 +298,7 @@ describe("the deploy service, in a browser", function () {
     assert.match(comment, /with data loss\n\nFingerprint: .*\n\n.*Data that is lost.*\n.*\norders: deleted/);
     await browser.type("confirmed", "y");
     await browser.submit("Approve");
-    assert.match(await browser.text(), /This plan loses data\. Type shop/);
+    assert.match(await browser.text(), /This plan deletes data\. Type shop/);
     await visit("bob", path);
     await browser.type("confirmed", STACK);
     await browser.submit("Approve");
