@@ -185,6 +185,7 @@ async function runOperation<T>(
       topicPlan,
       userPlan,
       settingsPlan: isPreview ? planned.settingsPlan().map(clean) : [],
+      ...planned.settingsOverview(),
       volumePlan,
       ...(isPreview ? { fingerprint: await computeFingerprint(found, target, planned) } : {}),
       isUpToDate: isPreview && steps.length === 0 && !changesOutputs,

@@ -87,8 +87,8 @@ export interface OperationResult {
    */
   readonly topicPlan: readonly string[];
   /**
-   * The preview's description of what happens to users, one line each. Revoked users come first, then new and unlocked
-   * users.
+   * The preview's description of what happens to users, one line each. Revoked users come first, then users that are new,
+   * are unlocked or gain permissions.
    */
   readonly userPlan?: readonly string[];
   /**
@@ -96,6 +96,10 @@ export interface OperationResult {
    * preview fills this in.
    */
   readonly settingsPlan?: readonly string[];
+  /** The sections of the settings, such as `connect`, that are switched off both before and after the change. */
+  readonly disabledComponents?: readonly string[];
+  /** The preview's description of a first deployment: the Kafka version, the brokers, the topics and so on. */
+  readonly newStackPlan?: readonly string[];
   /** The preview's description of what happens to volumes that existed before the stack, one line each. */
   readonly volumePlan: readonly string[];
   /**

@@ -144,7 +144,7 @@ describe("the deploy service, in a browser", function () {
     await browser.type("title", "A platform for orders");
     await browser.submit("Preview");
     await shows(/Needs approval Somebody else has to approve your change/);
-    assert.match(await browser.text(), /New stack\s+Its state is empty: all \d+ resources are created/);
+    assert.match(await browser.text(), /New stack\s+Kafka \d[^]*The stack's state is empty/);
     await visit("bob", "/proposals/1");
     await browser.submit("Approve");
     await browser.submit("Apply");

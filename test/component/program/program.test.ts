@@ -313,7 +313,7 @@ describe("the restart plan", function () {
     const after = async (change: Record<string, unknown>, preview: boolean, before = last) =>
       (await runProgram(engineConfig("dev", change), [], before, preview)).outputs["restartPlan"];
     const [line = "", ...because] = (await after(larger, true)) as string[];
-    assert.match(line, /^brokers: kafka-0 restarts, with no other to serve meanwhile, because of$/);
+    assert.match(line, /^brokers: kafka-0 restarts, with downtime, because of$/);
     assert.ok(
       because.some((why) => /kafka\.terminationGrace: \d+ → 301000/.test(why)),
       because.join("\n"),
