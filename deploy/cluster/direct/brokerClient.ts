@@ -52,9 +52,13 @@ export async function withBrokerClient<T>(
   setMaxListeners(0, signal);
   const connections = createConnections(stack, { ...options, timeoutMs }, signal);
   const aborted = new Promise<never>((_resolve, reject) => {
-    signal.addEventListener("abort", () => reject(signal.reason as Error));
+    signal.addEventListener("abort", () => {
+      reject(signal.reason as Error);
+    });
   });
-  const stop = (): void => lifetime.abort(outerSignal?.reason);
+  const stop = (): void => {
+    lifetime.abort(outerSignal?.reason);
+  };
   outerSignal?.addEventListener("abort", stop);
   const timer = setTimeout(() => {
     lifetime.abort(new BrokerDeadlineError(`The brokers did not respond within ${formatDuration(timeoutMs)}.`));
@@ -104,12 +108,16 @@ class ForwardedClient extends Base {
   }
 
   override [kGetBootstrapConnection](done: Callback<Connection>): void {
-    this.#connections.any().then((connection) => done(null, connection), done);
+    this.#connections.any().then((connection) => {
+      done(null, connection);
+    }, done);
   }
 
   override [kGetConnection]({ host }: { readonly host: string }, done: Callback<Connection>): void {
     // A broker advertises its pod's name in the headless Service.
     const [pod = ""] = host.split(".");
-    this.#connections.to(pod).then((connection) => done(null, connection), done);
+    this.#connections.to(pod).then((connection) => {
+      done(null, connection);
+    }, done);
   }
 }

@@ -1,12 +1,13 @@
 /** Keeps one authenticated connection to each broker pod, and chooses a broker that responds. */
+import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { KubeConfig, V1Pod } from "@kubernetes/client-node";
 import { apiVersionsV3, Connection } from "@platformatic/kafka";
-import { describeError, isTransientError } from "../../../kafka/client/retry.ts";
+import { describeError, isTransientError, TransientError } from "../../../kafka/client/retry.ts";
 import { formatDuration } from "../../../kafka/values/units.ts";
 import { isPodReadyOrDone } from "../cluster.ts";
 import { type AdminLogin, type BrokerEndpoint, brokerEndpoints } from "./endpoints.ts";
-import { BrokerUnreachableError, MissingPermissionError } from "./errors.ts";
+import { BrokerUnreachableError, MissingPermissionError, PortForwardError } from "./errors.ts";
 import { LOOPBACK, openPortForward, serveOnce } from "./portForward.ts";
 
 export const CLIENT_ID = "kafka-platform-cli";
@@ -73,10 +74,7 @@ export class BrokerConnections {
       if (connection) return connection;
     }
     return Promise.any(attempts).catch((failure: unknown) => {
-      const errors = (failure as AggregateError).errors as Error[];
-      const permanent = errors.find((error) => !(error instanceof BrokerUnreachableError));
-      const reasons = errors.slice(0, 3).map(({ message }) => message);
-      throw permanent ?? new BrokerUnreachableError(`No broker responds. ${reasons.join(" ")}`);
+      throw summarizeFailures((failure as AggregateError).errors as Error[]);
     });
   }
 
@@ -118,7 +116,9 @@ export class BrokerConnections {
     let tunnel: Duplex | undefined;
     const logIn = async (): Promise<Connection> => {
       tunnel = await openPortForward(kubeconfig, { namespace, pod, port }, lifetime.signal);
-      const localPort = await serveOnce(tunnel, ({ remotePort }) => remotePort === connection.socket?.localPort);
+      // The connection has no socket until it connects.
+      const ownPort = (): number | undefined => (connection.socket as Socket | undefined)?.localPort;
+      const localPort = await serveOnce(tunnel, ({ remotePort }) => remotePort === ownPort());
       await connection.connect(LOOPBACK, localPort);
       // Without a login, only a response shows that a broker is at the other end.
       if (!sasl) await apiVersionsV3.api.async(connection, CLIENT_ID, "1");
@@ -126,8 +126,8 @@ export class BrokerConnections {
     };
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<never>((_resolve, reject) => {
-      const message = `Broker ${pod} did not respond within ${formatDuration(connectTimeoutMs)}.`;
-      timer = setTimeout(() => reject(new BrokerUnreachableError(message)), connectTimeoutMs).unref();
+      const error = new TransientError(`no response within ${formatDuration(connectTimeoutMs)}`);
+      timer = setTimeout(reject, connectTimeoutMs, error).unref();
     });
     try {
       return await Promise.race([logIn(), timeout]);
@@ -141,11 +141,20 @@ export class BrokerConnections {
   }
 }
 
+/** Chooses one error for the failures of all brokers. It prefers an error that waiting will not resolve. */
+function summarizeFailures(errors: readonly Error[]): Error {
+  const [first] = errors;
+  if (first && errors.every((error) => error instanceof PortForwardError)) return first;
+  const permanent = errors.find((error) => !(error instanceof BrokerUnreachableError));
+  return permanent ?? new BrokerUnreachableError(`No broker responds. ${first?.message ?? ""}`);
+}
+
 function explainFailure(pod: string, error: unknown, tunnel: Duplex | undefined): Error {
-  if (error instanceof MissingPermissionError || error instanceof BrokerUnreachableError) return error;
+  if (error instanceof MissingPermissionError) return error;
   const reason = describeError(tunnel?.errored ?? error).replace(/\.$/, "");
+  if (!tunnel) return new PortForwardError(`Could not forward a port to pod ${pod}: ${reason}.`);
   // The library reports a connection that closes during the login as an authentication error.
-  const isRejected = tunnel && !tunnel.errored && !isTransientError(error) && !reason.includes("Connection closed");
+  const isRejected = !tunnel.errored && !isTransientError(error) && !reason.includes("Connection closed");
   return isRejected
     ? new Error(`Could not log in to broker ${pod}: ${reason}.`)
     : new BrokerUnreachableError(`Broker ${pod} is unreachable: ${reason}.`);

@@ -15,5 +15,8 @@ export class MissingPermissionError extends Error {
 /** Thrown when a broker is down or does not respond. A later attempt may succeed. */
 export class BrokerUnreachableError extends TransientError {}
 
+/** Thrown when Kubernetes does not open a port-forward. The broker itself may be healthy. */
+export class PortForwardError extends BrokerUnreachableError {}
+
 /** Thrown when the work with the brokers takes longer than its deadline allows. */
 export class BrokerDeadlineError extends Error {}

@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { Duplex, PassThrough, pipeline, type Writable } from "node:stream";
+import { text } from "node:stream/consumers";
 import { type KubeConfig, PortForward } from "@kubernetes/client-node";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { MissingPermissionError } from "./errors.ts";
@@ -35,7 +36,11 @@ export async function openPortForward(
   stream.on("error", () => undefined);
   // Each channel begins with an empty chunk.
   const sink = (write: (chunk: Buffer) => void) =>
-    ({ write: (chunk: Buffer) => chunk.length > 0 && write(chunk) }) as unknown as Writable;
+    ({
+      write: (chunk: Buffer) => {
+        if (chunk.length > 0) write(chunk);
+      },
+    }) as unknown as Writable;
   const output = sink((chunk) => stream.push(chunk));
   const errors = sink((chunk) => stream.destroy(new Error(describeForwardingError(chunk.toString(), port))));
   const socket = (await new PortForward(withAbortSignal(kubeconfig, signal))
@@ -56,6 +61,22 @@ export async function openPortForward(
   if (signal.aborted) close();
   if (stream.destroyed) release();
   return stream;
+}
+
+/** Sends a text to a port of a pod, and returns everything that the server sends until it closes the connection. */
+export async function askPodPort(
+  kubeconfig: KubeConfig,
+  target: PodPort,
+  request: string,
+  timeoutMs: number,
+): Promise<string> {
+  const stream = await openPortForward(kubeconfig, target, AbortSignal.timeout(timeoutMs));
+  try {
+    stream.write(request);
+    return await text(stream);
+  } finally {
+    stream.destroy();
+  }
 }
 
 /**
@@ -97,8 +118,7 @@ function toConnectionError(event: unknown, namespace: string): Error {
   const [, status] = /^Unexpected server response: (\d+)$/.exec(getErrorMessage(error)) ?? [];
   // A WebSocket request counts as `get`. Newer API servers also require `create`, which kubectl needs too.
   if (status === "403") return new MissingPermissionError("get and create pods/portforward", namespace);
-  if (status === "404") return new Error("the pod does not exist or is not running");
-  return new Error(`the port-forward failed: ${status ? `HTTP status ${status}` : getErrorMessage(error)}`);
+  return new Error(status ? `the API server responded with status ${status}` : getErrorMessage(error));
 }
 
 /** Shortens the container runtime's message, which includes the ids of the pod and its network namespace. */
