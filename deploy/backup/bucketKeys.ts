@@ -34,7 +34,9 @@ export async function findMissingBucketKeys(
     );
   // A session token means that the keys are temporary and expire with it.
   if ((env["AWS_SESSION_TOKEN"] ?? "") !== "")
-    throw new Error(`${ID} is one that expires, as AWS_SESSION_TOKEN is set: backups need keys that stay.`);
+    throw new Error(
+      `${ID} is a temporary key, because AWS_SESSION_TOKEN is set. Backups need a key that does not expire.`,
+    );
   return { [ID]: id, [SECRET]: key, ...(bundle === "" ? {} : { "ca.crt": readFileSync(bundle, "utf8") }) };
 }
 

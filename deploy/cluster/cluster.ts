@@ -92,7 +92,7 @@ export async function requireCronJobPodSpec(
   const [pod, ...others] = await listCronJobPodSpecs(access, namespace, role);
   if (!pod)
     throw new Error(
-      `Namespace ${namespace} has no CronJob for backups: is backup.enabled, and does the part wait for a key?`,
+      `Namespace ${namespace} has no CronJob for backups. Set backup.enabled and the settings of the bucket, and deploy the stack.`,
     );
   if (others.length > 0)
     throw new Error(`Namespace ${namespace} has backups of several stacks; run the CronJob's own Job.`);
@@ -154,7 +154,7 @@ export async function findIdenticalRunningJob(
   for (const { metadata, spec } of items.filter((candidate) => !isJobFinished(candidate))) {
     const job = metadata?.name ?? "";
     const other = spec?.template.spec?.containers[0]?.command ?? [];
-    if (isDeepStrictEqual(other, command)) return job;
+    if (isDeepStrictEqual(withoutJsonFlag(other), withoutJsonFlag(command))) return job;
     const conflictText = conflict(other);
     if (conflictText !== undefined)
       throw new Error(
@@ -163,6 +163,9 @@ export async function findIdenticalRunningJob(
   }
   return undefined;
 }
+
+/** The flag changes only the output, so it does not make a Job a different one. */
+const withoutJsonFlag = (command: readonly string[]): string[] => command.filter((word) => word !== "--json");
 
 const isJobFinished = ({ status }: V1Job): boolean =>
   (status?.conditions ?? []).some(
