@@ -1,4 +1,6 @@
 /** Describes what a first deployment sets up, because it has no previous settings to compare with. */
+import { DEFAULT_SETTINGS } from "../../components/defaults.ts";
+import { getAtPath } from "../../components/shared/settings/path.ts";
 import { pluralize, summarizeList } from "../../kafka/values/messageText.ts";
 import { type AppliedSettingsByPath, toAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 
@@ -15,7 +17,9 @@ const formatNames = (noun: string, names: readonly string[]): string[] =>
 
 export function describeNewStack(values: AppliedSettingsByPath): string[] {
   const { kafka, namespace, security, topics, users, clients } = toAppliedSettings(values);
-  const features = sectionsWithEnabledFlag(values, true);
+  const features = sectionsWithEnabledFlag(values, true).filter(
+    (key) => getAtPath(DEFAULT_SETTINGS, [key, "enabled"]) !== true,
+  );
   return [
     `Kafka ${kafka.version} in namespace ${namespace.name}, security mode ${security.mode}`,
     `${pluralize(kafka.replicas, "broker")} with a volume of ${kafka.storage.data}${kafka.replicas === 1 ? "" : " each"}, replication factor ${kafka.replicationFactor}`,
@@ -28,6 +32,6 @@ export function describeNewStack(values: AppliedSettingsByPath): string[] {
       Object.entries(users.items).flatMap(([name, { state }]) => (state === "absent" ? [] : [name])),
     ),
     ...formatNames("client namespace", Object.keys(clients.namespaces)),
-    ...(features.length > 0 ? [`switched on: ${features.join(", ")}`] : []),
+    ...(features.length > 0 ? [`optional components: ${features.join(", ")}`] : []),
   ];
 }

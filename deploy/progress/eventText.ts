@@ -51,10 +51,12 @@ export function formatChangeCounts(changes: OpMap, planned: boolean): string {
   const words: Readonly<Record<string, string>> = {
     same: "unchanged",
     replace: planned ? "to replace" : "replaced",
-    ...(planned ? { discard: "to keep" } : {}),
   };
   const verb = (op: string): string => words[op] ?? (planned ? `to ${op}` : (STEP_VERBS[op]?.[1] ?? op));
-  const parts = Object.entries(changes).map(([op, count]) => `${count} ${verb(op)}`);
+  // A discarded resource was only read. It is not counted as kept, because it may be deleted with its namespace.
+  const parts = Object.entries(changes)
+    .filter(([op]) => op !== "discard")
+    .map(([op, count]) => `${count} ${verb(op)}`);
   return parts.length > 0 ? parts.join(", ") : "nothing to do";
 }
 

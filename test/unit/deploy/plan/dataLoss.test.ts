@@ -187,6 +187,7 @@ describe("deploy: text for people", () => {
   it("names counts by what is planned or done", () => {
     assert.equal(formatChangeCounts({ create: 2, same: 40 }, true), "2 to create, 40 unchanged");
     assert.equal(formatChangeCounts({ create: 2, replace: 1 }, false), "2 created, 1 replaced");
+    assert.equal(formatChangeCounts({ delete: 2, discard: 1 }, false), "2 deleted");
   });
 
   it("takes from a preview what becomes of pods and topics, and shows it", () => {
