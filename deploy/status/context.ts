@@ -1,10 +1,12 @@
 /** What all readers of `status` share. */
 import type { Settings } from "../../components/settings.ts";
+import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { describeError } from "../../kafka/client/retry.ts";
 import { firstNodeId } from "../../kafka/quorum.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiServer/client.ts";
 import { defaultKubeconfigPath, type KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { withBrokerClient } from "../cluster/direct/brokerClient.ts";
 import type { UnseenPart } from "./report.ts";
 
 export interface StatusTarget {
@@ -21,6 +23,8 @@ export interface StatusTarget {
 export interface StatusContext extends StatusTarget {
   readonly namespace: string;
   readonly kubernetes: KubernetesClient;
+  /** Opens a separate set of connections to the brokers. */
+  readonly withBrokers: (work: (client: KafkaClusterClient) => Promise<void>) => Promise<void>;
   readonly unseen: UnseenPart[];
   /** Returns a `catch` handler that records a part as not seen, so that the other parts can still be shown. */
   readonly skip: (what: string) => (error: unknown) => undefined;
@@ -37,10 +41,12 @@ export function createStatusContext(target: StatusTarget): StatusContext {
   const namespace = settings.namespace.name;
   const unseen: UnseenPart[] = [];
   const firstController = firstNodeId("controllers");
+  const timeouts = { timeoutMs: 3 * timeoutMs, connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
   return {
     ...target,
     namespace,
     kubernetes: createKubernetesClient(access, { timeoutMs, retryMs: 1_000 }),
+    withBrokers: (work) => withBrokerClient(target, work, timeouts),
     unseen,
     skip: (what) => (error) => {
       unseen.push({ what, reason: describeFailure(error) });

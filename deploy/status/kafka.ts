@@ -5,7 +5,6 @@ import { currentDiskGuardProducerRate } from "../../components/balance/job/guard
 import { readThrottleRates } from "../../components/rollout/job/reassign/throttle.ts";
 import { readBrokerVolume, totalReplicaBytes } from "../../components/rollout/job/reassign/volumes.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
-import { withBrokerClient } from "../cluster/direct/brokerClient.ts";
 import type { StatusContext } from "./context.ts";
 import { readLag } from "./lag.ts";
 import { type Metadata, readMinIsr } from "./partitions.ts";
@@ -40,14 +39,13 @@ export interface KafkaView {
 }
 
 export async function readKafka(context: StatusContext): Promise<KafkaView> {
-  const { timeoutMs, skip } = context;
+  const { withBrokers, skip } = context;
   const view: KafkaView = { brokers: new Map() };
-  const options = { timeoutMs: 3 * timeoutMs, connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
   // The questions for the controllers get their own connection. A broker answers the requests of a connection in order,
   // so without a quorum they would hold up all others.
   const [brokers, controllers] = await Promise.allSettled([
-    withBrokerClient(context, (client) => askBrokers(client, context, view), options),
-    withBrokerClient(context, (client) => askControllers(client, context, view), options),
+    withBrokers((client) => askBrokers(client, context, view)),
+    withBrokers((client) => askControllers(client, context, view)),
   ]);
   if (!view.metadata) return { ...view, error: brokers.status === "rejected" ? brokers.reason : undefined };
   if (brokers.status === "rejected") skip("some details of the brokers")(brokers.reason);

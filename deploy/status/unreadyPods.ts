@@ -46,8 +46,8 @@ export async function diagnoseUnreadyPod(
     if (isImagePullFailing(container)) return diagnosis("no image", `the image ${container.image} cannot be pulled`);
     if (ranOutOfMemory(container)) return diagnosis("out of memory", `${subject} ran out of memory`);
     if (isCrashLooping(container)) return diagnosis("crashing", `${subject} keeps crashing`, previousLog);
-    const { reason, message } = container.state?.waiting ?? {};
-    if (reason?.endsWith("Error")) return diagnosis("failing", `${subject} cannot start (${message ?? reason})`);
+    const waiting = container.state?.waiting;
+    if (waiting?.reason?.endsWith("Error")) return diagnosis("failing", `${subject} cannot start (${waiting.message ?? waiting.reason})`);
   }
   const preparing = [...inits, server].find((container) => container?.state?.running && !container.started);
   if (preparing) {

@@ -105,20 +105,20 @@ function listBackups(cronJobs: readonly V1CronJob[], brokers: string): BackupSta
   return kinds.flatMap(([kind, cronJob]) => {
     const { metadata, spec, status } = cronJobs.find((found) => found.metadata?.name === cronJob) ?? {};
     if (!spec) return [];
-    const { lastSuccessfulTime, lastScheduleTime, active = [] } = status ?? {};
+    const lastSuccessfulTime = status?.lastSuccessfulTime;
     const since = (lastSuccessfulTime ?? metadata?.creationTimestamp)?.getTime() ?? 0;
     return {
       kind,
       cronJob,
       lastSuccessAt: lastSuccessfulTime?.toISOString() ?? null,
-      lastRunFailed: active.length === 0 && (lastScheduleTime?.getTime() ?? 0) > since,
+      lastRunFailed: !status?.active?.length && (status?.lastScheduleTime?.getTime() ?? 0) > since,
       overdue: Date.now() - since > maxHoursBetweenRuns(spec.schedule) * HOUR_MS,
     };
   });
 }
 
 function describeRollingRestart({ metadata, spec, status }: V1StatefulSet, pods: readonly V1Pod[]): ChangeStatus[] {
-  const { name = "" } = metadata ?? {};
+  const name = metadata?.name ?? "";
   const own = pods.filter((pod) => pod.metadata?.name?.replace(/-\d+$/, "") === name);
   const updated = own.filter((pod) => pod.metadata?.labels?.["controller-revision-hash"] === status?.updateRevision);
   const [done, total] = [updated.filter(isPodReadyOrDone).length, spec?.replicas ?? 0];
