@@ -47,7 +47,8 @@ export async function diagnoseUnreadyPod(
     if (ranOutOfMemory(container)) return diagnosis("out of memory", `${subject} ran out of memory`);
     if (isCrashLooping(container)) return diagnosis("crashing", `${subject} keeps crashing`, previousLog);
     const waiting = container.state?.waiting;
-    if (waiting?.reason?.endsWith("Error")) return diagnosis("failing", `${subject} cannot start (${waiting.message ?? waiting.reason})`);
+    if (waiting?.reason?.endsWith("Error"))
+      return diagnosis("failing", `${subject} cannot start (${waiting.message ?? waiting.reason})`);
   }
   const preparing = [...inits, server].find((container) => container?.state?.running && !container.started);
   if (preparing) {

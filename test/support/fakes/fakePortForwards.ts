@@ -49,7 +49,9 @@ export function kafkaPod(name: string, { ready = true, sasl = false, otherPort =
   const pod: unknown = {
     metadata: { name, labels: labelsOf(name.replace(/-\d+$/, "")) },
     spec: {
-      containers: [{ name: "kafka", ports: [{ name: "tcp-client", containerPort: 9092 }, { containerPort: otherPort }] }],
+      containers: [
+        { name: "kafka", ports: [{ name: "tcp-client", containerPort: 9092 }, { containerPort: otherPort }] },
+      ],
       volumes: sasl ? [{ name: "secrets", secret: { secretName: "kafka-nodes" } }] : [],
     },
     status: {
