@@ -9,7 +9,8 @@ const OUTCOMES = { refused: "refused", unchanged: "no changes", changes: "change
 const MAX_CONTENT_CHARS = 55_000;
 
 const isNeverCut = ({ kind, title }: PlanPart): boolean => kind === "danger" || title === PART_TITLES.deleted;
-const comesLast = ({ kind, title }: PlanPart): boolean => kind === "detail" || title === PART_TITLES.warnings;
+const comesLast = ({ kind, title }: PlanPart): boolean =>
+  kind === "detail" || title === PART_TITLES.warnings || title === PART_TITLES.standingWarnings;
 
 /**
  * Losses and deletions are always complete, and the other parts share the room that is left. If the complete parts alone need

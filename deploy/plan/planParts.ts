@@ -18,6 +18,7 @@ import {
 } from "./objectChanges.ts";
 import { formatPodChanges } from "./podChanges.ts";
 import { formatOtherSettings } from "./settingChanges.ts";
+import { groupWarnings } from "./warningGroups.ts";
 
 export interface PlanPart {
   readonly title: string;
@@ -37,6 +38,7 @@ export const PART_TITLES = {
   /** This part is never truncated either, although it loses no data. */
   deleted: "Objects that are deleted",
   warnings: "Warnings",
+  standingWarnings: "Warnings about unchanged settings",
 } as const;
 
 /** Whether the plan closes a listener. */
@@ -90,11 +92,14 @@ export function planParts(plan: OperationResult, closing: readonly Connection[] 
       : closing.map(({ from, port }) => `${from}, port ${port}`);
   const changed = changedResources(plan.steps);
   const namespace = mainNamespace(changed);
-  const summary = summaryParts(plan, false);
+  const summary = summaryParts(plan, false).filter(({ title }) => title !== PART_TITLES.warnings);
+  const warnings = groupWarnings(plan);
   const parts: PlanPart[] = [
     ...summary.filter(({ kind }) => kind === "danger"),
     { kind: "danger", title: "Clients that are cut off", lines: clients },
     ...summary.filter(({ kind }) => kind !== "danger"),
+    { kind: "change", title: PART_TITLES.warnings, lines: warnings.aboutChange },
+    { kind: "change", title: PART_TITLES.standingWarnings, lines: warnings.aboutUnchangedSettings },
     {
       kind: "detail",
       title: "Resources",
