@@ -29,7 +29,7 @@ import {
   parseAgentChecks,
   type VerificationCheck,
 } from "./verification/agentLog.ts";
-import { type DeployedServers, readServerPodStates } from "./verification/unreadyPods.ts";
+import { checkServerPods, type ServerPodChecks } from "./verification/unreadyPods.ts";
 import { checkZones, needsReplicaZoneReport } from "./zones/checks.ts";
 import { brokerZonesOf, readPodZones } from "./zones/podZones.ts";
 
@@ -45,6 +45,8 @@ export interface Verification {
 }
 
 export interface VerifyOptions extends EngineOptions {
+  /** The flags that suggested commands need to select the same cluster, such as `--local`. */
+  readonly flags?: string | undefined;
   /** Is called for each broker, controller and ZooKeeper member that is not ready, before the Job starts. */
   readonly onUnreadyPod?: (check: VerificationCheck) => void;
   /** Receives a line when the Job starts, and when it has to retry a check although all pods are ready. */
@@ -86,7 +88,12 @@ export async function verify(stack: string, options: VerifyOptions = {}): Promis
   const namespace = settings.namespace.name;
   const pod = await readJobPodSpec(access, namespace, settings.names.verifyJob);
   const expected = readHealthExpectations(pod);
-  const inspectServers = () => checkServerPods(access, { ...settings, brokers: expected?.dataClaims.length });
+  // If the pods cannot be listed, the diagnosis reports that, and the Job still finds a broker that is down.
+  const inspectServers = (): Promise<ServerPodChecks> =>
+    checkServerPods({ stack, access, settings, flags: options.flags }, expected?.dataClaims.length).catch(() => ({
+      failures: [],
+      allBrokersDown: false,
+    }));
   const servers = await inspectServers();
   for (const check of servers.failures) options.onUnreadyPod?.(check);
   const diagnosis = await diagnosePods(access, [namespace]).then(
@@ -144,22 +151,6 @@ export async function verify(stack: string, options: VerifyOptions = {}): Promis
 }
 
 const isApplicable = ({ isInapplicable }: UntimedCheckResult): boolean => isInapplicable !== true;
-
-async function checkServerPods(
-  access: KubeconfigSource,
-  servers: DeployedServers,
-): Promise<{ readonly failures: readonly VerificationCheck[]; readonly allBrokersDown: boolean }> {
-  // If the pods cannot be listed, the diagnosis reports that, and the Job still finds a broker that is down.
-  const states = await readServerPodStates(access, servers).catch(() => undefined);
-  return {
-    failures: (states?.unready ?? []).map(({ name, reason, see }) => ({
-      title: `${name} is not ready`,
-      state: "FAIL",
-      detail: `${reason}. See: ${see}`,
-    })),
-    allBrokersDown: states?.allBrokersDown ?? false,
-  };
-}
 
 function runChecks(
   access: KubeconfigSource,

@@ -191,12 +191,10 @@ describe("deploy: verify", () => {
   });
 
   describe("with a broker down", () => {
-    const READY = { conditions: [{ type: "Ready", status: "True" }] };
-    const SIDECAR = { name: "sidecar", started: true, ready: true };
-    const LOGS = "kubectl -n kafka logs kafka-0 -c";
-    const DESCRIBE = "kubectl -n kafka describe pod kafka-0";
-    const kafka = (status: object) => ({ containerStatuses: [SIDECAR, { name: "kafka", ready: false, ...status }] });
-    const CRASHED = kafka({ state: { waiting: {} }, lastState: { terminated: { exitCode: 1 } } });
+    const READY = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
+    const CRASHED = {
+      containerStatuses: [{ name: "kafka", restartCount: 3, lastState: { terminated: { exitCode: 1 } } }],
+    };
     function brokers(statuses: readonly (object | undefined)[], replicas = 3): void {
       api.objects.set("statefulsets", [{ metadata: { name: "kafka" }, spec: { replicas } }]);
       for (const [ordinal, status] of statuses.entries()) {
@@ -215,41 +213,25 @@ describe("deploy: verify", () => {
       assert.equal((api.jobs[1]?.spec as { activeDeadlineSeconds?: number } | undefined)?.activeDeadlineSeconds, 45);
     });
 
-    const unscheduled = { type: "PodScheduled", status: "False", message: "0/1 nodes are available. preemption: no" };
-    const onLostNode = [
-      { type: "Ready", status: "False" },
-      { type: "ContainersReady", status: "True" },
-    ];
-    const killed = { terminated: { exitCode: 137, reason: "OOMKilled" } };
     for (const [status, reason, see] of [
-      [CRASHED, "container kafka exited with code 1", `${LOGS} kafka`],
-      [kafka({ state: { running: {} } }), "container kafka is starting", `${LOGS} kafka`],
-      [
-        kafka({ state: { running: {} }, lastState: killed }),
-        "container kafka ran out of memory and is starting again",
-        `${LOGS} kafka --previous`,
-      ],
-      [
-        kafka({ image: "kafak:4", state: { waiting: { reason: "ImagePullBackOff" } } }),
-        "container kafka cannot pull the image kafak:4",
-        DESCRIBE,
-      ],
-      [kafka({ started: true }), "2 replicas are behind", `${LOGS} sidecar`],
-      [{ conditions: [unscheduled] }, "the pod cannot be scheduled (0/1 nodes are available)", DESCRIBE],
-      [{ conditions: onLostNode }, "its Kubernetes node b is not ready", "kubectl describe node b"],
-      [undefined, "the pod does not exist", "kubectl -n kafka describe statefulset kafka"],
+      [CRASHED, "container kafka keeps crashing", "logs kafka-0 -c kafka --previous"],
+      [undefined, "the pod does not exist", "describe statefulset kafka"],
     ] as const) {
       it(`gives the reason "${reason}"`, async () => {
         brokers([status, READY, READY]);
-        api.log = "not ready: no answer\nready\nnot ready: 2 replicas are behind\nreloaded the certificates";
-        assert.equal((await run()).shown.at(2), `FAIL  kafka-0 is not ready: ${reason}. See: ${see}`);
+        api.log = "verify: 0 ok, 0 failed, 0 skipped";
+        const kubectl = `kubectl --kubeconfig ${api.kubeconfig} -n kafka`;
+        assert.equal((await run()).shown.at(2), `FAIL  kafka-0 is not ready: ${reason}. See: ${kubectl} ${see}`);
       });
     }
 
     it("misses a broker that was deployed, but not a pod that is being removed", async () => {
       brokers([READY, READY, undefined, CRASHED], 2);
       const failures = (await run()).shown.filter((line) => line.startsWith("FAIL"));
-      assert.match(failures.join("\n"), /^FAIL {2}kafka-2 is not ready: StatefulSet kafka was scaled to 2[^\n]*$/);
+      assert.match(
+        failures.join("\n"),
+        /^FAIL {2}kafka-2 is not ready: StatefulSet kafka is scaled to 2 pods\. Run: .* up dev --refresh$/,
+      );
     });
 
     it("starts no Job if no broker is ready", async () => {
