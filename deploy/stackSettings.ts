@@ -42,7 +42,7 @@ export function loadStackSettings(
   stack: string,
   { dir = PROJECT_ROOT, file, set = [], isNew = false }: StackSettingsSource = {},
 ): LoadedSettings {
-  const location = { file: file ?? `Pulumi.${basename(stack)}.yaml`, project: readProjectName(dir) };
+  const location = { stack, file: file ?? `Pulumi.${basename(stack)}.yaml`, project: readProjectName(dir) };
   try {
     const loaded = loadSettings(readStackFileSettings(dir, basename(stack), file, isNew), {
       today: currentIsoDate(),

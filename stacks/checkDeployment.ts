@@ -72,6 +72,7 @@ export async function checkDeployment(
 }
 
 const currentStackFile = (): StackFileLocation => ({
+  stack: pulumi.getStack(),
   file: `Pulumi.${pulumi.getStack()}.yaml`,
   project: pulumi.getProject(),
 });

@@ -30,7 +30,7 @@ export async function findMissingBucketKeys(
   const [id, key, bundle] = [env[ID] ?? "", env[SECRET] ?? "", env["AWS_CA_BUNDLE"] ?? ""];
   if (id === "" || key === "")
     throw new Error(
-      `Namespace ${namespace} has no Secret ${secret}, which backup.secret names: set ${ID} and ${SECRET} in the environment, or create it.`,
+      `Namespace ${namespace} has no Secret ${secret} (backup.secret). Create the Secret, or set ${ID} and ${SECRET} in the environment.`,
     );
   // A session token means that the keys are temporary and expire with it.
   if ((env["AWS_SESSION_TOKEN"] ?? "") !== "")

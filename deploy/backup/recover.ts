@@ -63,7 +63,7 @@ export async function recoverPlatform(
   const namespace = settings.namespace.name;
   await assertBackupConfigured(stack, settings, engine);
   const savedState = await readRecoveryState(access, namespace);
-  if (savedState === undefined) await assertNoBrokers(stack, access, settings);
+  if (savedState === undefined) await assertNoBrokers(`${stack} ${engine.target ?? ""}`.trimEnd(), access, settings);
   const { secret } = settings.backup;
   const secretRef = secret === null ? undefined : { namespace, secret };
   const keys = secretRef && (await findMissingBucketKeys(access, secretRef, env));
@@ -140,7 +140,7 @@ const formatElapsed = (since: number): string => `${Math.round((Date.now() - sin
 
 async function assertBackupConfigured(stack: string, { backup }: Settings, engine: EngineOptions): Promise<void> {
   const missing = findMissingBackupSetting(backup);
-  if (!backup.enabled) throw new Error(`Stack "${stack}" has no backups: backup.enabled is false.`);
+  if (!backup.enabled) throw new Error(`Stack "${stack}" has no backups, because backup.enabled is false.`);
   if (missing) throw new Error(`Set backup.${missing.key}: expected ${missing.expected}.`);
   if (backup.bucket !== null) return;
   const outputs = await operations.outputs(stack, { ...engine, create: false }).catch((error: unknown) => {
@@ -158,7 +158,7 @@ async function assertBackupConfigured(stack: string, { backup }: Settings, engin
  * in the archive.
  */
 async function assertNoBrokers(
-  stack: string,
+  stackArguments: string,
   access: KubeconfigSource,
   { namespace: { name: namespace }, names }: Settings,
 ): Promise<void> {
@@ -169,11 +169,11 @@ async function assertNoBrokers(
   ]);
   if (sets.some(({ metadata }) => metadata?.name === names.brokers))
     throw new Error(
-      `Namespace ${namespace} already has brokers. To restore their metadata, run: ${commandLine(`backup restore ${stack}`)}`,
+      `Namespace ${namespace} already has brokers. To restore their metadata, run: ${commandLine(`backup restore ${stackArguments}`)}`,
     );
   if (claims.some(({ metadata }) => metadata?.name?.startsWith(`data-${names.brokers}-`)))
     throw new Error(
-      `Namespace ${namespace} has volumes of brokers. To recover from the bucket, delete them first. To keep their records, run: ${commandLine(`up ${stack}`)}`,
+      `Namespace ${namespace} has volumes of brokers. To recover from the bucket, delete them first. To keep their records, run: ${commandLine(`up ${stackArguments}`)}`,
     );
 }
 

@@ -6,8 +6,9 @@
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import type { EngineEvent, OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
+import { listStackFileNames } from "../../stacks/settings/files/stackNames.ts";
 import { CHANGED_SINCE_PREVIEW_RULE_ID, PREVIEW_DIGEST_FILE_ENV } from "../../stacks/state/previewGuard.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import {
@@ -20,7 +21,13 @@ import {
 import { classifyEngineFailure, type EngineFailureContext } from "./classify.ts";
 import { startActivityWatcher, startAdmissionWatcher, startPodWatcher, type WatchOptions } from "./clusterWatchers.ts";
 import { createEngineEventCollector, type EngineEventSummary } from "./collect.ts";
-import { type EngineOptions, type OpenedPulumiStack, openPulumiStack, requireStackFile } from "./engine.ts";
+import {
+  type EngineOptions,
+  type OpenedPulumiStack,
+  openPulumiStack,
+  requireStackFile,
+  stackFilePath,
+} from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
 import { readEscDefinition } from "./esc.ts";
 import { connectStackToProgram, type ProgramProcess, withProgramProcess } from "./programProcess.ts";
@@ -201,6 +208,7 @@ async function runOperation<T>(
       cancelled: options.signal?.aborted === true || (isEngineStopping() && !admission?.signal.aborted),
       backend: env["PULUMI_BACKEND_URL"] && clean(env["PULUMI_BACKEND_URL"]),
       target: options.target,
+      stackFiles: listStackFileNames(dirname(stackFilePath(name, options))),
       stuckPods: pods?.stuckPods() ?? [],
       refusedWorkloads: admission?.refused() ?? [],
       failedBeforeStop: admission?.failedBeforeStop() ?? [],

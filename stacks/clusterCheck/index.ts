@@ -74,9 +74,10 @@ function skippedCheckWarnings(input: ClusterRuleInput): ClusterProblem[] {
     {
       rule: "cluster-check-skipped",
       severity: "warning",
+      message: `Some checks of the cluster were skipped, so such problems would show only during the deployment: ${reasons.join(", ")}.`,
       path: "kubernetes",
       found: `no way to check ${reasons.join(", ")}`,
-      expected: "an answer to each check, without which a problem shows only during the deployment",
+      expected: "an answer to each check",
       remedy: "continue, or preview once with an account that has the optional rights in docs/platforms/permissions.md",
     },
   ];

@@ -13,6 +13,7 @@ import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { type FieldConflict, findFieldConflicts } from "../apiServer/fieldConflicts.ts";
 import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
 import { componentSpecsForSettings } from "../contents.ts";
+import { MANUAL_CHANGE_RULES } from "../settings/rules/inCluster.ts";
 import { readAppliedValue } from "./appliedSettings.ts";
 import type { PreviousUpdate } from "./read.ts";
 
@@ -27,6 +28,7 @@ export interface ManualChanges {
 }
 
 const NO_MANUAL_CHANGES: ManualChanges = { warnings: [], hasExtraNodes: false };
+const [CHANGED_BY_HAND, NOT_CHECKED] = MANUAL_CHANGE_RULES;
 const MAX_VALUE_LENGTH = 60;
 
 /**
@@ -119,7 +121,7 @@ function overwriteWarning(
   const [foundText, wantedText] = [displayValue(path, found) ?? "another value", displayValue(path, wanted)];
   const difference = wantedText === undefined ? "" : `, but the stack file specifies ${wantedText}`;
   return {
-    rule: "changed-by-hand",
+    rule: CHANGED_BY_HAND.id,
     severity: "warning",
     message: `${manager} set ${path} of ${title} to ${foundText}${difference}.`,
     path: `${title}, ${path}`,
@@ -140,7 +142,7 @@ function displayValue(path: string, value: unknown): string | undefined {
 }
 
 const lookupFailedWarning = (reason: string): SettingsProblem => ({
-  rule: "manual-changes-not-checked",
+  rule: NOT_CHECKED.id,
   severity: "warning",
   message: `The running objects could not be listed (${reason}), so changes that were made by hand are not shown.`,
   path: "kubernetes",

@@ -234,7 +234,7 @@ describe("a stack's life on the engine", function () {
       assert.ok(error instanceof RefusedByRuleError, String(error));
       const [problem] = error.problems;
       assert.deepEqual([problem?.rule, problem?.path], ["security-in-one-step", "security.alongside"]);
-      assert.match(problem?.found ?? "", /by an interrupted up$/);
+      assert.match(problem?.found ?? "", /compared with an interrupted deployment$/);
       return true;
     });
     await stack.up(ADOPTED);

@@ -86,7 +86,8 @@ function formatDetails(problem: PrintableProblem, { colors, width }: ProblemForm
   return [
     `  ${colors?.faint(`[${rule}]`) ?? `[${rule}]`} ${onOneLine(path)}${file === undefined ? "" : ` in ${file}`}`,
     ...(isBrief ? [] : [field("Found:", found), field("Expected:", expected)]),
-    field("Fix:", remedy),
+    // The remedy of an overridden error is the override's reason.
+    field(/^allowed(?: until \S+)?: /.test(remedy) ? "Status:" : "Fix:", remedy),
   ];
 }
 

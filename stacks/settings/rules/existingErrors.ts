@@ -46,6 +46,10 @@ export function downgradeExistingErrors(
   return problems.map((problem): SettingsProblem => {
     if (problem.severity !== "error" || !isPreexisting(problem)) return problem;
     const { override: _unneeded, ...rest } = problem;
-    return { ...rest, severity: "warning", remedy: `${problem.remedy}; the stack runs with it, so the change goes on` };
+    return {
+      ...rest,
+      severity: "warning",
+      remedy: `${problem.remedy}; this is only a warning, because the stack already runs with this value`,
+    };
   });
 }

@@ -10,6 +10,7 @@ import { unfinishedNodeSettings } from "../interrupted.ts";
 import { assertUnchangedSincePreview } from "../previewGuard.ts";
 import type { PreviousUpdate } from "../read.ts";
 import { firstDeploymentWarnings } from "./firstDeployment.ts";
+import { THEN_OVERRIDE } from "./rule.ts";
 import { CHANGE_RULES, UNREADABLE_SETTINGS_RULE } from "./table.ts";
 
 /**
@@ -67,20 +68,24 @@ function problemsFromUnfinished(
     .filter((problem) => !seen.has(formatProblem(problem)))
     .map((problem) => ({
       ...problem,
-      found: `${problem.found} by an interrupted up`,
-      remedy: `run that up again first; then ${problem.remedy}. Where it has touched no node, allow ${problem.rule} for a day`,
+      found: `${problem.found}, compared with an interrupted deployment`,
+      ...(problem.message === undefined
+        ? {}
+        : { message: `${problem.message} Some nodes may have the settings of an interrupted deployment.` }),
+      remedy: `finish the interrupted deployment with its settings first (if it changed no node, you can override this rule instead), and then ${problem.remedy}`,
     }));
 }
 
 function changeProblems(values: AppliedSettingsByPath, next: Settings): SettingsProblem[] {
   const previous = restoreAppliedSettings(values, next);
   if (previous instanceof Error) {
-    const expected = "the settings of the last up, a line each";
-    const remedy = `if another program wrote that output, compare by hand and allow ${UNREADABLE_SETTINGS_RULE.id} for a day`;
+    const expected = "the settings of the previous deployment, one per line";
+    const remedy = `if another program wrote this output, compare the settings by hand, ${THEN_OVERRIDE}`;
     return [
       {
         rule: UNREADABLE_SETTINGS_RULE.id,
         severity: "error",
+        summary: UNREADABLE_SETTINGS_RULE.summary,
         path: "appliedShape",
         found: previous.message,
         expected,

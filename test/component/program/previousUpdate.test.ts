@@ -60,7 +60,11 @@ describe("the state of a release", function () {
       ["12e4443", stateOf({ steps, applied: finished })],
     ] as const) {
       const next = (change: SettingsInput) => run(change, whole.outputs, state);
-      await assert.rejects(next(stack(9292)), /\[security-in-one-step\] .*\n +Found: .* by an interrupted up/, release);
+      await assert.rejects(
+        next(stack(9292)),
+        /\[security-in-one-step\] .*\n +Found: .* compared with an interrupted deployment/,
+        release,
+      );
       await assert.rejects(
         next(stack(9192, "10Gi")),
         /\[volume-shrunk\] kafka\.storage\.data.*\n +Found: +10Gi/,

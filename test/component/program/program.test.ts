@@ -206,7 +206,7 @@ describe("a change", function () {
     const constructed: string[] = [];
     await assert.rejects(
       runProgram(engineConfig("dev", beside(9292)), constructed, outputs, false, record),
-      /\[security-in-one-step\] security\.alongside.*\n +Found: .* by an interrupted up/,
+      /\[security-in-one-step\] security\.alongside.*\n +Found: .* compared with an interrupted deployment/,
     );
     assert.deepEqual(constructed, []);
     for (const change of [{}, beside(9192)]) {
@@ -227,7 +227,10 @@ describe("a change", function () {
     const applied = await runProgram(rotated("use"));
     const targeted = record(await runProgram(rotated("done"), [], applied.outputs, false, record(applied)));
     const left = { ...applied.outputs, stepsFinished: targeted };
-    await assert.rejects(runProgram(rotated("trust"), [], left, false, record(applied)), /by an interrupted up/);
+    await assert.rejects(
+      runProgram(rotated("trust"), [], left, false, record(applied)),
+      /compared with an interrupted deployment/,
+    );
     const whole = await runProgram(rotated("done"), [], left, false, record(applied));
     assert.equal(whole.outputs["stepsFinished"], record(whole).number);
     assert.ok(record(whole).number > targeted.number);

@@ -88,7 +88,7 @@ describe("platforms in a program of one's own", function () {
 
   it("are refused with one name, or where both would create the same in one cluster", async () => {
     const twice = () => ["a", "a"].map((name) => new KafkaPlatform(name, both.a, { provider: offline("cluster") }));
-    await assert.rejects(runWithMocks(twice), /\[platform-twice\] name: found platform "a" twice/);
+    await assert.rejects(runWithMocks(twice), /\[platform-twice\] name\n +Found: +platform "a" twice/);
     await assert.rejects(runWithMocks(platforms({ "a::b": both.a })), /\[platform-name\]/);
     const apps = (create: boolean) => ({ clients: { namespaces: { apps: { create } } } });
     const tls: SettingsInput = { security: { mode: "scram-tls" }, certificates: { certManager: "install" } };

@@ -25,7 +25,7 @@ describe("settings refusals", () => {
         assert.equal(count, "4 problems in the settings");
         assert.match(
           size ?? "",
-          /^error: [A-Z].*\.\n {2}\[size-unparsable\] kafka\.storage\.data\n {2}Found: {4}"10GB"\n {2}Expected: a size .*\n {2}Fix: {6}write data: 10G$/,
+          /^error: kafka\.storage\.data has an invalid value\.\n {2}\[size-unparsable\] kafka\.storage\.data\n {2}Found: {4}"10GB"\n {2}Expected: a size .*\n {2}Fix: {6}write data: 10G$/,
         );
         assert.deepEqual(
           others.map((block) => /^(\w+): .*\n {2}(.*)/.exec(block)?.slice(1).join(" ")),

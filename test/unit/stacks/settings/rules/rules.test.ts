@@ -82,7 +82,7 @@ describe("settings rules", () => {
         const problem = problems.find((found) => found.rule === rule && found.path === at);
         assert.ok(problem, `no problem at ${at} among ${problems.map(({ path }) => path).join(", ")}`);
         assert.match(
-          `${problem.message ?? ""} ${problem.found} ${problem.expected} ${problem.remedy}`,
+          `${problem.message ?? problem.summary ?? ""} ${problem.found} ${problem.expected} ${problem.remedy}`,
           literally(says),
         );
       });
