@@ -50,10 +50,10 @@ export function convertStrimziListeners(kafka: StrimziFieldReader, hasUsers: boo
     }),
     changes: [
       ...(main && main.port !== CLIENT_PORT
-        ? [`clients connect to port ${CLIENT_PORT} (listeners.client.port) instead of ${main.port}`]
+        ? [`clients connect to port ${CLIENT_PORT} (listeners.client.port), there to ${main.port}`]
         : []),
       ...(authenticated.length === 0 && chosen !== "plaintext"
-        ? ["clients must log in (security.mode), but the source has no authentication"]
+        ? ["clients log in, as security.mode has it; there they don't"]
         : []),
     ],
   };
@@ -76,19 +76,19 @@ function describeSkippedListener(
   return [
     ...(INTERNAL_TYPES.includes(type)
       ? []
-      : ["external clients need externalAccess, with addresses that the old cluster does not use"]),
-    ...(login === "oauth" ? ["use security.tokens for token authentication"] : []),
+      : ["clients outside the cluster need externalAccess, with addresses that the old cluster doesn't have"]),
+    ...(login === "oauth" ? ["security.tokens has logins by tokens"] : []),
     ...(login === undefined || login === "oauth" || USER_AUTH_TYPES.includes(login)
       ? []
-      : [`authentication of type ${login} is not supported`]),
+      : [`a login of type ${login} isn't known here`]),
     ...(!isMain && INTERNAL_TYPES.includes(type) && login !== "oauth" ? [describeExtraListener(tls, login, mode)] : []),
   ];
 }
 
 function describeExtraListener(tls: boolean, login: string | undefined, mode: SecurityMode): string {
-  if (mode === "plaintext" && tls) return "for encryption, use security.mode scram-tls, which also requires a login";
-  if (mode !== "plaintext" && login === undefined) return "every client of the stack must log in";
-  return `the stack has one client listener, with security.mode ${mode}`;
+  if (mode === "plaintext" && tls) return "security.mode scram-tls encrypts, with logins";
+  if (mode !== "plaintext" && login === undefined) return "every client logs in here";
+  return `clients have one listener, of security.mode ${mode}`;
 }
 
 function readListeners(kafka: StrimziFieldReader): Listener[] {

@@ -216,11 +216,8 @@ class FailoverClient extends Base {
 }
 
 export function createKafkaClusterClient(options: KafkaClusterClientOptions): KafkaClusterClient {
-  return wrapLibraryClient(new FailoverClient(options));
-}
+  const client = new FailoverClient(options);
 
-/** Returns a cluster client that sends its requests over the connections of one of the library's clients. */
-export function wrapLibraryClient(client: Base): KafkaClusterClient {
   const connect = async (target: BrokerTarget): Promise<Connection> => {
     if (target !== "controller") {
       return fromCallback((done) => {

@@ -5,8 +5,7 @@
 import type { Settings } from "../../components/settings.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { ignoreObjectGenerationError } from "../contents.ts";
-import { applyRuleOverrides, suggestRuleOverrides } from "../settings/rules/allowUnsafe.ts";
-import { CLUSTER_RULES } from "../settings/rules/inCluster.ts";
+import { applyRuleOverrides } from "../settings/rules/allowUnsafe.ts";
 import { previousSettings } from "../state/foreignObjects.ts";
 import type { PreviousUpdate } from "../state/read.ts";
 import type { ClusterFactsLookup } from "./facts.ts";
@@ -58,11 +57,7 @@ export async function findClusterProblems(
         ? problem
         : { ...problem, severity: "warning", remedy: `unless this program provides it first, ${problem.remedy}` },
   );
-  const remaining = applyRuleOverrides(problems, settings.allowUnsafe).map((problem) => {
-    const rule = CLUSTER_RULES.find(({ id }) => id === problem.rule);
-    return rule === undefined ? problem : { ...problem, summary: rule.summary };
-  });
-  return suggestRuleOverrides(remaining, settings.allowUnsafe, CLUSTER_RULES);
+  return applyRuleOverrides(problems, settings.allowUnsafe);
 }
 
 function skippedCheckWarnings(input: ClusterRuleInput): ClusterProblem[] {
@@ -74,10 +69,9 @@ function skippedCheckWarnings(input: ClusterRuleInput): ClusterProblem[] {
     {
       rule: "cluster-check-skipped",
       severity: "warning",
-      message: `Some checks of the cluster were skipped, so such problems would show only during the deployment: ${reasons.join(", ")}.`,
       path: "kubernetes",
       found: `no way to check ${reasons.join(", ")}`,
-      expected: "an answer to each check",
+      expected: "an answer to each check, without which a problem shows only during the deployment",
       remedy: "continue, or preview once with an account that has the optional rights in docs/platforms/permissions.md",
     },
   ];

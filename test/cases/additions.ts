@@ -132,7 +132,7 @@ export const cases: ComponentCases = {
         bad: adding(shipper(), "kafka-agent"),
         good: adding(shipper()),
         at: "additions.kafka-agent.containers",
-        says: "finishes only when",
+        says: "never end",
       },
     ],
     "addition-not-admitted": [

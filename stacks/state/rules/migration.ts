@@ -33,11 +33,12 @@ const isUnderWay = (stage: MigrationStage): boolean => stage !== "zookeeper" && 
 export const isMigrating = (previous: AppliedSettings, next: Settings): boolean =>
   isUnderWay(migrationStage(previous)) || isUnderWay(migrationStage(next));
 
-const FROZEN_REASON = "the migration from ZooKeeper to KRaft needs the same nodes and the same release in all phases";
+const FROZEN_REASON =
+  "the way from ZooKeeper to KRaft goes through its phases with the same nodes and the same release";
 const frozenSetting = (...path: string[]): ImmutableSetting => ({
   path,
   why: FROZEN_REASON,
-  remedy: "undo the change until coordination.mode=kraft is deployed",
+  remedy: `keep it until coordination.mode=kraft is applied`,
 });
 
 /**
@@ -49,8 +50,7 @@ function protocolChangeFindings(previous: AppliedSettings, next: Settings): Rule
   const [before, after] = [previous, next].map(({ kafka }) => kafka.config["inter.broker.protocol.version"] ?? null);
   if (before === after) return [];
   const found = formatNewAndAppliedValue(after, before);
-  const message = `inter.broker.protocol.version cannot change now, because ${why}.`;
-  return [{ message, path: formatSettingPath(key), found, expected: formatSettingValue(before), remedy }];
+  return [{ path: formatSettingPath(key), found, expected: `${formatSettingValue(before)}: ${why}`, remedy }];
 }
 
 export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
@@ -59,7 +59,7 @@ export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "coordination-jump",
     severity: ALWAYS_ERROR,
     summary:
-      "The migration from ZooKeeper to KRaft must go one phase at a time, because skipping a phase would start an empty cluster on the existing volumes.",
+      "Metadata moves from ZooKeeper to KRaft a phase at a time: a jump would start an empty cluster on full disks.",
     check: (previous, next) => {
       const [from, to] = [migrationStage(previous), migrationStage(next)];
       const { forward, back } = MIGRATION_TRANSITIONS[from];
@@ -72,7 +72,7 @@ export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
       return [
         {
           path,
-          found: formatNewAndAppliedValue(formatStageSetting(to), formatStageSetting(from)),
+          found: `${formatStageSetting(to)}, applied is ${formatStageSetting(from)}`,
           expected: [from, ...steps].map(formatStageSetting).join(" or "),
           remedy:
             from === "done"
@@ -86,8 +86,7 @@ export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "migration-not-alone",
     severity: ALWAYS_ERROR,
-    summary:
-      "The brokers, the voters and the Kafka release must not change during a migration from ZooKeeper to KRaft.",
+    summary: "During a migration from ZooKeeper to KRaft brokers, voters and release don't change.",
     check: (previous, next) =>
       isMigrating(previous, next)
         ? [

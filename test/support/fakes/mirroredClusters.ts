@@ -318,7 +318,6 @@ export async function mirroredClusters() {
   const [flow] = parseReplicationFlows(declared);
   if (!flow) throw new Error("no copy");
   const said: string[] = [];
-  const documents: unknown[] = [];
   const say = (text: string) => {
     said.push(text);
   };
@@ -330,13 +329,7 @@ export async function mirroredClusters() {
     retry,
     workers: { api: workers.api, retry },
     copiers: { from: "User:mover", to: "User:mirror" },
-    out: {
-      line: say,
-      error: say,
-      progress: () => undefined,
-      document: (value) => documents.push(value),
-      terminationMessage: [],
-    },
+    out: { line: say, error: say, progress: () => undefined, document: () => undefined, terminationMessage: [] },
   };
-  return { old, here, workers, scene, said, documents };
+  return { old, here, workers, scene, said };
 }

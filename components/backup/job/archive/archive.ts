@@ -94,7 +94,9 @@ async function archiveTopic(
         const result = await archivePartition(cluster, store, location, partition, options);
         written.push(result);
         if (result.lost > 0)
-          problems.push(`partition ${partition.index}: ${pluralize(result.lost, "offset")} deleted before archiving`);
+          problems.push(
+            `partition ${partition.index}: ${pluralize(result.lost, "offset")} went before they were archived`,
+          );
       } catch (error) {
         problems.push(`partition ${partition.index}: ${describeError(error)}`);
       }

@@ -151,7 +151,7 @@ export const KUBERNETES: CasesByRule = {
       bad: { clients: { namespaces: { kafka: { serviceAccount: "kafka-agent" } } } },
       good: { clients: { namespaces: { kafka: { serviceAccount: "apps" } } } },
       at: "clients.namespaces.kafka.serviceAccount",
-      says: "one of the platform's objects",
+      says: "the program's own",
     },
     {
       what: "two Services of one name",
@@ -209,7 +209,7 @@ export const KUBERNETES: CasesByRule = {
       bad: { clients: { namespaces: { "kube-system": { create: true } } } },
       good: { clients: { namespaces: { "kube-system": {}, kubeflow: { create: true } } } },
       at: "clients.namespaces.kube-system.create",
-      says: "Kubernetes' own namespaces",
+      says: "belongs to the cluster",
     },
   ],
   "client-namespace-made-twice": [
@@ -218,7 +218,7 @@ export const KUBERNETES: CasesByRule = {
       bad: { clients: { namespaces: { kafka: { create: true } } } },
       good: { clients: { namespaces: { kafka: { create: false } } } },
       at: "clients.namespaces.kafka.create",
-      says: "this is also namespace.name",
+      says: "namespace.name is the same",
     },
   ],
   "no-client-gets-in": [
@@ -268,14 +268,14 @@ export const KUBERNETES: CasesByRule = {
       bad: { externalAccess: { brokerAnnotations: [{}, { "elastic ip": "a" }] } },
       good: { externalAccess: { brokerAnnotations: [{}, { "elastic-ip": "a" }] } },
       at: 'externalAccess.brokerAnnotations[1]["elastic ip"]',
-      says: "correct the key",
+      says: "respell the key",
     },
     {
       what: "an annotation whose key has a blank",
       bad: { externalAccess: { annotations: { "external dns/host": "{host}" } } },
       good: { externalAccess: { annotations: { "External-DNS.alpha.kubernetes.io/hostname": "{host}" } } },
       at: 'externalAccess.annotations["external dns/host"]',
-      says: "correct the key",
+      says: "respell the key",
     },
   ],
   "toleration-invalid": [
@@ -284,7 +284,7 @@ export const KUBERNETES: CasesByRule = {
       bad: tolerating({ key: "dedicated", operator: "Exists", value: "kafka" }),
       good: tolerating({ key: "dedicated", operator: "Equal", value: "kafka" }),
       at: "scheduling.tolerations[0]",
-      says: "no value, because operator Exists",
+      says: "no value with operator Exists",
     },
     {
       what: "a toleration of no taint",
@@ -298,7 +298,7 @@ export const KUBERNETES: CasesByRule = {
       bad: tolerating({ key: "dedicated to", value: "kafka" }),
       good: tolerating({ key: "example.com/dedicated-to", value: "kafka" }),
       at: "scheduling.tolerations[0]",
-      says: "format of a label",
+      says: "those of a label",
     },
   ],
   "schedule-invalid": [

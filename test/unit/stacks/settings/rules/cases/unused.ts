@@ -40,7 +40,7 @@ export const UNUSED: CasesByRule = {
       bad: { zookeeper: { replicas: 3 } },
       good: { zookeeper: { replicas: 3 }, coordination: { mode: "kraft" } },
       at: "coordination.mode",
-      says: "remove zookeeper",
+      says: "take zookeeper out",
     },
   ],
   "controllers-not-used": [
